@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -50,7 +51,8 @@ public final class NodeObserver {
             .map(
                 answer ->
                     new ObservedReplica(
-                        objects.readReplicas().get(answer.getKey()), answer.getValue()))
+                        Objects.requireNonNull(objects.readReplicas().get(answer.getKey())),
+                        answer.getValue()))
             .toList());
   }
 
