@@ -32,14 +32,19 @@ public final class Labels {
   public static Map<String, String> voters(RaftCluster cluster) {
     String name = cluster.getMetadata().getName();
     // Where there are none, the selector stays what it has always been.
-    return cluster.getSpec().readReplicas() == 0
-        ? selector(name)
-        : Map.of(CLUSTER, name, INSTANCE, name);
+    return cluster.getSpec().readReplicas() == 0 ? selector(name) : instance(name, name);
   }
 
   /** What a selector matches that is for read replicas alone. */
   static Map<String, String> readReplicas(Names names) {
-    return Map.of(CLUSTER, names.cluster(), INSTANCE, names.readReplicas());
+    return instance(names.cluster(), names.readReplicas());
+  }
+
+  /** The order enters the digest of an object, and {@code Map.of} has another order in each JVM. */
+  private static Map<String, String> instance(String cluster, String instance) {
+    var labels = new LinkedHashMap<>(selector(cluster));
+    labels.put(INSTANCE, instance);
+    return labels;
   }
 
   /** Returns the pods that are not those of read replicas. */

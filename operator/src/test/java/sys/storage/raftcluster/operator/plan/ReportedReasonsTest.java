@@ -5,6 +5,7 @@ import static sys.storage.raftcluster.operator.plan.SceneObjects.member;
 
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.report.Circumstances;
 import sys.storage.raftcluster.operator.report.StatusReport;
@@ -14,6 +15,7 @@ class ReportedReasonsTest {
 
   private static String message(String type, Scene scene) {
     var cluster = new RaftCluster();
+    cluster.setSpec(Specs.replicas(scene.desired().replicas()));
     cluster.getMetadata().setName("demo");
     cluster.getMetadata().setGeneration(1L);
     var circumstances =
