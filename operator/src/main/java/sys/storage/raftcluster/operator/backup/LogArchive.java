@@ -26,7 +26,7 @@ final class LogArchive {
 
   private static final String MANAGER = "raftcluster-archive";
 
-  /** Whoever gets nowhere has ended before. */
+  /** A pod that cannot archive exits sooner than this. */
   private static final Duration STEADY = Duration.ofMinutes(1);
 
   private static final Duration NEXT_LOOK = Duration.ofSeconds(20);

@@ -30,6 +30,7 @@ import sys.storage.raft.node.admin.StateComparison;
 import sys.storage.raft.node.admin.StatusView;
 import sys.storage.raft.node.api.ApiPort;
 import sys.storage.raft.node.api.Departure;
+import sys.storage.raft.node.backup.member.ArchiveSource;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
@@ -181,13 +182,15 @@ final class NodeProcess implements AutoCloseable {
     var view =
         new StatusView(node, options.safetyMode(), violations, () -> tls.map(NodeProcess::status));
     var feed = new MemberFeed(node, view);
+    var archive = new ArchiveSource();
+    metrics.watchArchive(archive::archivedUntilSeconds);
     node.start(
         new MemberSurroundings(
             new ThreadLanes(fatal),
             ThreadLocalRandom.current(),
             state,
             send,
-            new Telemetry(metrics, violations, feed),
+            new Telemetry(metrics, violations, List.of(feed, archive)),
             fatal));
     var calls = new NodeCalls(tls);
     var gate = new AdminGate(settings.adminSecrets());
@@ -237,7 +240,7 @@ final class NodeProcess implements AutoCloseable {
                 transport::reaches,
                 view),
             new BackupRoutes(node, apiPort.store()),
-            new LogRoutes(node, feed::durableLog),
+            new LogRoutes(node, apiPort.store(), archive),
             new FaultRoutes(
                 faults.map(
                     injected ->

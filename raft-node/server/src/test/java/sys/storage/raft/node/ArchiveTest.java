@@ -1,6 +1,7 @@
 package sys.storage.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.TestCluster.PATIENCE;
 import static sys.storage.raft.node.TestCluster.ok;
@@ -13,12 +14,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import sys.storage.raft.client.admin.FaultRequest;
+import sys.storage.raft.client.admin.FaultRule;
+import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.backup.BackupCommands;
 import sys.storage.raft.node.backup.RunningArchive;
 
@@ -56,11 +62,11 @@ class ArchiveTest {
         .until(() -> archive.catchUp() >= committed);
   }
 
-  /** Later than all that was archived before, by more than a clock may show as one moment. */
+  /** A time that differs from earlier and later writes, also when rounded to milliseconds. */
   private static Instant now() {
-    Instant begun = Instant.now();
-    await("the next moment").until(() -> Instant.now().isAfter(begun.plusMillis(5)));
-    return Instant.now();
+    Instant middle = Instant.now().plusMillis(10);
+    await("the next moment").until(() -> Instant.now().isAfter(middle.plusMillis(10)));
+    return middle;
   }
 
   private List<String> files(String folder) throws IOException {
@@ -100,6 +106,7 @@ class ArchiveTest {
       put(cluster, "two");
       catchUp(archive, cluster);
 
+      assertThat(read(ABSENT)).as("the backup itself").contains("there was no key k");
       assertThat(read(0, "--time=" + between)).isEqualTo("one");
       assertThat(read(0, "--revision=" + first)).isEqualTo("one");
       assertThat(read(0, "--time=" + Instant.now().plusSeconds(60))).isEqualTo("two");
@@ -144,5 +151,128 @@ class ArchiveTest {
       assertThat(read(0, "--time=" + Instant.now().plusSeconds(60))).isEqualTo("two");
       assertThat(files("demo-11111111")).as("one backup, and what stands beside it").hasSize(2);
     }
+  }
+
+  @Test
+  void anArchiveThatWasAwayKeepsTheTimesOfWritesBeforeANewerBackup() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1)) {
+      try (var archive = new RunningArchive(program.store(), members(cluster))) {
+        catchUp(archive, cluster);
+        put(cluster, "zero");
+        catchUp(archive, cluster);
+      }
+      put(cluster, "one");
+      Instant between = now();
+      put(cluster, "two");
+      program.backup(0, cluster, "later", "order");
+      assertThat(read(1, "--time=" + between)).contains("has no log between");
+
+      try (var next = new RunningArchive(program.store(), members(cluster))) {
+        catchUp(next, cluster);
+      }
+
+      assertThat(read(0, "--time=" + between)).isEqualTo("one");
+    }
+  }
+
+  @Test
+  void theArchiveLeavesAFollowerThatIsCutOff() throws Exception {
+    try (var cluster = TestCluster.withFaults(directory.resolve("old"), 3)) {
+      TestNode source = cluster.follower();
+      var members = new ArrayList<>(members(cluster));
+      Collections.swap(members, 0, members.indexOf(source.adminUri()));
+      try (var archive = new RunningArchive(program.store(), members)) {
+        catchUp(archive, cluster);
+        List<FaultRule> deaf =
+            cluster.nodes().stream()
+                .filter(node -> node != source)
+                .map(node -> FaultRule.drop(FaultRule.Direction.RECEIVE, node.id().name()))
+                .toList();
+        ok(source.admin().inject(new FaultRequest.Inject("cut", 600_000, deaf)));
+
+        put(cluster, "one");
+        catchUp(archive, cluster);
+
+        assertThat(read(0, "--revision=" + revision(cluster))).isEqualTo("one");
+      }
+    }
+  }
+
+  @Test
+  void entriesThatWereReadAreStoredWhenAllMembersAreLost() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1);
+        var archive = new RunningArchive(program.store(), members(cluster))) {
+      catchUp(archive, cluster);
+      put(cluster, "last");
+      NodeStatus last = ok(cluster.leader().admin().status(true));
+      await()
+          .ignoreExceptionsInstanceOf(IOException.class)
+          .until(() -> archive.poll() >= last.commitIndex());
+
+      cluster.stop("n0");
+
+      assertThatThrownBy(archive::poll).hasMessageContaining("does not answer");
+      assertThat(read(0, "--revision=" + last.revision())).isEqualTo("last");
+    }
+  }
+
+  @Test
+  void aStoreThatFailsAtFirstStillGetsABackup() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1);
+        var archive = new RunningArchive(program.store(), members(cluster))) {
+      Path obstacle = Files.createFile(program.store().resolve("demo-11111111"));
+      assertThatThrownBy(archive::poll).hasMessageContaining("demo-11111111");
+      Files.delete(obstacle);
+
+      put(cluster, "one");
+      catchUp(archive, cluster);
+
+      assertThat(read(0)).isEqualTo("one");
+    }
+  }
+
+  @Test
+  void anEntryOfSeveralMebibytesIsArchived() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1);
+        var archive = new RunningArchive(program.store(), members(cluster))) {
+      catchUp(archive, cluster);
+      String value = "v".repeat(1_000_000);
+      String batch =
+          Stream.of("a", "b", "k")
+              .map(
+                  key ->
+                      "{\"action\":\"put\",\"key\":\"%s\",\"value\":\"%s\"}".formatted(key, value))
+              .collect(Collectors.joining(",", "{\"operations\":[", "]}"));
+      assertThat(Http.postJson(cluster.leader().api().resolve("/kv"), batch).statusCode())
+          .isEqualTo(200);
+
+      catchUp(archive, cluster);
+
+      assertThat(read(0, "--revision=" + revision(cluster))).hasSameSizeAs(value);
+    }
+  }
+
+  @Test
+  void theMemberExportsHowFarTheArchiveHasCome() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1);
+        var archive = new RunningArchive(program.store(), members(cluster))) {
+      assertThat(archivedUntil(cluster)).isZero();
+      double begun = now().toEpochMilli() / 1e3;
+
+      catchUp(archive, cluster);
+      catchUp(archive, cluster); // A poll reports what the poll before it has stored.
+
+      assertThat(archivedUntil(cluster)).isBetween(begun, now().toEpochMilli() / 1e3);
+    }
+  }
+
+  private static double archivedUntil(TestCluster cluster) throws Exception {
+    return Http.get(cluster.leader().api().resolve("/metrics"))
+        .body()
+        .lines()
+        .filter(line -> line.startsWith("raft_archived_until_timestamp_seconds "))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf(' '))))
+        .findFirst()
+        .orElseThrow();
   }
 }

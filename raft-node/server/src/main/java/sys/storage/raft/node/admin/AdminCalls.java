@@ -71,7 +71,10 @@ public final class AdminCalls {
 
   /** A number from 0 in the path. */
   static long number(Context ctx, String name) {
-    String text = ctx.pathParam(name);
+    return number(name, ctx.pathParam(name));
+  }
+
+  static long number(String name, String text) {
     try {
       long number = Long.parseLong(text);
       if (number >= 0) {

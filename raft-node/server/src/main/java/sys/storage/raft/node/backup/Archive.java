@@ -2,28 +2,24 @@ package sys.storage.raft.node.backup;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.backup.member.LogPage;
 import sys.storage.raft.node.backup.store.BackupStore;
 
 /**
- * Writes the committed log of a cluster into a store, some seconds behind the cluster. It begins
- * where the newest backup ends, and makes a backup where there is none, or where the members have
- * compacted what it lacks. Ended anywhere, it goes on from what the store has. By one thread.
+ * Writes the committed log of a cluster to a store, a few seconds behind the cluster. After a
+ * restart the archive continues behind its last file. It makes a backup when the store has none,
+ * and when the members have compacted entries that the store lacks. Not thread-safe.
  */
 final class Archive {
 
@@ -32,21 +28,29 @@ final class Archive {
   /** A file is written at this size, though its time has not come. */
   private static final int MOST_BYTES = 8 << 20;
 
+  private static final int BACKUP_MIB_PER_SECOND = 64;
+
   private static final DateTimeFormatter STAMP =
-      DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
+      DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
 
   private final MemberCalls calls;
   private final BackupStore store;
   private final Clock clock;
   private final Options options;
   private final ArchiveFiles files;
-  private Optional<URI> source = Optional.empty();
+  private final SourceChoice sources;
 
-  /** With the backups of the cluster that is archived; empty before the first member answered. */
-  private String folder = "";
+  /** The cluster whose log is being archived; empty until its folder has a backup. */
+  private Optional<UUID> clusterId = Optional.empty();
+
+  /** Every write that was acknowledged before this time is in the store or in the draft. */
+  private Instant readUntil = Instant.EPOCH;
+
+  /** Every write that was acknowledged before this time is in the store. */
+  private Instant storedUntil = Instant.EPOCH;
 
   private ArchivedLog.Draft draft = new ArchivedLog.Draft();
-  private Instant begun = Instant.MIN;
+  private long begunNanos;
 
   /** Up to where the log is in the store, or in the draft. */
   private long position;
@@ -58,52 +62,49 @@ final class Archive {
    */
   record Options(String cluster, List<URI> members, Duration interval) {}
 
-  private record Source(URI member, String folder) {}
-
   Archive(MemberCalls calls, BackupStore store, Clock clock, Options options) {
     this.calls = calls;
     this.store = store;
     this.clock = clock;
     this.options = options;
     this.files = new ArchiveFiles(store);
+    this.sources = new SourceChoice(calls, options.members);
   }
 
   /**
-   * Takes what is new, and writes it when its time has come.
+   * Reads new entries, and writes a file when one is due.
    *
-   * @return whether there was anything: if not, a pause does no harm
-   * @throws IOException when no member answers or the store takes nothing; the next call goes on
+   * @return whether the member has more entries, so that the caller should not pause
+   * @throws IOException when members or store fail; the next call continues
    */
   boolean work() throws IOException, InterruptedException {
-    if (source.isEmpty()) {
-      Source next = choose();
-      if (!next.folder.equals(folder)) {
-        begin(next);
-      }
-      source = Optional.of(next.member);
+    writeIfDue(); // Bounds the draft while the store refuses it.
+    boolean more;
+    try {
+      more = read();
+    } catch (IOException e) {
+      write(); // If all members are lost, the draft is the only copy of their last entries.
+      throw e;
     }
-    List<Entry> entries = read(source.get());
-    if (!entries.isEmpty()) {
-      Instant now = clock.instant();
-      if (draft.isEmpty()) {
-        begun = now;
-      }
-      draft.add(entries, now);
-      position = entries.getLast().index();
-    }
-    if (draft.sizeBytes() >= MOST_BYTES
-        || (!draft.isEmpty() && !begun.plus(options.interval).isAfter(clock.instant()))) {
-      write();
-    }
-    return !entries.isEmpty();
+    writeIfDue();
+    return more;
   }
 
-  /** Writes what has come, whatever its time. */
+  private void writeIfDue() throws IOException {
+    if (draft.isEmpty()
+        || draft.sizeBytes() >= MOST_BYTES
+        || System.nanoTime() - begunNanos >= options.interval.toNanos()) {
+      write();
+    }
+  }
+
+  /** Writes all entries that were read. */
   void write() throws IOException {
     if (!draft.isEmpty()) {
-      files.add(draft.write(store, ArchivedLog.folder(folder)));
+      files.add(draft);
       draft = new ArchivedLog.Draft();
     }
+    storedUntil = readUntil;
   }
 
   /** The last entry that is in the store, or will be with the next file. */
@@ -111,74 +112,74 @@ final class Archive {
     return position;
   }
 
-  /** Clients talk to the leader: it is asked last. */
-  private Source choose() throws IOException, InterruptedException {
-    var active = new ArrayList<NodeStatus>();
-    var addresses = new ArrayList<URI>();
-    var problems = new ArrayList<String>();
-    for (URI member : options.members) {
-      try {
-        NodeStatus status = calls.get(member, "/admin/status", NodeStatus.class);
-        if (status.state().equals(NodeStatus.ACTIVE)) {
-          active.add(status);
-          addresses.add(member);
-        } else {
-          problems.add("%s is %s".formatted(member, status.state()));
-        }
-      } catch (IOException e) {
-        problems.add(String.valueOf(e.getMessage()));
-      }
+  private boolean read() throws IOException, InterruptedException {
+    SourceChoice.Source source = sources.get();
+    if (!clusterId.equals(Optional.of(source.clusterId()))) {
+      open(source.clusterId());
     }
-    NodeStatus chosen =
-        active.stream()
-            .min(
-                Comparator.comparing(NodeStatus::isLeader)
-                    .thenComparing(status -> -status.commitIndex()))
-            .orElseThrow(
-                () -> new IOException("no member answers: " + String.join("; ", problems)));
-    String id = chosen.clusterId().map(UUID::toString).orElseThrow();
-    return new Source(
-        addresses.get(active.indexOf(chosen)),
-        "%s-%s".formatted(options.cluster, id.substring(0, 8)));
-  }
-
-  private void begin(Source from) throws IOException, InterruptedException {
-    write(); // What is left of a former cluster of that name.
-    folder = from.folder;
-    OptionalLong backup = files.newestBackup(from.folder);
-    OptionalLong last = files.open(from.folder);
-    position = Math.max(last.orElse(0), backup.orElse(0));
-    if (backup.isEmpty()) {
-      makeBackup("there is none to begin with");
-    }
-    log.info("the log of {} is archived from entry {} on", from.member, position + 1);
-  }
-
-  private List<Entry> read(URI member) throws IOException, InterruptedException {
     try {
-      ByteBuffer bytes = ByteBuffer.wrap(calls.get(member, "/admin/log/" + position));
-      var entries = new ArrayList<Entry>();
-      while (bytes.hasRemaining()) {
-        byte[] encoded = new byte[bytes.getInt()];
-        bytes.get(encoded);
-        entries.add(Entry.decode(encoded));
-      }
-      return entries;
-    } catch (MemberCalls.Refused e) {
-      if (!e.isCompacted()) {
-        source = Optional.empty();
-        throw e;
-      }
-      write();
-      makeBackup(String.valueOf(e.getMessage()));
-      return List.of();
+      return readFrom(source);
     } catch (IOException e) {
-      source = Optional.empty(); // The next call asks another member.
+      sources.giveUp(source.member());
+      if (e instanceof MemberCalls.Refused refused && refused.isCompacted()) {
+        skipCompacted();
+        return true;
+      }
       throw e;
     }
   }
 
-  private void makeBackup(String why) throws IOException, InterruptedException {
+  private boolean readFrom(SourceChoice.Source source) throws IOException, InterruptedException {
+    Instant asked = clock.instant();
+    String path = "/admin/log/%d?archivedUntil=%d".formatted(position, storedUntil.toEpochMilli());
+    LogPage page = LogPage.decode(calls.poll(source.member(), path));
+    if (!page.clusterId().equals(source.clusterId())) {
+      throw new IOException(
+          "%s now belongs to cluster %s".formatted(source.member(), page.clusterId()));
+    }
+    if (!page.entries().isEmpty()) {
+      if (draft.isEmpty()) {
+        begunNanos = System.nanoTime();
+      }
+      draft.add(page.entries(), page.lastCreated());
+      position = page.entries().getLast().index();
+    }
+    if (!page.complete()) {
+      return true;
+    }
+    if (!page.confirmed()) {
+      throw new IOException(source.member() + " reaches no leader, or lags behind the leader");
+    }
+    sources.succeeded();
+    readUntil = asked;
+    return false;
+  }
+
+  private void open(UUID id) throws IOException, InterruptedException {
+    write(); // The draft belongs to the former cluster of this name.
+    clusterId = Optional.empty();
+    OptionalLong archived = files.open(Backup.folder(options.cluster, id));
+    OptionalLong backup = files.newestBackup();
+    // Continuing behind a newer backup would leave a gap in the log before that backup.
+    position =
+        backup.isPresent()
+            ? archived.orElse(backup.getAsLong())
+            : makeBackup(id, "the store has none");
+    clusterId = Optional.of(id);
+    log.info("archiving the log from entry {}", position + 1);
+  }
+
+  private void skipCompacted() throws IOException, InterruptedException {
+    write();
+    long backup = files.newestBackup().orElse(0);
+    position =
+        backup > position
+            ? backup
+            : makeBackup(clusterId.orElseThrow(), "entry %d was compacted".formatted(position + 1));
+  }
+
+  /** Returns the index of the last entry in the new backup. */
+  private long makeBackup(UUID id, String why) throws IOException, InterruptedException {
     log.info("a backup is made: {}", why);
     Manifest made =
         new Backup(calls, store, clock)
@@ -189,7 +190,11 @@ final class Archive {
                     UUID.randomUUID().toString(),
                     true),
                 options.members,
-                new Pace(0));
-    position = Math.max(position, made.index());
+                new Pace(BACKUP_MIB_PER_SECOND));
+    if (!made.clusterId().equals(id)) {
+      sources.giveUp(sources.get().member());
+      throw new IOException("the members now belong to cluster " + made.clusterId());
+    }
+    return made.index();
   }
 }

@@ -34,15 +34,14 @@ final class ArchiveCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger(ArchiveCommand.class);
   private static final int FAILED = 1;
 
-  /** How exactly the time of a revision is known. */
-  private static final long LOOK_AGAIN_MILLIS = 250;
+  private static final long LOOK_AGAIN_MILLIS = 500;
 
-  private static final long AFTER_FAILURE_MILLIS = 2_000;
+  private static final long AFTER_FAILURE_MILLIS = 1_000;
 
-  /** Whoever has started it is to hear of it then. */
+  /** The process exits after failing for this long, so that the operator reports the cause. */
   private static final long LONGEST_TROUBLE_NANOS = 30_000_000_000L;
 
-  /** In which the last entries reach the store. */
+  /** How long a shutdown waits for the last entries to reach the store. */
   private static final long LAST_WRITE_SECONDS = 4;
 
   @Spec private CommandSpec spec;
@@ -68,8 +67,7 @@ final class ArchiveCommand implements Callable<Integer> {
       names = "--interval",
       paramLabel = "SECONDS",
       defaultValue = "3",
-      description =
-          "So much of the log is lost at most when all members are. Default: ${DEFAULT-VALUE}")
+      description = "Time between two files of the log. Default: ${DEFAULT-VALUE}")
   private int interval;
 
   private final CountDownLatch asked = new CountDownLatch(1);

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.backup.store.BackupStore;
 
 /**
@@ -12,32 +14,25 @@ import sys.storage.raft.node.backup.store.BackupStore;
  */
 final class ArchiveFiles {
 
-  /** So many small files in a row become one. */
+  private static final Logger log = LoggerFactory.getLogger(ArchiveFiles.class);
+
+  /** Small files are merged, and old ones deleted, after this number of new files. */
   private static final int MANY = 100;
 
-  private static final long SMALL_BYTES = 256 << 10;
+  private static final long SMALL_BYTES = 64 << 10;
 
   private final BackupStore store;
   private final List<ArchivedLog> small = new ArrayList<>();
   private String folder = "";
+  private long written;
 
   ArchiveFiles(BackupStore store) {
     this.store = store;
   }
 
-  /** The index of the newest backup in a folder; empty when there is none. */
-  OptionalLong newestBackup(String backups) throws IOException {
-    return backups(backups).stream().mapToLong(Manifest::index).max();
-  }
-
-  private List<Manifest> backups(String backups) throws IOException {
-    var found = new ArrayList<Manifest>();
-    for (String file : store.list(backups)) {
-      if (Manifest.isOne(file)) {
-        Manifest.read(store, file).ifPresent(found::add);
-      }
-    }
-    return found;
+  /** The index of the cluster's newest backup; empty when there is none. */
+  OptionalLong newestBackup() throws IOException {
+    return Manifest.list(store, folder).stream().mapToLong(Manifest::index).max();
   }
 
   /**
@@ -54,20 +49,31 @@ final class ArchiveFiles {
         .max();
   }
 
-  /** A file was written behind the others. */
-  void add(ArchivedLog file) throws IOException {
-    if (store.size(file.name()).orElse(0) > SMALL_BYTES) {
-      small.clear();
-      return;
-    }
+  /** Writes a file behind the others. */
+  void add(ArchivedLog.Draft draft) throws IOException {
+    ArchivedLog file = draft.write(store, ArchivedLog.folder(folder));
     if (!small.isEmpty() && small.getLast().last() + 1 != file.first()) {
-      small.clear(); // A backup stands for what is between them.
+      small.clear(); // A large file or a backup lies between them.
     }
-    small.add(file);
-    if (small.size() == MANY) {
-      merge();
-      small.clear();
+    if (draft.sizeBytes() <= SMALL_BYTES) {
+      small.add(file);
+    }
+    if (++written % MANY == 0) {
+      tidy();
+    }
+  }
+
+  /** A failure here loses no entry, so archiving continues. */
+  private void tidy() {
+    try {
+      if (small.size() > 1) {
+        merge();
+      }
       deleteSurplus();
+    } catch (IOException e) {
+      log.warn("old files of the archive stay for now: {}", e.getMessage());
+    } finally {
+      small.clear();
     }
   }
 
@@ -92,7 +98,7 @@ final class ArchiveFiles {
 
   /** What the oldest backup covers is of no use. */
   private void deleteSurplus() throws IOException {
-    OptionalLong oldest = backups(folder).stream().mapToLong(Manifest::index).min();
+    OptionalLong oldest = Manifest.list(store, folder).stream().mapToLong(Manifest::index).min();
     if (oldest.isPresent()) {
       for (ArchivedLog file : ArchivedLog.list(store, ArchivedLog.folder(folder))) {
         if (file.last() <= oldest.getAsLong()) {

@@ -24,7 +24,7 @@ import sys.storage.raft.node.snapshot.SavedSnapshot;
  *
  * <p>Layout, big endian: magic (8), version (4); then records, each behind its kind (1): an entry
  * as the log has it, behind its length (4), or the time in milliseconds since 1970 (8) at which the
- * entry before was the newest; at the end SHA-256 of all that (32).
+ * entry before was created; at the end SHA-256 of all that (32).
  *
  * @param name with the folder and the first and the last index
  */
@@ -41,7 +41,7 @@ record ArchivedLog(String name, long first, long last) {
   private static final Comparator<ArchivedLog> ORDER =
       Comparator.comparingLong(ArchivedLog::first).thenComparingLong(ArchivedLog::last);
 
-  /** Takes the entries in order, each with the time at which it was committed. */
+  /** Takes the entries in order, each with the time at which the leader created it. */
   interface Taker {
 
     /** Returns whether to go on. */
@@ -140,9 +140,10 @@ record ArchivedLog(String name, long first, long last) {
     /**
      * Adds entries that follow those before.
      *
-     * @param now when the last of them was the newest
+     * @param entries of one term
+     * @param lastCreated when the leader created the last of them
      */
-    void add(List<Entry> entries, Instant now) {
+    void add(List<Entry> entries, Instant lastCreated) {
       try {
         if (isEmpty()) {
           out.writeLong(MAGIC);
@@ -155,7 +156,7 @@ record ArchivedLog(String name, long first, long last) {
           out.write(entry.encoded());
         }
         out.writeByte(TIME);
-        out.writeLong(now.toEpochMilli());
+        out.writeLong(lastCreated.toEpochMilli());
         last = entries.getLast().index();
       } catch (IOException impossible) {
         throw new UncheckedIOException(impossible);

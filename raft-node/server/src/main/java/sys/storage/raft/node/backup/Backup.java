@@ -5,12 +5,14 @@ import java.io.InputStream;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.NodeStatus;
@@ -55,10 +57,7 @@ final class Backup {
   Manifest make(Order order, List<URI> members, Pace pace)
       throws IOException, InterruptedException {
     Source source = source(members);
-    String id = source.offer.clusterId().toString();
-    // The same name in two Kubernetes clusters, or before and after a restoration, is another
-    // folder.
-    String name = "%s-%s/%s".formatted(order.cluster, id.substring(0, 8), order.name);
+    String name = folder(order.cluster, source.offer.clusterId()) + "/" + order.name;
     Optional<Manifest> before = Manifest.read(store, Manifest.file(name));
     if (before.isPresent()) {
       if (before.get().order().equals(order.order)) {
@@ -73,7 +72,14 @@ final class Backup {
     return made;
   }
 
+  /** Clusters of one name get different folders: in two regions, or before and after a restore. */
+  static String folder(String cluster, UUID id) {
+    return cluster + "-" + id.toString().substring(0, 8);
+  }
+
   private Manifest copy(Order order, String name, Source source, Pace pace) throws IOException {
+    // Rounded up: a restore to an earlier time must not begin with this backup.
+    Instant taken = clock.instant().plusMillis(1).truncatedTo(ChronoUnit.MILLIS);
     MessageDigest whole = SavedSnapshot.newHash();
     var parts = new ArrayList<String>();
     long size = 0;
@@ -95,7 +101,7 @@ final class Backup {
         source.offer.member(),
         source.offer.index(),
         source.offer.revision(),
-        clock.instant().truncatedTo(ChronoUnit.SECONDS).toString(),
+        taken.toString(),
         order.scheduled,
         size,
         HexFormat.of().formatHex(whole.digest()),
@@ -119,7 +125,7 @@ final class Backup {
     var problems = new ArrayList<String>();
     for (URI member : members) {
       try {
-        NodeStatus status = calls.get(member, "/admin/status", NodeStatus.class);
+        NodeStatus status = calls.status(member);
         if (status.state().equals(NodeStatus.ACTIVE)) {
           candidates.add(new Candidate(member, status.isLeader()));
         } else {

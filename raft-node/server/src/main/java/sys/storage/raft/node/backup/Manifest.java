@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -65,7 +66,7 @@ record Manifest(
   }
 
   /** Whether a file is a record like this. */
-  static boolean isOne(String file) {
+  private static boolean isOne(String file) {
     return file.endsWith(SUFFIX);
   }
 
@@ -97,6 +98,17 @@ record Manifest(
               .formatted(file, found.format, FORMAT));
     }
     return Optional.of(found);
+  }
+
+  /** Reads the records of all whole backups in a folder. */
+  static List<Manifest> list(BackupStore store, String folder) throws IOException {
+    var found = new ArrayList<Manifest>();
+    for (String file : store.list(folder)) {
+      if (isOne(file)) {
+        read(store, file).ifPresent(found::add);
+      }
+    }
+    return found;
   }
 
   void write(BackupStore store) throws IOException {

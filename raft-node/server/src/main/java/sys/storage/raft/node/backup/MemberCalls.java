@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.CompletableResponseListener;
 import org.eclipse.jetty.client.ContentResponse;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Request;
@@ -19,6 +19,7 @@ import org.eclipse.jetty.http.HttpStatus;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.MemberHttp;
 import sys.storage.raft.node.tls.NodeTls;
@@ -30,6 +31,11 @@ final class MemberCalls implements AutoCloseable {
 
   /** Time enough to write a large state to a slow volume. */
   private static final Duration LONGEST_CALL = Duration.ofMinutes(10);
+
+  private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
+
+  /** Larger than the largest log entry. Jetty's default of 2 MiB is not. */
+  private static final int LONGEST_ANSWER_BYTES = 32 << 20;
 
   private static final int TRIES = 5;
   private static final long PAUSE_MILLIS = 500;
@@ -56,6 +62,9 @@ final class MemberCalls implements AutoCloseable {
     }
   }
 
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Call(String method, String path, String type, byte[] body, Duration limit) {}
+
   /** A member that has answered, and not done it. */
   static final class Refused extends IOException {
 
@@ -80,38 +89,41 @@ final class MemberCalls implements AutoCloseable {
   }
 
   /**
-   * Reads an answer in JSON.
+   * Asks a member for its status.
    *
-   * @param member {@code http://host:port} of its admin API, whatever it speaks
-   * @throws Refused when the member says no
+   * @param member {@code http://host:port} of its admin API, with or without TLS
    */
-  <T> T get(URI member, String path, Class<T> type) throws IOException, InterruptedException {
-    return Json.read(call(member, path, "GET", Bodies.JSON, new byte[0]), type);
+  NodeStatus status(URI member) throws IOException, InterruptedException {
+    return Json.read(poll(member, "/admin/status"), NodeStatus.class);
+  }
+
+  /** Reads bytes once, with a short time limit: the caller can ask another member. */
+  byte[] poll(URI member, String path) throws IOException, InterruptedException {
+    return call(member, new Call("GET", path, Bodies.JSON, new byte[0], LONGEST_POLL));
   }
 
   /** Reads bytes, also when a connection breaks. */
   byte[] get(URI member, String path) throws IOException, InterruptedException {
-    return again(member, path, "GET", Bodies.JSON, new byte[0]);
+    return again(member, new Call("GET", path, Bodies.JSON, new byte[0], LONGEST_CALL));
   }
 
   /** Posts JSON, once. */
   <T> T post(URI member, String path, Object body, Class<T> type)
       throws IOException, InterruptedException {
     byte[] json = Json.MAPPER.writeValueAsBytes(body);
-    return Json.read(call(member, path, "POST", Bodies.JSON, json), type);
+    return Json.read(call(member, new Call("POST", path, Bodies.JSON, json, LONGEST_CALL)), type);
   }
 
   /** Posts bytes, also when a connection breaks. */
   void post(URI member, String path, byte[] bytes) throws IOException, InterruptedException {
-    var unused = again(member, path, "POST", Bodies.BYTES, bytes);
+    var unused = again(member, new Call("POST", path, Bodies.BYTES, bytes, LONGEST_CALL));
   }
 
   /** A connection may break: reading or writing a part once more does no harm. */
-  private byte[] again(URI member, String path, String method, String type, byte[] body)
-      throws IOException, InterruptedException {
+  private byte[] again(URI member, Call call) throws IOException, InterruptedException {
     for (int left = TRIES - 1; ; left--) {
       try {
-        return call(member, path, method, type, body);
+        return call(member, call);
       } catch (Refused e) {
         throw e;
       } catch (IOException e) {
@@ -123,13 +135,12 @@ final class MemberCalls implements AutoCloseable {
     }
   }
 
-  private byte[] call(URI member, String path, String method, String type, byte[] body)
-      throws IOException, InterruptedException {
-    URI uri = member.resolve(path);
+  private byte[] call(URI member, Call call) throws IOException, InterruptedException {
+    URI uri = member.resolve(call.path);
     int next = 0;
     ContentResponse answer;
     do {
-      answer = send(uri, method, type, body, secrets.get(next));
+      answer = send(uri, call, secrets.get(next));
       next++;
     } while (answer.getStatus() == HttpStatus.UNAUTHORIZED_401 && next < secrets.size());
     if (answer.getStatus() != HttpStatus.OK_200) {
@@ -138,22 +149,22 @@ final class MemberCalls implements AutoCloseable {
     return answer.getContent();
   }
 
-  private ContentResponse send(URI uri, String method, String type, byte[] body, String secret)
+  private ContentResponse send(URI uri, Call call, String secret)
       throws IOException, InterruptedException {
     Request request =
         http.newRequest(tls.map(node -> node.toward(uri)).orElse(uri))
-            .method(method)
-            .timeout(LONGEST_CALL.toMillis(), TimeUnit.MILLISECONDS);
+            .method(call.method)
+            .timeout(call.limit.toMillis(), TimeUnit.MILLISECONDS);
     if (!secret.isEmpty()) {
       request.headers(
           headers -> headers.put(HttpHeader.AUTHORIZATION, AdminSecrets.SCHEME + " " + secret));
     }
-    if (body.length > 0) {
-      request.body(new BytesRequestContent(type, body));
+    if (call.body.length > 0) {
+      request.body(new BytesRequestContent(call.type, call.body));
     }
     try {
-      return request.send();
-    } catch (ExecutionException | TimeoutException e) {
+      return new CompletableResponseListener(request, LONGEST_ANSWER_BYTES).send().get();
+    } catch (ExecutionException e) {
       tls.ifPresent(node -> node.failed(uri));
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new IOException("%s does not answer: %s".formatted(uri, cause), e);

@@ -5,7 +5,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,22 +35,22 @@ final class PastState implements AutoCloseable {
   /**
    * Finds the backup to begin with, and goes on to the moment.
    *
-   * @param name of any backup of the cluster, with its folder
+   * @param name of a backup with its folder; if a moment is given, the folder is enough
    * @param directory has room for a backup; what is written there is deleted
    * @throws UnusableBackupException when that moment cannot be reached
    */
   static PastState at(BackupStore store, String name, Moment moment, Path directory)
       throws IOException, InterruptedException {
-    int slash = name.indexOf('/');
-    if (slash < 0) {
-      throw new UnusableBackupException(
-          "%s is not in the folder of a cluster, and has no archived log".formatted(name));
-    }
-    String folder = name.substring(0, slash);
-    var past = new PastState(newestBefore(store, folder, moment));
+    String folder = name.split("/", 2)[0];
+    List<Manifest> backups = Manifest.list(store, folder);
+    var past =
+        new PastState(
+            moment.isGiven() ? newestBefore(store, folder, backups, moment) : named(store, name));
     try {
       past.restore(store, directory);
-      past.goOn(store, ArchivedLog.folder(folder), moment);
+      if (moment.isGiven()) {
+        past.goOn(store, ArchivedLog.folder(folder), backups, moment);
+      }
       return past;
     } catch (IOException | InterruptedException | RuntimeException e) {
       past.close();
@@ -59,14 +58,16 @@ final class PastState implements AutoCloseable {
     }
   }
 
-  private static Manifest newestBefore(BackupStore store, String folder, Moment moment)
-      throws IOException {
-    var backups = new ArrayList<Manifest>();
-    for (String file : store.list(folder)) {
-      if (Manifest.isOne(file)) {
-        Manifest.read(store, file).ifPresent(backups::add);
-      }
-    }
+  private static Manifest named(BackupStore store, String name) throws IOException {
+    return Manifest.read(store, Manifest.file(name))
+        .orElseThrow(
+            () ->
+                new UnusableBackupException(
+                    "%s has no backup %s".formatted(store.describe(), name)));
+  }
+
+  private static Manifest newestBefore(
+      BackupStore store, String folder, List<Manifest> backups, Moment moment) throws IOException {
     return backups.stream()
         .filter(moment::isReachedFrom)
         .max(Comparator.comparingLong(Manifest::index))
@@ -92,14 +93,20 @@ final class PastState implements AutoCloseable {
     }
   }
 
-  private void goOn(BackupStore store, String folder, Moment moment) throws IOException {
+  private void goOn(BackupStore store, String folder, List<Manifest> backups, Moment moment)
+      throws IOException {
     boolean more = !isReached(moment);
     for (ArchivedLog part : ArchivedLog.list(store, folder)) {
       if (more && part.last() > state.appliedIndex()) {
         if (part.first() > state.appliedIndex() + 1) {
-          throw missing(store, part, moment);
+          throw missing(store, part.first(), moment);
         }
         more = part.read(store, (entry, committed) -> execute(entry, committed, moment));
+      }
+    }
+    for (Manifest later : backups) {
+      if (more && later.revision() > state.revision()) {
+        throw missing(store, later.index(), moment);
       }
     }
     if (moment.revision().isPresent() && !isReached(moment)) {
@@ -110,10 +117,10 @@ final class PastState implements AutoCloseable {
   }
 
   /** Entries between two backups were never archived: behind them only the later backup helps. */
-  private UnusableBackupException missing(BackupStore store, ArchivedLog next, Moment moment) {
+  private UnusableBackupException missing(BackupStore store, long next, Moment moment) {
     return new UnusableBackupException(
         "%s cannot be reached: %s has no log between revision %d%s and entry %d"
-            .formatted(moment, store.describe(), state.revision(), when(), next.first()));
+            .formatted(moment, store.describe(), state.revision(), when(), next));
   }
 
   private String when() {

@@ -39,7 +39,8 @@ final class ReadBackupCommand implements Callable<Integer> {
       names = "--backup",
       paramLabel = "NAME",
       required = true,
-      description = "Name of a backup of the cluster, with its folder.")
+      description =
+          "Name of a backup, with its folder. With --time or --revision the folder is enough.")
   private String backup;
 
   @Option(

@@ -45,7 +45,7 @@ final class Restoration {
    */
   boolean bring(String name, URI member, AdminRequest.Restore request, Pace pace)
       throws IOException, InterruptedException {
-    NodeStatus status = calls.get(member, "/admin/status", NodeStatus.class);
+    NodeStatus status = calls.status(member);
     if (status.clusterId().equals(Optional.of(request.clusterId()))) {
       return true;
     }

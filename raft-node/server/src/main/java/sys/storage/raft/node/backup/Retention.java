@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import sys.storage.raft.node.backup.store.BackupStore;
 
 /**
@@ -34,11 +33,10 @@ record Retention(int last, int days) {
     if (isForEver()) {
       return List.of();
     }
-    var found = new ArrayList<Manifest>();
-    for (String file : store.list(newest.name().substring(0, newest.name().indexOf('/')))) {
-      Optional<Manifest> one = Manifest.isOne(file) ? Manifest.read(store, file) : Optional.empty();
-      one.filter(it -> it.scheduled() && !it.name().equals(newest.name())).ifPresent(found::add);
-    }
+    List<Manifest> found =
+        Manifest.list(store, newest.name().substring(0, newest.name().indexOf('/'))).stream()
+            .filter(it -> it.scheduled() && !it.name().equals(newest.name()))
+            .toList();
     var gone = new ArrayList<String>();
     for (Manifest one : expired(found, newest.taken())) {
       // The data first: where this ends halfway, the next run finds the record and goes on.

@@ -13,7 +13,6 @@ import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Notice;
 import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.core.RaftCore;
-import sys.storage.raft.core.log.LogReader;
 import sys.storage.raft.node.admin.StatusView;
 import sys.storage.raft.node.member.MemberListener;
 import sys.storage.raft.node.member.RaftNode;
@@ -84,11 +83,6 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
   /** The last entries of the log now. */
   public List<LogLine> log() {
     return sight(new LastEntries()).log().stream().map(entry -> entry.line().withoutKey()).toList();
-  }
-
-  /** What is durable of the log; empty while there is no member. Any thread may read it. */
-  public Optional<LogReader> durableLog() {
-    return running.map(member -> member.storage.log());
   }
 
   @Override

@@ -97,6 +97,13 @@ public final class NodeMetrics {
     return registry;
   }
 
+  /** Exports the progress of the log archive, in seconds since 1970. */
+  public void watchArchive(Supplier<Number> archivedUntil) {
+    Gauge.builder("raft.archived.until.timestamp.seconds", archivedUntil)
+        .description("The log archive has all writes before this time; 0 if it never read here")
+        .register(registry);
+  }
+
   private Counter counter(String name, String description) {
     return Counter.builder(name).description(description).register(registry);
   }

@@ -14,19 +14,21 @@ import sys.storage.raft.node.storage.WriteResult;
 /**
  * Counts and logs what the member does.
  *
- * @param onlookers hear of it as well
+ * @param listeners get the same calls
  */
 public record Telemetry(
-    NodeMetrics metrics, NoticeLog log, Violations violations, MemberListener onlookers)
+    NodeMetrics metrics, NoticeLog log, Violations violations, List<MemberListener> listeners)
     implements MemberListener {
 
-  public Telemetry(NodeMetrics metrics, Violations violations, MemberListener onlookers) {
-    this(metrics, new NoticeLog(), violations, onlookers);
+  public Telemetry(NodeMetrics metrics, Violations violations, List<MemberListener> listeners) {
+    this(metrics, new NoticeLog(), violations, listeners);
   }
 
   @Override
   public void started(RaftCore core, NodeStorage storage) {
-    onlookers.started(core, storage);
+    for (MemberListener listener : listeners) {
+      listener.started(core, storage);
+    }
   }
 
   @Override
@@ -38,12 +40,16 @@ public record Telemetry(
         violations.report(text);
       }
     }
-    onlookers.turned(events, effects);
+    for (MemberListener listener : listeners) {
+      listener.turned(events, effects);
+    }
   }
 
   @Override
   public void written(List<PersistBatch> batches, WriteResult result, long nanos) {
     metrics.logWritten(nanos);
-    onlookers.written(batches, result, nanos);
+    for (MemberListener listener : listeners) {
+      listener.written(batches, result, nanos);
+    }
   }
 }

@@ -77,7 +77,7 @@ public final class ArchiveProbe implements AutoCloseable {
   }
 
   private StateHash at(Moment moment) throws IOException, InterruptedException {
-    try (PastState past = PastState.at(store, FOLDER + "/any", moment, directory)) {
+    try (PastState past = PastState.at(store, FOLDER, moment, directory)) {
       return past.state().hash();
     }
   }

@@ -45,6 +45,12 @@ public final class RunningArchive implements AutoCloseable {
     return archive.position();
   }
 
+  /** Reads once, and writes only if that fails. Returns the last entry that was read. */
+  public long poll() throws IOException, InterruptedException {
+    var unused = archive.work();
+    return archive.position();
+  }
+
   @Override
   public void close() throws IOException {
     calls.close();

@@ -22,7 +22,12 @@ final class ConditionsTest {
   /** Where reasons are spelled. */
   private static final List<String> PLACES =
       List.of(
-          "report", "plan", "observe/PodProblem.java", "observe/Records.java", "act/Executor.java");
+          "report",
+          "plan",
+          "backup/LogArchive.java",
+          "observe/PodProblem.java",
+          "observe/Records.java",
+          "act/Executor.java");
 
   private static final Pattern WORD = Pattern.compile("\"((?:[A-Z][a-z]+)+)\"");
 

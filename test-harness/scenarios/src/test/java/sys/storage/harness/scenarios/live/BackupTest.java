@@ -181,7 +181,7 @@ class BackupTest {
     var restored = new TestCluster(laboratory, "retold");
     clusters.afterwards(restored::close);
     String source =
-        "  restoreFrom: {time: \"%s\", name: %s/any, destination: {persistentVolumeClaim: {claimName: told}}}\n"
+        "  restoreFrom: {time: \"%s\", name: %s, destination: {persistentVolumeClaim: {claimName: told}}}\n"
             .formatted(between, folder);
     restored.cluster().create(laboratory.parse(Definition.of("retold", 3) + source));
     restored.awaitReady(3);
