@@ -15,11 +15,13 @@ watchNamespaces: []
 # Needs the Prometheus operator: what it scrapes, alerts, and dashboards for the Grafana beside it.
 monitoring:
   enabled: false
-  # Of PodMonitors and PrometheusRule. kube-prometheus-stack takes those with the name of its own release.
+  # Web address of your copy of the folder docs/. The runbook_url of each alert begins with it.
+  docsUrl: ""
+  # Labels of the PodMonitors and the PrometheusRule. kube-prometheus-stack selects by the name of its own release.
   labels:
     release: kube-prometheus-stack
 
-# Of the operator's log: text, or json, an object a line. Members: RAFT_LOG_FORMAT in spec.env of their RaftCluster.
+# Log format of the operator: text, or json with one object per line. For members, set RAFT_LOG_FORMAT in spec.env.
 logFormat: text
 
 serviceAccount:

@@ -16,6 +16,7 @@ spec:
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has had no leader for a minute: nothing can be written"
             runbook: docs/troubleshooting.md#raftnoleader
+            runbook_url: docs/troubleshooting.md#raftnoleader
         - alert: RaftQuorumLost
           # Where no member answers, the number of voters is the last that was known.
           expr: >-
@@ -27,6 +28,7 @@ spec:
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has {{ $value }} voters, and half of them or more do not answer"
             runbook: docs/troubleshooting.md#raftquorumlost
+            runbook_url: docs/troubleshooting.md#raftquorumlost
         - alert: RaftMemberLags
           expr: max by (namespace, raftcluster, peer) (raft_peer_lag) > 10000
           for: 10m
@@ -34,12 +36,14 @@ spec:
           annotations:
             summary: "{{ $labels.peer }} in {{ $labels.namespace }} is {{ $value }} entries behind its leader"
             runbook: docs/troubleshooting.md#raftmemberlags
+            runbook_url: docs/troubleshooting.md#raftmemberlags
         - alert: RaftFull
           expr: max by (namespace, raftcluster, pod) (raft_full) == 1
           labels: {severity: critical}
           annotations:
             summary: "{{ $labels.pod }} in {{ $labels.namespace }} takes no new data: its disk or its memory is full"
             runbook: docs/troubleshooting.md#raftfull
+            runbook_url: docs/troubleshooting.md#raftfull
         - alert: RaftFillsUp
           expr: predict_linear(raft_room_bytes[1h], 6 * 3600) < 0 and raft_room_bytes > 0
           for: 30m
@@ -47,6 +51,7 @@ spec:
           annotations:
             summary: "{{ $labels.pod }} in {{ $labels.namespace }} has no {{ $labels.resource }} left in six hours, at the pace of the last one"
             runbook: docs/troubleshooting.md#raftfillsup
+            runbook_url: docs/troubleshooting.md#raftfillsup
         - alert: RaftSlowDisk
           expr: >-
             histogram_quantile(0.99, sum by (namespace, raftcluster, pod, le) (rate(raft_log_write_seconds_bucket[5m]))) > 0.1
@@ -55,12 +60,14 @@ spec:
           annotations:
             summary: "One in a hundred writes of {{ $labels.pod }} in {{ $labels.namespace }} takes {{ $value | humanizeDuration }} to be on disk"
             runbook: docs/troubleshooting.md#raftslowdisk
+            runbook_url: docs/troubleshooting.md#raftslowdisk
         - alert: RaftManyElections
           expr: sum by (namespace, raftcluster) (increase(raft_leader_elections_total[15m])) > 5
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} had {{ $value | humanize }} leaders in a quarter of an hour"
             runbook: docs/troubleshooting.md#raftmanyelections
+            runbook_url: docs/troubleshooting.md#raftmanyelections
         - alert: RaftChangeStuck
           expr: max by (namespace, raftcluster) (raft_joint) == 1
           for: 10m
@@ -68,6 +75,7 @@ spec:
           annotations:
             summary: "The membership change of {{ $labels.namespace }}/{{ $labels.raftcluster }} has been joint for ten minutes"
             runbook: docs/troubleshooting.md#raftchangestuck
+            runbook_url: docs/troubleshooting.md#raftchangestuck
         - alert: RaftCertificateRunsOut
           expr: min by (namespace, raftcluster, pod) (raft_tls_certificate_not_after_seconds) - time() < 14 * 86400
           for: 10m
@@ -75,18 +83,21 @@ spec:
           annotations:
             summary: "The certificate of {{ $labels.pod }} in {{ $labels.namespace }} runs out in {{ $value | humanizeDuration }}"
             runbook: docs/troubleshooting.md#raftcertificaterunsout
+            runbook_url: docs/troubleshooting.md#raftcertificaterunsout
         - alert: RaftUnsafeMode
           expr: max by (namespace, raftcluster, mode) (raft_unsafe) == 1
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} runs in the mode {{ $labels.mode }}, which loses acknowledged writes"
             runbook: docs/troubleshooting.md#raftunsafemode
+            runbook_url: docs/troubleshooting.md#raftunsafemode
         - alert: RaftImpossibleState
           expr: sum by (namespace, raftcluster, pod) (raft_violations_total) > 0
           labels: {severity: critical}
           annotations:
             summary: "{{ $labels.pod }} in {{ $labels.namespace }} has seen what must never be"
             runbook: docs/troubleshooting.md#raftimpossiblestate
+            runbook_url: docs/troubleshooting.md#raftimpossiblestate
         - alert: RaftOperatorFails
           expr: sum by (namespace, action) (increase(raftcluster_operator_actions_total{outcome="failed"}[5m])) > 0
           for: 10m
@@ -94,6 +105,7 @@ spec:
           annotations:
             summary: "The operator fails again and again at {{ $labels.action }}"
             runbook: docs/troubleshooting.md#raftoperatorfails
+            runbook_url: docs/troubleshooting.md#raftoperatorfails
         - alert: RaftBackupOverdue
           expr: time() - max by (namespace, raftcluster) (raftcluster_backup_due_timestamp_seconds) > 3600
           for: 10m
@@ -101,6 +113,7 @@ spec:
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has no good backup since one was due, {{ $value | humanizeDuration }} ago"
             runbook: docs/troubleshooting.md#raftbackupoverdue
+            runbook_url: docs/troubleshooting.md#raftbackupoverdue
         - alert: RaftBackupNotVerified
           expr: max by (namespace, raftcluster) (raftcluster_backup_verified) == 0
           for: 10m
@@ -108,6 +121,7 @@ spec:
           annotations:
             summary: "The newest drill of {{ $labels.namespace }}/{{ $labels.raftcluster }} has not restored a backup"
             runbook: docs/troubleshooting.md#raftbackupnotverified
+            runbook_url: docs/troubleshooting.md#raftbackupnotverified
         - alert: RaftDrillOverdue
           expr: time() - max by (namespace, raftcluster) (raftcluster_drill_due_timestamp_seconds) > 6 * 3600
           for: 10m
@@ -115,3 +129,4 @@ spec:
           annotations:
             summary: "No backup of {{ $labels.namespace }}/{{ $labels.raftcluster }} was restored on trial, which was due {{ $value | humanizeDuration }} ago"
             runbook: docs/troubleshooting.md#raftdrilloverdue
+            runbook_url: docs/troubleshooting.md#raftdrilloverdue

@@ -1,6 +1,7 @@
 {{- if .Values.monitoring.enabled }}
+{{- $docs := .Values.monitoring.docsUrl | default "docs" | trimSuffix "/" }}
 {{- range $file := list "monitoring/podmonitors.yaml" "monitoring/rules.yaml" }}
-{{- range $document := splitList "\n---\n" ($.Files.Get $file) }}
+{{- range $document := splitList "\n---\n" ($.Files.Get $file | replace "runbook_url: docs/" (printf "runbook_url: %s/" $docs)) }}
 {{- $labels := dict "metadata" (dict "labels" $.Values.monitoring.labels) }}
 ---
 {{ mustMergeOverwrite (fromYaml $document) $labels | toYaml }}

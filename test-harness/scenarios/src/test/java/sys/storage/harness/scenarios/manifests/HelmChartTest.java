@@ -21,7 +21,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,32 @@ class HelmChartTest {
         .hasSize(2);
     assertThat(only(ConfigMap.class, chart).getData())
         .containsOnlyKeys("cluster.json", "operator.json");
+  }
+
+  @Test
+  void eachAlertLinksToItsSectionInTheUsersCopyOfTheManual() {
+    String yaml =
+        template()
+            .set("monitoring.enabled", "true")
+            .set("monitoring.docsUrl", "https://example.com/docs/")
+            .call();
+    List<String> alerts =
+        Pattern.compile("alert: (\\w+)")
+            .matcher(yaml)
+            .results()
+            .map(found -> found.group(1))
+            .toList();
+
+    assertThat(alerts)
+        .isNotEmpty()
+        .allSatisfy(
+            alert -> {
+              assertThat(yaml)
+                  .contains(
+                      "runbook_url: https://example.com/docs/troubleshooting.md#"
+                          + alert.toLowerCase(Locale.ROOT));
+              assertThat(read(ROOT.resolve("docs/troubleshooting.md"))).contains("# " + alert);
+            });
   }
 
   /** kube-prometheus-stack takes only what has the name of its own release. */
