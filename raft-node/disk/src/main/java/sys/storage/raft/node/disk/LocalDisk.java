@@ -102,7 +102,10 @@ public final class LocalDisk implements Disk {
 
   @Override
   public long usableBytes(Path directory) throws IOException {
-    return Files.getFileStore(directory).getUsableSpace();
+    // A FileStore reads the whole mount table, but only a FileStore tells an error from a full
+    // disk.
+    long bytes = directory.toFile().getUsableSpace();
+    return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
   }
 
   @Override

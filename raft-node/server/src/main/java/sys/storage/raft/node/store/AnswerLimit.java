@@ -4,6 +4,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import sys.storage.raft.node.member.Uncaught;
 
 /**
@@ -14,22 +15,20 @@ final class AnswerLimit implements AutoCloseable {
 
   private static final long LOOK_INTERVAL_MILLIS = 200;
 
-  /** While no answer is awaited, the thread rests for this share of the limit. */
-  private static final int IDLE_SHARE = 5;
-
   private record Awaited(long sinceNanos, CompletableFuture<?> answer) {}
 
   private final long limitNanos;
-  private final long idleMillis;
+
   private final Queue<Awaited> awaited = new ConcurrentLinkedQueue<>();
   private final Thread watcher;
+  private volatile boolean parked;
 
   /**
    * @param limitMillis after which an answer fails with a {@link TimeoutException}
    */
   AnswerLimit(long limitMillis) {
     this.limitNanos = limitMillis * 1_000_000;
-    this.idleMillis = limitMillis / IDLE_SHARE;
+
     this.watcher = Thread.ofVirtual().name("answer-limit").start(Uncaught.reporting(this::look));
   }
 
@@ -39,17 +38,30 @@ final class AnswerLimit implements AutoCloseable {
       return;
     }
     awaited.add(new Awaited(System.nanoTime(), answer));
+    if (parked) {
+      LockSupport.unpark(watcher);
+    }
   }
 
   private void look() {
     try {
       while (true) {
-        Thread.sleep(awaited.isEmpty() ? idleMillis : LOOK_INTERVAL_MILLIS);
+        Thread.sleep(LOOK_INTERVAL_MILLIS);
+        parkIfIdle();
         awaited.removeIf(one -> one.answer().isDone() || isTooLate(one));
       }
     } catch (InterruptedException e) {
       // The port closes.
     }
+  }
+
+  /** The flag is set before the queue is read, so that no new answer goes unnoticed. */
+  private void parkIfIdle() {
+    parked = true;
+    if (awaited.isEmpty()) {
+      LockSupport.park(this);
+    }
+    parked = false;
   }
 
   private boolean isTooLate(Awaited one) {
