@@ -49,7 +49,7 @@ final class Ordinary {
     terminal.line(
         String.format(
             Locale.ROOT,
-            "  %-72s %,8.1f %-2s  etcd %,8.1f %-2s  %.2f times",
+            "  %-72s %,9.2f %-2s  etcd %,9.2f %-2s  %.2f times",
             ours.name(),
             ours.value(),
             ours.unit(),

@@ -10,8 +10,10 @@ import sys.storage.harness.scenarios.laboratory.BackgroundProcess;
  *
  * @param store its name
  * @param addresses of the ports for such clients, the leader's first
+ * @param httpPut a write at the leader without gRPC
  */
-record EtcdMembers(String store, List<URI> addresses, List<BackgroundProcess> processes) {
+record EtcdMembers(
+    String store, List<URI> addresses, HttpPut httpPut, List<BackgroundProcess> processes) {
 
   /** Processor time of all members since they started. */
   long processorNanos() {

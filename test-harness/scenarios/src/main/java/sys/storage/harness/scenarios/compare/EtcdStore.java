@@ -1,5 +1,7 @@
 package sys.storage.harness.scenarios.compare;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -13,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +53,8 @@ final class EtcdStore implements HttpStore {
     this.launcher = new Launcher(home);
   }
 
-  /** Returns when one of them leads. */
-  void start() throws IOException {
+  @Override
+  public void start() throws IOException {
     home.create();
     List<Integer> ports = IntStream.range(0, 2 * MEMBERS).mapToObj(_ -> FreePorts.next()).toList();
     List<String> peers =
@@ -107,12 +110,17 @@ final class EtcdStore implements HttpStore {
     }
   }
 
-  EtcdMembers members() {
+  @Override
+  public EtcdMembers members() {
     List<Member> leaderFirst = new ArrayList<>(members);
     leaderFirst.sort(Comparator.comparing(member -> !leader.filter(member::equals).isPresent()));
     return new EtcdMembers(
         name(),
         leaderFirst.stream().map(Member::client).toList(),
+        new HttpPut(
+            "POST",
+            leaderFirst.getFirst().client().resolve("/v3/kv/put"),
+            "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(KEY), base64(VALUE))),
         leaderFirst.stream().map(Member::process).toList());
   }
 
@@ -182,5 +190,9 @@ final class EtcdStore implements HttpStore {
 
   private static String address(int port) {
     return "http://127.0.0.1:" + port;
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
   }
 }

@@ -1,5 +1,6 @@
 package sys.storage.harness.scenarios.compare;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -15,4 +16,9 @@ interface HttpStore extends Store {
    * @param body file with the body
    */
   List<String> request(Access access, Path body);
+
+  /** Starts the members, and returns when one of them leads. */
+  void start() throws IOException;
+
+  EtcdMembers members();
 }

@@ -3,8 +3,10 @@ package sys.storage.harness.scenarios.compare;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import sys.storage.harness.scenarios.laboratory.LabHome;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
@@ -31,23 +33,20 @@ public final class NewClusters implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** Starts a cluster of this project, uses it, and removes it. */
+  /** Starts clusters of this project, uses them, and removes them. */
   public List<Figure> useOurs(Duration steady, Duration length)
       throws IOException, InterruptedException {
-    try (var store =
-        begin(new RaftStore(node, new LabHome(directory.resolve("new-raftcluster"))))) {
-      store.start();
-      return use(store.members(), steady, length);
-    }
+    return use(
+        () -> new RaftStore(node, new LabHome(directory.resolve("new-raftcluster"))),
+        steady,
+        length);
   }
 
-  /** The same with etcd. */
+  /** Starts clusters of etcd, uses them, and removes them. */
   public List<Figure> useEtcd(Duration steady, Duration length)
       throws IOException, InterruptedException {
-    try (var store = begin(new EtcdStore(etcd, new LabHome(directory.resolve("new-etcd"))))) {
-      store.start();
-      return use(store.members(), steady, length);
-    }
+    return use(
+        () -> new EtcdStore(etcd, new LabHome(directory.resolve("new-etcd"))), steady, length);
   }
 
   private synchronized <T extends Store> T begin(T store) {
@@ -58,11 +57,24 @@ public final class NewClusters implements AutoCloseable {
     return store;
   }
 
-  private static List<Figure> use(EtcdMembers members, Duration steady, Duration length)
-      throws InterruptedException {
-    try (var use = new OrdinaryUse(members)) {
-      return use.measure(steady, length);
+  /** Each API gets a cluster of its own, so that the other API has not warmed it up. */
+  private List<Figure> use(Supplier<HttpStore> stores, Duration steady, Duration length)
+      throws IOException, InterruptedException {
+    var figures = new ArrayList<Figure>();
+    try (HttpStore store = begin(stores.get());
+        OrdinaryUse use = start(store)) {
+      figures.addAll(use.measure(steady, length));
     }
+    try (HttpStore store = begin(stores.get());
+        OrdinaryUse use = start(store)) {
+      figures.addAll(use.measureHttp());
+    }
+    return figures;
+  }
+
+  private static OrdinaryUse start(HttpStore store) throws IOException {
+    store.start();
+    return new OrdinaryUse(store.members());
   }
 
   /** Ends the cluster that runs. Any thread may call. */

@@ -6,8 +6,14 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
@@ -20,6 +26,8 @@ final class OrdinaryUse implements AutoCloseable {
 
   private static final int FIRST_WRITES = 1_000;
   private static final int WRITES_PER_SECOND = 50;
+  private static final int MANY_WRITES = 10_000;
+  private static final int IN_FLIGHT = 64;
   private static final int KEYS = 100;
   private static final Duration REST = Duration.ofSeconds(5);
 
@@ -40,33 +48,60 @@ final class OrdinaryUse implements AutoCloseable {
   }
 
   /**
-   * Measures a cluster that nobody has used yet.
+   * Measures a cluster that has had no requests yet.
    *
    * @param steady for how long a few requests a second are made
    * @param length of the parts of it that are measured: the first one and the last one
    */
   List<Figure> measure(Duration steady, Duration length) throws InterruptedException {
-    first();
+    add("memory of an empty member", "MB", members.residentBytes() / 1e6);
+    IntConsumer atLeader = number -> put(channels.getFirst(), number);
+    burst("first 1,000 writes", FIRST_WRITES, 1, atLeader);
     steady(length, "at first");
     write(steady.minus(length.multipliedBy(2)));
     steady(length, "after %d s".formatted(steady.minus(length).toSeconds()));
     idle(length);
+    burst("10,000 writes at the leader, 64 in flight", MANY_WRITES, IN_FLIGHT, atLeader);
+    burst("1,000 writes after those", FIRST_WRITES, 1, atLeader);
+    burst(
+        "10,000 writes at a follower, 64 in flight",
+        MANY_WRITES,
+        IN_FLIGHT,
+        number -> put(channels.getLast(), number));
     return List.copyOf(figures);
   }
 
-  /** One after the other, at the leader. */
-  private void first() {
+  /** Measures the first writes by HTTP, on a cluster that has had no requests yet. */
+  List<Figure> measureHttp() {
+    IntConsumer write = _ -> members.httpPut().send();
+    burst("HTTP: first 1,000 writes", FIRST_WRITES, 1, write);
+    // The JDK keeps no more than five idle connections to one server.
+    burst("HTTP: 10,000 writes, 5 in flight", MANY_WRITES, 5, write);
+    burst("HTTP: 1,000 writes after those", FIRST_WRITES, 1, write);
+    return List.copyOf(figures);
+  }
+
+  /** Each client sends its next write as soon as the last one is answered. */
+  private void burst(String name, int writes, int clients, IntConsumer write) {
+    var next = new AtomicInteger();
+    Runnable client =
+        () ->
+            IntStream.generate(next::getAndIncrement)
+                .takeWhile(number -> number < writes)
+                .forEach(write);
     long processor = members.processorNanos();
     long begin = System.nanoTime();
-    for (int number = 0; number < FIRST_WRITES; number++) {
-      put(channels.getFirst(), number);
+    try (var threads = Executors.newFixedThreadPool(clients)) {
+      Stream.generate(() -> CompletableFuture.runAsync(client, threads))
+          .limit(clients)
+          .toList()
+          .forEach(CompletableFuture::join);
     }
-    double seconds = (System.nanoTime() - begin) / 1e9;
-    add("first %,d writes, a second".formatted(FIRST_WRITES), "", FIRST_WRITES / seconds);
+    add(name + ", a second", "", writes * 1e9 / (System.nanoTime() - begin));
     add(
-        "first %,d writes, processor time for each".formatted(FIRST_WRITES),
+        name + ", processor time for each",
         "ms",
-        (members.processorNanos() - processor) / 1e6 / FIRST_WRITES);
+        (members.processorNanos() - processor) / 1e6 / writes);
   }
 
   private void steady(Duration length, String when) {

@@ -24,7 +24,8 @@ final class RaftStore implements HttpStore {
     this.members = new LocalMembers(List.of(node.toString()), home);
   }
 
-  void start() throws IOException {
+  @Override
+  public void start() throws IOException {
     nodes = members.start(Map.of());
   }
 
@@ -33,10 +34,12 @@ final class RaftStore implements HttpStore {
   }
 
   /** The first one leads. */
-  EtcdMembers members() {
+  @Override
+  public EtcdMembers members() {
     return new EtcdMembers(
         name(),
         nodes.stream().map(LocalMembers.Node::etcd).toList(),
+        new HttpPut("PUT", leader().resolve("/kv/" + KEY), "{\"value\":\"%s\"}".formatted(VALUE)),
         nodes.stream().map(LocalMembers.Node::process).toList());
   }
 
