@@ -47,7 +47,7 @@ public final class CounterexampleSvg {
     var svg = new Svg(width, height, " font-family=\"sans-serif\" font-size=\"12\"");
     svg.raw(
         """
-        <defs><linearGradient id="fade"><stop offset="0" stop-color="#c9a24b"/><stop offset="1" stop-color="#c9a24b" stop-opacity="0.05"/></linearGradient></defs>
+        <defs><linearGradient id="fade"><stop offset="0" stop-color="var(--yellow)"/><stop offset="1" stop-color="var(--yellow)" stop-opacity="0.05"/></linearGradient></defs>
         <text x="8" y="18" font-weight="bold">not linearizable: %s</text>\
         """
             .formatted(Svg.escaped(String.valueOf(violation.partition()))));
@@ -55,7 +55,7 @@ public final class CounterexampleSvg {
       int y = TOP + lane * LANE + LANE / 2;
       svg.raw(
           """
-          <line x1="%d" x2="%d" y1="%d" y2="%d" stroke="#ddd"/><text x="%d" y="%d" text-anchor="end" fill="#666">%s</text>\
+          <line x1="%d" x2="%d" y1="%d" y2="%d" stroke="var(--line)"/><text x="%d" y="%d" text-anchor="end" fill="var(--faint)">%s</text>\
           """
               .formatted(LEFT, width - 8, y, y, LEFT - 8, y + 4, Svg.escaped(clients.get(lane))));
     }
@@ -65,7 +65,7 @@ public final class CounterexampleSvg {
       String colour =
           operation.isInfo()
               ? "url(#fade)"
-              : blocked.contains(operation.id()) ? "#c0392b" : "#4878a8";
+              : blocked.contains(operation.id()) ? "var(--bad)" : "var(--blue)";
       int y = TOP + clients.indexOf(operation.client()) * LANE + 8;
       svg.raw(
           """
@@ -79,7 +79,7 @@ public final class CounterexampleSvg {
                   colour,
                   from + 6,
                   y + 18,
-                  operation.isInfo() ? "#222" : "#fff",
+                  operation.isInfo() ? "var(--text)" : "var(--back)",
                   Svg.escaped(model.describe(operation.input(), operation.output()))));
     }
     return svg.end();

@@ -1,9 +1,5 @@
 package sys.storage.harness.linearizability.picture;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,7 +60,10 @@ public final class HistoryPage {
     String data = new HistoryPage().json(title, model, history, verdict, annotations);
     // The data stand in a script element: without angle brackets no text in them can end it.
     String harmless = data.replace("<", "\\u003c").replace(">", "\\u003e");
-    return template().replace("@SECTIONS@", sections).replace("@DATA@", harmless);
+    return Resources.read("page.html")
+        .replace("@PALETTE@", Resources.PALETTE)
+        .replace("@SECTIONS@", sections)
+        .replace("@DATA@", harmless);
   }
 
   private <S, I, O> String json(
@@ -145,16 +144,5 @@ public final class HistoryPage {
 
   private static <I, O> String text(Model<?, I, O> model, Operation<I, O> operation) {
     return model.describe(operation.input(), operation.output());
-  }
-
-  private static String template() {
-    try (InputStream page = HistoryPage.class.getResourceAsStream("page.html")) {
-      if (page == null) {
-        throw new IllegalStateException("the module lacks its resource page.html");
-      }
-      return new String(page.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

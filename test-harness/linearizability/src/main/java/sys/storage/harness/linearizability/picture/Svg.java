@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * Writes an SVG document, one element after the other. A style is the names of classes, apart by
- * spaces.
+ * spaces. Every document defines the colours of {@code palette.css}, such as {@code var(--good)}.
  */
 public final class Svg {
 
@@ -24,6 +24,7 @@ public final class Svg {
     raw(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" role=\"img\"%s>"
             .formatted((long) Math.ceil(width), (long) Math.ceil(height), more));
+    raw("<style>\n" + Resources.PALETTE + "</style>");
   }
 
   /** An element as it is. */

@@ -20,7 +20,7 @@ import sys.storage.harness.linearizability.verdict.Verdict;
 
 class CounterexampleSvgTest {
 
-  private static final String BLOCKED = "#c0392b";
+  private static final String BLOCKED = "var(--bad)";
   private static final String FADING = "url(#fade)";
 
   /** A write whose fate is unknown is seen by one read, and not by the next. */

@@ -26,10 +26,7 @@ public final class Picture {
   private static final int BUCKETS = 220;
   private static final String CSS =
       """
-      .writes { fill: #1f883d } .step { fill: #ddf4ff; stroke: #0969da }
-      @media (prefers-color-scheme: dark) {
-        .writes { fill: #3fb950 } .step { fill: #0c2d6b; stroke: #388bfd }
-      }
+      .writes { fill: var(--good) } .step { fill: var(--panel); stroke: var(--blue) }
       """;
 
   private final Window load;

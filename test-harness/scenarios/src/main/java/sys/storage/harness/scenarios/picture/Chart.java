@@ -8,25 +8,17 @@ public final class Chart {
   /** Style of text and axes. */
   public static final String CSS =
       """
-      svg { font: 12px system-ui, sans-serif; fill: #24292f }
-      .faint { fill: #6e7781 } .line { stroke: #d0d7de }
+      svg { font: 12px system-ui, sans-serif; fill: var(--text) }
+      .faint { fill: var(--faint) } .line { stroke: var(--line) }
       .middle { text-anchor: middle } .end { text-anchor: end }
-      @media (prefers-color-scheme: dark) {
-        svg { fill: #e6edf3 } .faint { fill: #8b949e } .line { stroke: #30363d }
-      }
       """;
 
   private static final String SERIES =
       """
-      .title { font-weight: 600; font-size: 14px } .range { stroke: #24292f }
-      .s0 { fill: #0969da; stroke: #0969da } .s1 { fill: #cf222e; stroke: #cf222e }
-      .s2 { fill: #1a7f37; stroke: #1a7f37 }
+      .title { font-weight: 600; font-size: 14px } .range { stroke: var(--text) }
+      .s0 { fill: var(--blue); stroke: var(--blue) } .s1 { fill: var(--bad); stroke: var(--bad) }
+      .s2 { fill: var(--good); stroke: var(--good) }
       .curve { fill: none; stroke-width: 2 } text { stroke: none }
-      @media (prefers-color-scheme: dark) {
-        .range { stroke: #e6edf3 }
-        .s0 { fill: #58a6ff; stroke: #58a6ff } .s1 { fill: #ff7b72; stroke: #ff7b72 }
-        .s2 { fill: #3fb950; stroke: #3fb950 }
-      }
       """;
 
   static final int WIDTH = 760;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import sys.storage.harness.scenarios.reproduction.Script.Deed;
 
 /**
@@ -60,7 +61,7 @@ final class IdentityReuse implements Schedule {
         script.see(2).lastIndex() == index[0] - 1,
         "2 does not lack exactly the write: its log ends at %d, the write is at %d"
             .formatted(script.see(2).lastIndex(), index[0]));
-    String identity = script.see(1).incarnation();
+    UUID identity = script.see(1).incarnation();
     if (!script.isLeftOut(CUT)) {
       scene.cutAt(HERE, THERE);
     }

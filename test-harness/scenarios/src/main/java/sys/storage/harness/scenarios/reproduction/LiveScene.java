@@ -111,7 +111,7 @@ final class LiveScene implements Scene, AutoCloseable {
   private static Seen seen(NodeStatus status) {
     return new Seen(
         status.state().equals(NodeStatus.BLANK),
-        status.member().incarnation().toString(),
+        status.member().incarnation(),
         status.isLeader(),
         status.term(),
         status.leader().map(Member::name),
@@ -119,9 +119,9 @@ final class LiveScene implements Scene, AutoCloseable {
         status.durableIndex(),
         status.commitIndex(),
         status.configuration().index(),
-        status.configuration().voters().size(),
+        status.configuration().voters(),
+        status.configuration().outgoing(),
         status.configuration().learners().size(),
-        !status.configuration().outgoing().isEmpty(),
         status.violations());
   }
 

@@ -21,6 +21,9 @@ sealed interface Moment {
   /** A member leads. */
   record Leads(long atNanos, String member, long term) implements Moment {}
 
+  /** A member had, or lacked, a majority when a client asked it during a cut. */
+  record Counted(long atNanos, String member, Majority majority) implements Moment {}
+
   /** A client was answered by a member. */
   record Answered(long atNanos, String member, String text, boolean success) implements Moment {}
 

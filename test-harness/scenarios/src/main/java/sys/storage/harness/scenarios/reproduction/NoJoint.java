@@ -76,7 +76,7 @@ final class NoJoint implements Schedule {
         () -> scene.dropEntries(2, HERE),
         () -> {
           Seen two = script.see(2);
-          boolean appended = unsafe ? two.voters() == 5 : two.joint();
+          boolean appended = unsafe ? two.voters().size() == 5 : two.joint();
           if (!appended) {
             return Optional.of("2 has not appended a new configuration");
           }
@@ -89,7 +89,7 @@ final class NoJoint implements Schedule {
         "2 does not lead any more in term " + term);
     for (int member : HERE) {
       script.require(
-          script.see(member).lastIndex() == last && script.see(member).voters() == 3,
+          script.see(member).lastIndex() == last && script.see(member).voters().size() == 3,
           "%s has got an entry after %d".formatted(scene.name(member), last));
     }
     Schedule.cut(script, CUT, HERE, THERE);
@@ -104,7 +104,7 @@ final class NoJoint implements Schedule {
               .filter(
                   seen ->
                       seen.learners() == 2
-                          && seen.voters() == 3
+                          && seen.voters().size() == 3
                           && seen.commitIndex() == seen.lastIndex()
                           && seen.commitIndex() >= seen.configurationIndex())
               .isPresent();

@@ -45,7 +45,9 @@ final class ReportPage {
     html.append(
         paragraph(
             "Time goes down; each column is a member. A red wall stands where no message passes, in"
-                + " either direction; green arrows are votes, grey ones ask for a vote. Distances"
+                + " either direction; green arrows are votes, grey ones ask for a vote. A frame"
+                + " encloses the voters that a member needs a majority of. Full dots are the voters"
+                + " that the member reaches. Distances"
                 + " are not to scale. The times of votes are those of the members' own clocks."));
     html.append(SpaceTime.of(run));
     control.ifPresent(
@@ -54,7 +56,8 @@ final class ReportPage {
           html.append(
               paragraph(
                   "The checker says: %s. %s"
-                      .formatted(safe.kind(), safe.failure().orElse("Nobody lost anything."))));
+                      .formatted(
+                          safe.kind(), safe.failure().orElse("No acknowledged write was lost."))));
           html.append(SpaceTime.of(safe));
         });
     html.append(

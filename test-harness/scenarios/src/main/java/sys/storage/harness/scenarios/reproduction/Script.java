@@ -2,10 +2,12 @@ package sys.storage.harness.scenarios.reproduction;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import sys.storage.raft.client.Member;
 
 /**
  * Plays the steps of a schedule. A step is a deed and the proof that it had its effect; the proof
@@ -99,8 +101,24 @@ final class Script {
     return !scene.within(watch, happens);
   }
 
+  /** Explains the next answer of a member: during a cut, only the voters on its side count. */
+  private void countMajorities(int at) {
+    var side = new HashSet<Member>();
+    for (int member : timeline.sideOf(at)) {
+      scene
+          .look(member)
+          .ifPresent(seen -> side.add(new Member(scene.name(member), seen.incarnation())));
+    }
+    if (!side.isEmpty()) {
+      scene
+          .look(at)
+          .ifPresent(seen -> timeline.counted(scene.name(at), Majority.neededBy(seen, side)));
+    }
+  }
+
   /** A write at one member, in the history. */
   Reply put(int at, String key, String value) {
+    countMajorities(at);
     return timeline.put(scene.name(at), key, value, () -> scene.put(at, key, value));
   }
 
@@ -121,6 +139,7 @@ final class Script {
 
   /** A linearizable read at one member, in the history. */
   Reply get(int at, String key) {
+    countMajorities(at);
     return timeline.get(scene.name(at), key, () -> scene.get(at, key));
   }
 

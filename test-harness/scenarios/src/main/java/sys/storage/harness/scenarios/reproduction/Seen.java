@@ -2,6 +2,8 @@ package sys.storage.harness.scenarios.reproduction;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.Member;
 
 /**
  * What a member says of itself.
@@ -10,11 +12,12 @@ import java.util.Optional;
  * @param incarnation the identity of its disk
  * @param lastIndex last entry of its log, durable or not
  * @param configurationIndex index of the configuration that it goes by
+ * @param outgoing the old voters of a joint configuration
  * @param violations what it saw that must never be
  */
 record Seen(
     boolean blank,
-    String incarnation,
+    UUID incarnation,
     boolean leads,
     long term,
     Optional<String> leader,
@@ -22,12 +25,18 @@ record Seen(
     long durableIndex,
     long commitIndex,
     long configurationIndex,
-    int voters,
+    List<Member> voters,
+    List<Member> outgoing,
     int learners,
-    boolean joint,
     List<String> violations) {
 
   Seen {
+    voters = List.copyOf(voters);
+    outgoing = List.copyOf(outgoing);
     violations = List.copyOf(violations);
+  }
+
+  boolean joint() {
+    return !outgoing.isEmpty();
   }
 }

@@ -3,6 +3,7 @@ package sys.storage.harness.scenarios.reproduction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,16 +30,20 @@ final class SpaceTime {
       """
       <style>
       .space-time text, .space-time circle, .space-time rect { stroke-width: 0 }
-      .space-time .time { fill: #888; text-anchor: end } .space-time .column { stroke: #bbb }
+      .space-time .time { fill: var(--faint); text-anchor: end } .space-time .column { stroke: var(--line) }
       .space-time .middle { text-anchor: middle } .space-time .strong { font-weight: bold }
-      .space-time .step { fill: #222 } .space-time .leads { fill: #7a4fa3; rx: 4px }
-      .space-time .leader { fill: #fff } .space-time .cut { fill: #c0392b; stroke: #c0392b }
-      .space-time .success { fill: #226 } .space-time circle.success { fill: #4878a8 }
-      .space-time .failure { fill: #999 } .space-time circle.failure { fill: #bbb }
-      .space-time .asks { fill: #888; stroke: #888 }
-      .space-time .votes { fill: #2e7d32; stroke: #2e7d32 }
-      .space-time .denies { fill: #c07a1b; stroke: #c07a1b }
-      .space-time .lost { fill: #c0392b; stroke: #c0392b }
+      .space-time .step { fill: var(--text) } .space-time .leads { fill: var(--purple); rx: 4px }
+      .space-time .leader { fill: var(--back) } .space-time .cut { fill: var(--bad); stroke: var(--bad) }
+      .space-time .success { fill: var(--blue) } .space-time circle.success { fill: var(--blue) }
+      .space-time .failure { fill: var(--faint) } .space-time circle.failure { fill: var(--line) }
+      .space-time .asks { fill: var(--faint); stroke: var(--faint) }
+      .space-time .votes { fill: var(--good); stroke: var(--good) }
+      .space-time .denies { fill: var(--orange); stroke: var(--orange) }
+      .space-time .lost { fill: var(--bad); stroke: var(--bad) }
+      .space-time .majority { fill: var(--good); stroke: var(--good) }
+      .space-time .minority { fill: var(--bad); stroke: var(--bad) }
+      .space-time rect.frame { fill-opacity: .12; stroke-width: 1.5; rx: 11px }
+      .space-time circle.absent { fill: var(--back); stroke-width: 1.5 }
       .space-time .arrow { marker-end: url(#head) } .space-time line.votes { stroke-width: 3 }
       .space-time line.lost { stroke-width: 2; stroke-dasharray: 5 4 }
       .space-time line.cut { stroke-width: 4; stroke-dasharray: 9 5; opacity: .55 }
@@ -135,6 +140,25 @@ final class SpaceTime {
         svg.circle(style, x(member), y, NODE_RADIUS);
       }
       case Moment.Ballot ballot -> ballot(ballot, y);
+      case Moment.Counted counted -> majority(counted, y);
+    }
+  }
+
+  /** A frame around the voters, with a full dot for each voter that the member reaches. */
+  private void majority(Moment.Counted counted, int y) {
+    Majority majority = counted.majority();
+    String style = majority.holds() ? "majority" : "minority";
+    label(
+        style + " strong",
+        counted,
+        y,
+        "%s %s reaches %s"
+            .formatted(majority.holds() ? "✓" : "✕", shown(counted.member()), majority.text()));
+    IntSummaryStatistics span = majority.voters().stream().mapToInt(this::x).summaryStatistics();
+    svg.rect(style + " frame", span.getMin() - 18, y - 11, span.getMax() - span.getMin() + 36, 22);
+    for (String voter : majority.voters()) {
+      svg.circle(
+          majority.reached().contains(voter) ? style : style + " absent", x(voter), y, NODE_RADIUS);
     }
   }
 

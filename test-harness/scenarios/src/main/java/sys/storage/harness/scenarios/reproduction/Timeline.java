@@ -4,7 +4,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +24,8 @@ final class Timeline implements Closeable {
   private final HistoryRecorder history;
   private final Consumer<String> told;
   private final List<Moment> moments = new ArrayList<>();
+  private final Map<String, List<Majority>> lastCounted = new HashMap<>();
+  private List<Set<Integer>> sides = List.of();
   private Optional<Note> cut = Optional.empty();
 
   /**
@@ -54,6 +58,7 @@ final class Timeline implements Closeable {
 
   void cut(Scene scene, Set<Integer> left, Set<Integer> right) {
     endCut();
+    sides = List.of(left, right);
     Set<String> here = names(scene, left);
     Set<String> there = names(scene, right);
     cut =
@@ -77,6 +82,7 @@ final class Timeline implements Closeable {
   }
 
   private void endCut() {
+    sides = List.of();
     cut.ifPresent(history::end);
     cut = Optional.empty();
   }
@@ -86,6 +92,23 @@ final class Timeline implements Closeable {
     history.begin("leader", "%s leads term %d".formatted(member, term));
     moments.add(new Moment.Leads(now, member, term));
     tell(now, "%s leads in term %d".formatted(member, term));
+  }
+
+  /** The members on the same side of the cut; empty while the network is whole. */
+  Set<Integer> sideOf(int member) {
+    return sides.stream().filter(side -> side.contains(member)).findFirst().orElse(Set.of());
+  }
+
+  /** Records the majorities of a member, unless they are the same as before. */
+  void counted(String member, List<Majority> majorities) {
+    if (majorities.equals(lastCounted.put(member, majorities))) {
+      return;
+    }
+    for (Majority majority : majorities) {
+      long now = now();
+      moments.add(new Moment.Counted(now, member, majority));
+      tell(now, "%s reaches %s".formatted(member, majority.text()));
+    }
   }
 
   Reply put(String member, String key, String value, Supplier<Reply> call) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -289,7 +290,7 @@ final class ModelCluster implements Scene {
     var fresh = new ModelMember(number);
     fresh.blank = true;
     fresh.foreign = !is("unsafe-identity-reuse");
-    fresh.incarnation = fresh.foreign ? "new" : fresh.incarnation;
+    fresh.incarnation = fresh.foreign ? new UUID(0, 2) : fresh.incarnation;
     fresh.imposed = is("unsafe-identity-reuse") ? Optional.empty() : fresh.imposed;
     members.put(number, fresh);
     dropped.remove(number);

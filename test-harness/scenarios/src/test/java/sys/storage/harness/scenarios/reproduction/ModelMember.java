@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
+import sys.storage.raft.client.Member;
 
 /** A member of the {@link ModelCluster}: its log, and what it believes. */
 final class ModelMember {
@@ -40,6 +42,8 @@ final class ModelMember {
     }
   }
 
+  private static final UUID FIRST_DISK = new UUID(0, 1);
+
   final int number;
   final List<Entry> log = new ArrayList<>();
   final List<String> violations = new ArrayList<>();
@@ -52,7 +56,7 @@ final class ModelMember {
   /** Another incarnation than the configuration names: nobody speaks to it. */
   boolean foreign;
 
-  String incarnation = "first";
+  UUID incarnation = FIRST_DISK;
   Optional<Voters> imposed = Optional.empty();
 
   ModelMember(int number) {
@@ -143,10 +147,14 @@ final class ModelMember {
         log.size(),
         commit,
         configurationIndex(),
-        now.voters().size(),
+        members(now.voters()),
+        members(now.outgoing()),
         now.learners().size(),
-        !now.outgoing().isEmpty(),
         violations);
+  }
+
+  private static List<Member> members(Set<Integer> numbers) {
+    return numbers.stream().map(number -> new Member("demo-" + number, FIRST_DISK)).toList();
   }
 
   private long configurationIndex() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.openqa.selenium.WebElement;
 import sys.storage.harness.scenarios.page.Browser;
 
-/** The report as somebody sees it who opens it. */
+/** The report in a real browser. */
 class ReportPageTest {
 
   @TempDir private Path directory = Path.of("");
@@ -37,7 +38,14 @@ class ReportPageTest {
       assertThat(browser.elements("svg[aria-label='space-time diagram']"))
           .hasSize(2)
           .allMatch(WebElement::isDisplayed);
-      browser.keepScreenshot("report-" + bug);
+      for (boolean dark : List.of(false, true)) {
+        browser.look(1200, 1500, dark);
+        assertThat(browser.element(".space-time text.step").getCssValue("fill"))
+            .isEqualTo(dark ? "rgb(230, 237, 243)" : "rgb(31, 35, 40)");
+        assertThat(browser.element("html").getCssValue("background-color"))
+            .isEqualTo(dark ? "rgba(13, 17, 23, 1)" : "rgba(255, 255, 255, 1)");
+        browser.keepScreenshot("report-" + bug + (dark ? "-dark" : ""));
+      }
     }
   }
 }

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.harness.linearizability.model.KeyValue.Input;
@@ -80,6 +81,25 @@ class ScheduleTest {
   @EnumSource(Bug.class)
   void theSameScheduleIsCleanInSafeMode(Bug bug) throws IOException {
     assertThat(play(bug, false, Optional.empty()).kind()).isEqualTo(RunResult.Kind.CLEAN);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      BUG1 | true  | ✓ 2 reaches 3 of 5 voters, needs 3
+      BUG1 | false | ✕ 2 reaches 1 of 3 voters, needs 2
+      BUG2 | true  | ✓ 2 reaches 3 of 5 voters, needs 3
+      BUG2 | true  | reaches 2 of 3 voters, needs 2
+      BUG2 | false | ✓ 2 reaches 3 of 5 new voters, needs 3
+      BUG2 | false | ✕ 2 reaches 1 of 3 old voters, needs 2
+      BUG3 | true  | ✓ 2 reaches 2 of 3 voters, needs 2
+      BUG3 | false | ✕ 2 reaches 1 of 3 voters, needs 2
+      """)
+  void theDiagramCountsTheMajoritiesThatDecide(Bug bug, boolean unsafe, String count)
+      throws IOException {
+    assertThat(SpaceTime.of(play(bug, unsafe, Optional.empty()))).contains(count);
   }
 
   static Stream<Arguments> preconditions() {

@@ -17,26 +17,26 @@ final class Style {
     var css =
         new StringBuilder(
             """
-            text { font: 10px system-ui, sans-serif; fill: #24292f }
-            .paper { fill: #ffffff }
-            .title { font-size: 15px; font-weight: 600 } .faint { fill: #57606a; font-size: 11px }
+            text { font: 10px system-ui, sans-serif; fill: var(--text) }
+            .paper { fill: var(--back) }
+            .title { font-size: 15px; font-weight: 600 } .faint { fill: var(--faint); font-size: 11px }
             .legend { font-size: 11px } .head { font-size: 12px; font-weight: 600 }
-            .label, .carried { paint-order: stroke; stroke: #ffffff; stroke-width: 3px }
+            .label, .carried { paint-order: stroke; stroke: var(--back); stroke-width: 3px }
             .carried { font-size: 8.5px }
-            .time { fill: #57606a } .step { font: 10px ui-monospace, monospace }
+            .time { fill: var(--faint) } .step { font: 10px ui-monospace, monospace }
             .message { stroke-width: 1.2 } .open { stroke-dasharray: 3 3 }
-            .lost { stroke: #cf222e; stroke-width: 1.8 }
-            .bar { stroke: #57606a; stroke-width: 0.6 }
-            .down { stroke: #cf222e; stroke-width: 1; stroke-dasharray: 2 4 }
-            .joint { fill: #fff1b8; stroke: #d4a72c; stroke-width: 0.5 }
-            .intervention { stroke: #8c959f; stroke-width: 0.6; stroke-dasharray: 1 3 }
-            .touched { fill: #24292f }
-            .operation { stroke: #57606a; stroke-width: 0.6 }
-            .answered { fill: #b6e3ff } .failed { fill: #ffd8b5 } .unanswered { fill: #ffffff }
-            .violation { stroke: #cf222e; stroke-width: 2 }
-            .violated { fill: none; stroke: #cf222e; stroke-width: 3 }
-            .verdict { fill: #ffebe9; stroke: #cf222e }
-            .verdict-text { font-size: 12px; font-weight: 600; fill: #82071e }
+            .lost { stroke: var(--bad); stroke-width: 1.8 }
+            .bar { stroke: var(--faint); stroke-width: 0.6 }
+            .down { stroke: var(--bad); stroke-width: 1; stroke-dasharray: 2 4 }
+            .joint { fill: var(--yellow); fill-opacity: .2; stroke: var(--yellow); stroke-width: 0.5 }
+            .intervention { stroke: var(--faint); stroke-width: 0.6; stroke-dasharray: 1 3 }
+            .touched { fill: var(--text) }
+            .operation { stroke: var(--faint); stroke-width: 0.6 }
+            .answered { fill: var(--blue); fill-opacity: .3 } .failed { fill: var(--orange); fill-opacity: .3 } .unanswered { fill: var(--back) }
+            .violation { stroke: var(--bad); stroke-width: 2 }
+            .violated { fill: none; stroke: var(--bad); stroke-width: 3 }
+            .verdict { fill: var(--panel); stroke: var(--bad) }
+            .verdict-text { font-size: 12px; font-weight: 600; fill: var(--bad) }
             """);
     for (Standing standing : Standing.values()) {
       css.append(".%s { fill: %s }%n".formatted(name(standing), standing.colour()));

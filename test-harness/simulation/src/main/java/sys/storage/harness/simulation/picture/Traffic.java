@@ -2,13 +2,13 @@ package sys.storage.harness.simulation.picture;
 
 /** What a message is about; the colour of its arrow. */
 public enum Traffic {
-  ELECTION("votes", "#bc4c00"),
-  REPLICATION("entries", "#0969da"),
-  SNAPSHOT("snapshot", "#8250df"),
+  ELECTION("votes", "var(--orange)"),
+  REPLICATION("entries", "var(--blue)"),
+  SNAPSHOT("snapshot", "var(--purple)"),
   /** Of these only the first after a change of the sender is drawn. */
-  HEARTBEAT("heartbeats", "#8c959f"),
+  HEARTBEAT("heartbeats", "var(--faint)"),
   /** Leadership handed over, removal announced. */
-  CONTROL("other", "#1b7c83");
+  CONTROL("other", "var(--teal)");
 
   private final String word;
   private final String colour;
