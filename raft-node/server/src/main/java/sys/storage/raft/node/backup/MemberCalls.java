@@ -2,6 +2,7 @@ package sys.storage.raft.node.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -167,7 +168,9 @@ final class MemberCalls implements AutoCloseable {
     } catch (ExecutionException e) {
       tls.ifPresent(node -> node.failed(uri));
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      throw new IOException("%s does not answer: %s".formatted(uri, cause), e);
+      // Jetty's message for an early end is a dump of the whole connection.
+      String why = cause instanceof EOFException ? "the connection was closed" : cause.toString();
+      throw new IOException("%s does not answer: %s".formatted(uri, why), e);
     }
   }
 

@@ -85,7 +85,7 @@ public final class LeavingAnswer extends Response.Wrapper implements Callback {
   @Override
   public void write(boolean last, @Nullable ByteBuffer content, Callback callback) {
     ByteBuffer bytes = content == null ? EMPTY.duplicate() : content;
-    if (last && isWhole(bytes)) {
+    if (isWhole(last, bytes)) {
       super.write(true, bytes, callback);
       return;
     }
@@ -116,9 +116,9 @@ public final class LeavingAnswer extends Response.Wrapper implements Callback {
   }
 
   /** Most answers are small, and written at once: nothing is gained by a copy of them. */
-  private boolean isWhole(ByteBuffer bytes) {
+  private boolean isWhole(boolean last, ByteBuffer bytes) {
     synchronized (lock) {
-      boolean whole = !begun && bytes.remaining() <= PART_BYTES;
+      boolean whole = last && !begun && bytes.remaining() <= PART_BYTES;
       begun = true;
       lastWritten |= whole;
       lastSent |= whole;
