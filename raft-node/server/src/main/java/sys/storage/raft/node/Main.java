@@ -34,7 +34,8 @@ import sys.storage.raft.node.tls.TlsFilesException;
     sortOptions = false,
     footer = {
       "",
-      "Backups of a running cluster: --help of raft-node backup, send-backup and try-backup."
+      "Commands for backups: backup, archive, send-backup, try-backup, read-backup.",
+      "Each has --help."
     },
     subcommands = RestoreCommand.class,
     exitCodeListHeading = "%nExit codes:%n",
@@ -75,6 +76,8 @@ public final class Main implements Callable<Integer> {
 
   /** Runs until a signal stops the process. */
   public static void main(String[] args) {
+    // For the subcommands: by default Logback prints every library's debug lines, secrets included.
+    LogSetup.configure("info", "text");
     CommandLine program = commandLine();
     BackupCommands.addTo(program, args);
     System.exit(program.execute(args));
