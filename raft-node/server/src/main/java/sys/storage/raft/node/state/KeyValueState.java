@@ -43,6 +43,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
           Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES,
+          Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES);
 
   /** From this level on there are leases, and commands of the etcd API. */

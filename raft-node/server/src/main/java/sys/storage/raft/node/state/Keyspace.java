@@ -73,9 +73,7 @@ final class Keyspace implements AutoCloseable {
       return this;
     }
     horizon.setLimits(rules.history(), revision);
-    return rules.usedRevisions() == 0
-        ? this
-        : after(Math.max(rules.usedRevisions(), revision + Rules.LEAST_GAP));
+    return rules.usedRevisions() == 0 ? this : after(rules.lastSkipped(revision));
   }
 
   /**

@@ -20,10 +20,13 @@ public record Rules(int level, StateOptions history, long usedRevisions) {
   /** From this feature level on the log says how much history is kept. */
   public static final int LEVEL = 5;
 
-  /**
-   * So many revisions are left out at least, whatever the clock says that {@link #usedRevisions}
-   * comes from: more than a cluster gives out in hours.
-   */
+  /** From this feature level on, the revisions of a new cluster do not run ahead of the clock. */
+  private static final int LEVEL_OF_CLOCK = 6;
+
+  /** September 2020 in microseconds. A clock that shows an earlier time was never set. */
+  private static final long EARLIEST_CLOCK = 1_600_000_000_000_000L;
+
+  /** Revisions to skip when the clock is wrong: more than a cluster uses in hours. */
   static final long LEAST_GAP = 1_000_000_000;
 
   private static final int BYTES = 1 + 3 * Long.BYTES;
@@ -45,6 +48,21 @@ public record Rules(int level, StateOptions history, long usedRevisions) {
   public static Rules ofNewCluster(StateOptions history, long wallNanos) {
     return new Rules(
         KeyValueState.HIGHEST_FEATURE_LEVEL, history, Math.max(1, wallNanos / NANOS_PER_REVISION));
+  }
+
+  /**
+   * Returns the last revision that a new cluster skips.
+   *
+   * <p>A fixed gap is only for a wrong clock. With a gap that reaches beyond the clock, two
+   * restores of one backup would begin at the same revision.
+   *
+   * @param revision of the data that the cluster is created from
+   */
+  long lastSkipped(long revision) {
+    boolean clockIsPlausible = usedRevisions > Math.max(revision, EARLIEST_CLOCK);
+    return level() >= LEVEL_OF_CLOCK && clockIsPlausible
+        ? usedRevisions
+        : Math.max(usedRevisions, revision + LEAST_GAP);
   }
 
   /** The payload of an entry. */

@@ -107,6 +107,27 @@ class RulesTest {
     }
   }
 
+  @Test
+  void aBackupOfAJustRestoredClusterGetsOtherRevisionsInEachRestore() {
+    for (long minutes = 1; minutes <= 2; minutes++) {
+      long now = MICROS + minutes * 60_000_000;
+      try (var driver = StateDriver.keepingAll()) {
+        driver.goOnBy(NEW_CLUSTER);
+        driver.goOnBy(Rules.ofNewCluster(StateOptions.DEFAULTS, now * 1_000));
+        assertThat(driver.state.revision()).isEqualTo(now);
+      }
+    }
+  }
+
+  @Test
+  void aLogOfLevelFiveReplaysToTheRevisionsThatItsClientsSaw() {
+    try (var driver = StateDriver.keepingAll()) {
+      driver.goOnBy(new Rules(5, StateOptions.DEFAULTS, MICROS));
+      driver.goOnBy(new Rules(5, StateOptions.DEFAULTS, MICROS + 1));
+      assertThat(driver.state.revision()).isEqualTo(MICROS + Rules.LEAST_GAP);
+    }
+  }
+
   /** A clock that is wrong by years must not bring old revisions back. */
   @Test
   void theClockOnlyEverAddsToWhatIsLeftOut() {

@@ -34,6 +34,11 @@ final class StateMutants {
             killedBy("RevisionsAreUsedOnce"),
             server("state.Rules", new CallGives("ofNewCluster", "max", 1L))),
         mutant(
+            "a restored cluster skips revisions beyond the clock",
+            "A second restore of the same backup, minutes later, begins at the same revision.",
+            killedBy("RevisionsAreUsedOnce"),
+            server("state.Rules", new CallGives("lastSkipped", "level", 5))),
+        mutant(
             "a repeated write is answered whoever repeats it",
             "The answer is for those who may write, and a refusal ends with its reason.",
             killedBy("RightsComeFirst"),

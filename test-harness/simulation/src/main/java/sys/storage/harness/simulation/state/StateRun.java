@@ -79,7 +79,9 @@ public final class StateRun {
   private void step() {
     int what = draws.below(100);
     if (what < 4) {
-      execute(Entry.Kind.FEATURE_LEVEL, new Rules(Rules.LEVEL, draws.pick(replicas).settings()));
+      execute(
+          Entry.Kind.FEATURE_LEVEL,
+          new Rules(KeyValueState.HIGHEST_FEATURE_LEVEL, draws.pick(replicas).settings()));
     } else if (what < 10) {
       Replica replica = draws.pick(replicas);
       replica.restore(replica.backup(), settings());
@@ -94,7 +96,8 @@ public final class StateRun {
 
   /** The backup stays: another cluster may be made of it later. */
   private void beginNewCluster(Replica.Backup from) {
-    wallNanos += TimeUnit.SECONDS.toNanos(draws.between(1, 100_000));
+    // Restores that follow each other within minutes are the hard case.
+    wallNanos += TimeUnit.SECONDS.toNanos(draws.between(1, 300));
     replicas.forEach(replica -> replica.restore(from, settings()));
     execute(Entry.Kind.FEATURE_LEVEL, Rules.ofNewCluster(settings(), wallNanos));
     for (Replica replica : replicas) {
