@@ -205,8 +205,8 @@ kubernetes-on-raft: build ## a Kubernetes keeps its objects in a RaftCluster tha
 	@bin/kubernetes-on-raft
 
 .PHONY: test-clients
-test-clients: build ## what clients that others have written do, on a real etcd and on a node: ETCD_BIN=FILE with etcdctl beside it
-	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' bin/test-clients
+test-clients: build ## the tests of etcd's clients, against etcd and against this project: ETCD_BIN=FILE with etcdctl beside it, CLIENTS='patroni jetcd' for some of them
+	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' bin/test-clients $(CLIENTS)
 
 .PHONY: test-etcd
 test-etcd: SEQUENCES = 1000

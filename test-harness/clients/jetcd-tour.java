@@ -70,7 +70,7 @@ final class JetcdTour {
         System.out.println("passed " + step.getKey());
       } catch (Exception | AssertionError failure) {
         passed = false;
-        System.out.println("failed " + step.getKey() + " " + failure);
+        System.out.println("failed " + step.getKey() + ": " + failure);
       }
     }
     keys.delete(bytes(""), DeleteOption.builder().isPrefix(true).build()).join();

@@ -1,0 +1,31 @@
+// Package testserver replaces the package by which the storage tests of Kubernetes start an
+// embedded etcd. The tests then use the store at STORE_ENDPOINT.
+package testserver
+
+import (
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/kubernetes"
+	"go.etcd.io/etcd/server/v3/embed"
+	recorders "k8s.io/apiserver/pkg/storage/testing"
+)
+
+// NewTestConfig skips the calling test: a running store cannot take other settings.
+func NewTestConfig(t testing.TB) *embed.Config {
+	t.Skip("needs a server with settings of its own")
+	return nil
+}
+
+// RunEtcd deletes all keys, because each test expects an empty store.
+func RunEtcd(t testing.TB, _ *embed.Config) *kubernetes.Client {
+	store, err := kubernetes.New(clientv3.Config{Endpoints: []string{os.Getenv("STORE_ENDPOINT")}})
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = store.Close() })
+	_, err = store.KV.Delete(t.Context(), "", clientv3.WithPrefix())
+	require.NoError(t, err)
+	store.KV, store.Kubernetes = recorders.NewKVRecorder(store.KV), recorders.NewKubernetesRecorder(store.Kubernetes)
+	return store
+}

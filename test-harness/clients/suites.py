@@ -1,0 +1,140 @@
+"""Fetches each client with its package manager, and runs its tests against FOLLOWER."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+from stores import FOLLOWER, ROOT, Cluster
+
+HERE = Path(__file__).resolve().parent
+OUT = ROOT / "target/test-clients"
+ENDPOINT = f"http://{FOLLOWER}:2379"
+
+# Whether each test passed, by its name. Skipped tests are left out.
+Results = dict[str, bool]
+Suite = Callable[[Cluster], Results]
+
+
+def prepare(*command: str | Path, cwd: Path = OUT) -> str:
+    return subprocess.run(command, cwd=cwd, check=True, stdout=subprocess.PIPE, text=True).stdout
+
+
+def suite(command: list[str | Path], cwd: Path, line: str, **variables: str) -> Suite:
+    """A command whose output has a line for each test, with the groups `name` and `passed`."""
+
+    def run(cluster: Cluster) -> Results:
+        log = cluster.directory / "tests.log"
+        with log.open("wb") as output:
+            subprocess.run(command, cwd=cwd, env=os.environ | variables, stdout=output, stderr=output, timeout=1800, check=False)
+        results: Results = {}
+        for found in re.finditer(line, log.read_text(errors="replace"), re.MULTILINE):
+            results[found["name"]] = results.get(found["name"], True) and bool(found["passed"])
+        return results
+
+    return run
+
+
+def redirect(file: Path, default: str, replacement: str) -> None:
+    """Changes the fixed address in a fetched file, so that no test reaches a store on localhost."""
+    text, count = re.subn(default, replacement, file.read_text())
+    if count == 0:
+        raise OSError(f"{file} does not contain {default}: adapt suites.py to this release")
+    file.write_text(text)
+
+
+def fresh(name: str) -> Path:
+    directory = OUT / "sources" / name
+    shutil.rmtree(directory, ignore_errors=True)
+    directory.mkdir(parents=True)
+    return directory
+
+
+def pip(*arguments: str | Path) -> None:
+    if not (OUT / "python/bin/pip").exists():
+        prepare(sys.executable, "-m", "venv", "python")
+    prepare(OUT / "python/bin/python", "-m", "pip", "--quiet", "--disable-pip-version-check", *arguments)
+
+
+def pytest(source: Path, tests: str, **variables: str) -> Suite:
+    pip("install", "pytest==8.4.2", "pytest-timeout==2.4.0")
+    command: list[str | Path] = [OUT / "python/bin/python", "-m", "pytest", "-rA", "--timeout=120", tests]
+    return suite(command, source, r"^(?:(?P<passed>PASSED)|FAILED|ERROR) \S+?::(?P<name>\S+)", **variables)
+
+
+def python_etcd3() -> Suite:
+    source = fresh("etcd3")
+    # The client's messages need an early protobuf, and its locks an early tenacity.
+    pip("install", "grpcio", "protobuf==3.20.3", "tenacity==6.3.1", "hypothesis", "mock", "six")
+    pip("download", "--no-deps", "--no-binary=etcd3", "--dest", source, "etcd3==0.12.0")
+    prepare("tar", "--strip-components=1", "-xf", "etcd3-0.12.0.tar.gz", cwd=source)
+    redirect(source / "etcd3/client.py", "host='localhost'", f"host='{FOLLOWER}'")
+    # Each example starts etcdctl. Current releases of Hypothesis reject the suite's fixtures.
+    settings = "deadline=None, max_examples=5, suppress_health_check=list(__import__('hypothesis').HealthCheck)"
+    redirect(source / "tests/test_etcd3.py", "deadline=None", settings)
+    path = f"{Path(os.environ['ETCD_BIN']).parent}{os.pathsep}{os.environ['PATH']}"
+    return pytest(source, "tests", PYTHON_ETCD_HTTP_URL=ENDPOINT, TEST_ETCD_VERSION="v3.3", PATH=path)
+
+
+def etcd3gw() -> Suite:
+    source = fresh("etcd3gw")
+    pip("install", "--target", source, "etcd3gw==2.8.0", "oslotest")
+    redirect(source / "etcd3gw/client.py", "(['\"])localhost\\1", f"'{FOLLOWER}'")
+    return pytest(source, "etcd3gw/tests/test_etcd3gw.py", TOOZ_TEST_HTTP_URL=ENDPOINT)
+
+
+def go_module(name: str, module: str) -> Path:
+    """Copies a module out of Go's cache, which is read-only."""
+    source = fresh(name)
+    cached = json.loads(prepare("go", "mod", "download", "-json", module))["Dir"]
+    shutil.copytree(cached, source, dirs_exist_ok=True)
+    prepare("chmod", "-R", "u+w", source)
+    return source
+
+
+def go_test(source: Path, package: str, *flags: str) -> Suite:
+    prepare("go", "test", "-mod=mod", "-vet=off", "-c", "-o", "suite.test", package, cwd=source)
+    command: list[str | Path] = [source / "suite.test", "-test.v", "-test.parallel=1", *flags]
+    return suite(command, source / package, r"^--- (?:(?P<passed>PASS)|FAIL): (?P<name>\S+)", STORE_ENDPOINT=ENDPOINT)
+
+
+APISERVER = "k8s.io/apiserver@v0.34.3"
+
+
+def kubernetes() -> Suite:
+    source = go_module("kubernetes", APISERVER)
+    shutil.copy(HERE / "go/external_store.go", source / "pkg/storage/etcd3/testserver/test_server.go")
+    return go_test(source, "./pkg/storage/etcd3")
+
+
+def clientv3() -> Suite:
+    # The tour lives in the API server's module, to use the client release that Kubernetes pins.
+    source = go_module("clientv3", APISERVER)
+    (source / "tour").mkdir()
+    shutil.copy(HERE / "go/clientv3_test.go", source / "tour")
+    return go_test(source, "./tour")
+
+
+def kvtools() -> Suite:
+    source = go_module("kvtools", "github.com/kvtools/etcdv3@v1.0.3")
+    redirect(next(source.glob("*_test.go")), "localhost:4001", f"{FOLLOWER}:2379")
+    return go_test(source, ".")
+
+
+def jetcd() -> Suite:
+    class_path = fresh("jetcd") / "class-path"
+    prepare(ROOT / "mvnw", "-q", "-B", "-f", HERE, "dependency:build-classpath", f"-Dmdep.outputFile={class_path}", cwd=ROOT)
+    java = Path(os.environ["JAVA_HOME"], "bin/java")
+    command: list[str | Path] = [java, "-cp", class_path.read_text(), "jetcd-tour.java", FOLLOWER]
+    return suite(command, HERE, r"^(?:(?P<passed>passed)|failed) (?P<name>[^:\n]+)")
+
+
+def node_etcd3() -> Suite:
+    source = fresh("node")
+    prepare("npm", "install", "--silent", "--ignore-scripts", "--prefix", source, "etcd3@1.1.2")
+    command: list[str | Path] = ["node", "--test-reporter=tap", HERE / "etcd3-tour.cjs", ENDPOINT]
+    return suite(command, source, r"^(?:(?P<passed>ok)|not ok) \d+ - (?P<name>.+)", NODE_PATH=str(source / "node_modules"))
