@@ -18,10 +18,6 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - jsonPath: .status.readyReadReplicas
-      name: Read
-      priority: 1
-      type: integer
     - jsonPath: .status.phase
       name: Phase
       type: string
@@ -50,6 +46,10 @@ spec:
       type: string
     - jsonPath: .status.failureTolerance
       name: Tolerates
+      priority: 1
+      type: integer
+    - jsonPath: .status.readyReadReplicas
+      name: Read
       priority: 1
       type: integer
     name: v1

@@ -42,6 +42,7 @@ final class Definition {
           "Ready",
           "Joint",
           "Tolerates",
+          "Read",
           "Location");
 
   /** With the definition, all RaftClusters are deleted: what installs it may not clear it away. */
