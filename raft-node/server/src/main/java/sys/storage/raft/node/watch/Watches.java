@@ -120,7 +120,12 @@ public final class Watches {
     }
     watchers.put(id, watcher);
     client.send(response(id, newest).setCreated(true).build());
-    catchUp(watcher);
+    if (request.getStartRevision() == EtcdRange.FIRST_REVISION && state.oldestRevision() == start) {
+      // No event is missing here, but etcd cancels every watch from below the compacted revision.
+      cancelCompacted(watcher, start);
+    } else {
+      catchUp(watcher);
+    }
   }
 
   private void refuse(String reason) {

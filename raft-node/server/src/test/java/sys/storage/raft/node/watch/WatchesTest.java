@@ -109,4 +109,17 @@ class WatchesTest {
         .extracting(event -> event.getKv().getModRevision())
         .containsExactly(12L);
   }
+
+  @Test
+  void aWatchFromTheEmptyStoreEndsOnceRevisionTwoIsTheOldest() throws InterruptedException {
+    put(KEPT_REVISIONS + 1);
+
+    watches.take(
+        WatchRequest.newBuilder()
+            .setCreateRequest(
+                WatchCreateRequest.newBuilder().setKey(KEY).setWatchId(1).setStartRevision(1))
+            .build());
+
+    assertThat(answers.of(1)).extracting(WatchResponse::getCompactRevision).containsExactly(2L);
+  }
 }
