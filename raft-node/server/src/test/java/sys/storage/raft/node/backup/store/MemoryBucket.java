@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,19 +17,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
 /** The part of an S3-compatible store that backups need, in memory, with faults on purpose. */
-final class MemoryBucket implements AutoCloseable {
+public final class MemoryBucket implements AutoCloseable {
 
   static final String NAME = "backups";
 
   private final Map<String, byte[]> objects = new ConcurrentSkipListMap<>();
   private final Map<String, Map<Integer, byte[]>> uploads = new ConcurrentSkipListMap<>();
   private final AtomicInteger drawn = new AtomicInteger();
+  private final Map<String, Closeable> stops = new ConcurrentHashMap<>();
   private final HttpServer server;
 
   /** Requests that end without an answer before one is served again. */
@@ -40,7 +45,7 @@ final class MemoryBucket implements AutoCloseable {
 
   private record Refusal(int status, String code, String message) {}
 
-  MemoryBucket() throws IOException {
+  public MemoryBucket() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::handle);
@@ -79,12 +84,28 @@ final class MemoryBucket implements AutoCloseable {
     return held + body.length > room;
   }
 
-  int unfinishedUploads() {
+  /** Opens the bucket as a store. */
+  public BackupStore open() {
+    return new BucketStore(
+        new BucketStore.Options(NAME, "raft", Optional.of(endpoint()), "us-east-1"),
+        StaticCredentialsProvider.create(AwsBasicCredentials.create("key", "secret")));
+  }
+
+  /** Stops a process before the bucket answers the next request with that HTTP method. */
+  public void stopAtNext(String method, Closeable process) {
+    stops.put(method, process);
+  }
+
+  public int unfinishedUploads() {
     return uploads.size();
   }
 
   private void handle(HttpExchange call) throws IOException {
     byte[] body = call.getRequestBody().readAllBytes();
+    Closeable process = stops.remove(call.getRequestMethod());
+    if (process != null) {
+      process.close();
+    }
     if (cuts.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
       call.close();
       return;

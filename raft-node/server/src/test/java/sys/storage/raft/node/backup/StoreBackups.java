@@ -1,0 +1,32 @@
+package sys.storage.raft.node.backup;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.node.backup.store.BackupStore;
+
+/** Makes and checks backups in any store, for tests of other packages. */
+public record StoreBackups(BackupStore store) {
+
+  /** Backs up a cluster named demo, keeps its last two backups, and returns the new name. */
+  public String make(String name, URI member, Clock clock)
+      throws IOException, InterruptedException {
+    try (var calls = new MemberCalls(Optional.empty(), AdminSecrets.NONE)) {
+      Manifest made =
+          new Backup(calls, store, clock)
+              .make(new Backup.Order("demo", name, name, true), List.of(member), new Pace(0));
+      var unused = new Retention(2, 0).apply(store, made);
+      return made.name();
+    }
+  }
+
+  /** Reads a whole backup, compares its checksums, and returns its size in bytes. */
+  public long check(String name) throws IOException, InterruptedException {
+    StoredBackup backup = StoredBackup.find(store, name);
+    backup.read((_, _) -> {});
+    return backup.sizeBytes();
+  }
+}
