@@ -211,7 +211,7 @@ test-clients: build ## the tests of etcd's clients, against etcd and against thi
 .PHONY: test-etcd
 test-etcd: SEQUENCES = 1000
 test-etcd: build ## the same commands and random requests to a real etcd and to a cluster, which must answer the same: ETCD_BIN=FILE with etcdctl beside it, SEQUENCES=n, ETCD_SEED=x to repeat
-	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the program etcd, 3.7 or later" >&2; exit 2; }
+	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the program etcd, 3.6 or later" >&2; exit 2; }
 	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),1) || status=$$?; \
 	 grep '^etcd: ' target/test-etcd.log || status=1; exit $$status

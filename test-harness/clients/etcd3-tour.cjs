@@ -44,6 +44,6 @@ step("the next candidate wins when the first resigns", async (store) => {
   const first = await election.campaign("first").wait();
   const second = election.campaign("second");
   await Promise.all([second.wait(), first.resign()]);
-  assert.equal(await election.getLeader(), "second");
+  assert.deepEqual(Object.values(await store.getAll().strings()), ["second"]);
   await second.resign();
 });

@@ -184,7 +184,7 @@ final class JetcdTour {
 
   private void describe() throws Exception {
     var members = done(client.getClusterClient().listMember()).getMembers();
-    expect(1, members.size());
+    expect(3, members.size());
     String version = done(client.getMaintenanceClient().statusMember(endpoint)).getVersion();
     expect("3.", version.substring(0, 2));
   }

@@ -136,5 +136,5 @@ def jetcd() -> Suite:
 def node_etcd3() -> Suite:
     source = fresh("node")
     prepare("npm", "install", "--silent", "--ignore-scripts", "--prefix", source, "etcd3@1.1.2")
-    command: list[str | Path] = ["node", "--test-reporter=tap", HERE / "etcd3-tour.cjs", ENDPOINT]
+    command: list[str | Path] = ["node", "--test-reporter=tap", "--test-force-exit", HERE / "etcd3-tour.cjs", ENDPOINT]
     return suite(command, source, r"^(?:(?P<passed>ok)|not ok) \d+ - (?P<name>.+)", NODE_PATH=str(source / "node_modules"))
