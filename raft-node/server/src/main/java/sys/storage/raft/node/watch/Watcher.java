@@ -20,17 +20,20 @@ final class Watcher {
   private final long id;
   private final WatchCreateRequest request;
   private final KeyRange range;
+  private final long oldest;
 
   /** The next revision to look at, as the state counts. */
   private long next;
 
   /**
    * @param next the first revision to look at
+   * @param oldest the oldest revision that can be read when the watch begins
    */
-  Watcher(long id, WatchCreateRequest request, long next) throws EtcdFailure {
+  Watcher(long id, WatchCreateRequest request, long next, long oldest) throws EtcdFailure {
     this.id = id;
     this.request = request;
     this.next = next;
+    this.oldest = oldest;
     this.range = EtcdRange.range(key(request), request.getRangeEnd());
   }
 
@@ -96,7 +99,8 @@ final class Watcher {
                       .setKey(ByteString.copyFrom(key.bytes()))
                       .setModRevision(revision + EtcdRange.FIRST_REVISION));
     }
-    if (request.getPrevKv()) {
+    // As in etcd, a compacted value is left out. Kubernetes then lists its objects again.
+    if (request.getPrevKv() && change.revision() > oldest) {
       change.before().map(EtcdRange::message).ifPresent(event::setPrevKv);
     }
     return Optional.of(event.build());

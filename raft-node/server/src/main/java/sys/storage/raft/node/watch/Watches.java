@@ -97,6 +97,7 @@ public final class Watches {
       refuse("mvcc: duplicate watch ID provided on the WatchStream");
       return;
     }
+    long oldest = state.oldestRevision();
     long newest = state.revision();
     // Nothing happened at the revision of the empty store.
     long start = Math.max(1, request.getStartRevision() - EtcdRange.FIRST_REVISION);
@@ -108,7 +109,8 @@ public final class Watches {
     }
     Watcher watcher;
     try {
-      watcher = new Watcher(id, request, request.getStartRevision() <= 0 ? newest + 1 : start);
+      watcher =
+          new Watcher(id, request, request.getStartRevision() <= 0 ? newest + 1 : start, oldest);
     } catch (EtcdFailure refused) {
       refuse(refused.reason().text());
       return;
@@ -120,7 +122,7 @@ public final class Watches {
     }
     watchers.put(id, watcher);
     client.send(response(id, newest).setCreated(true).build());
-    if (request.getStartRevision() == EtcdRange.FIRST_REVISION && state.oldestRevision() == start) {
+    if (request.getStartRevision() == EtcdRange.FIRST_REVISION && oldest == start) {
       // No event is missing here, but etcd cancels every watch from below the compacted revision.
       cancelCompacted(watcher, start);
     } else {

@@ -122,4 +122,24 @@ class WatchesTest {
 
     assertThat(answers.of(1)).extracting(WatchResponse::getCompactRevision).containsExactly(2L);
   }
+
+  @Test
+  void anEventAtTheCompactedRevisionHasNoPreviousValue() throws InterruptedException {
+    put(KEPT_REVISIONS + 2);
+
+    watches.take(
+        WatchRequest.newBuilder()
+            .setCreateRequest(
+                WatchCreateRequest.newBuilder()
+                    .setKey(KEY)
+                    .setWatchId(1)
+                    .setStartRevision(3)
+                    .setPrevKv(true))
+            .build());
+
+    assertThat(answers.of(1))
+        .flatExtracting(WatchResponse::getEventsList)
+        .extracting(event -> event.hasPrevKv())
+        .containsExactly(false, true, true, true);
+  }
 }
