@@ -19,8 +19,8 @@ import sys.storage.harness.scenarios.terminal.Terminal;
 /** Measures a cluster of three from its birth on, part by part. */
 public final class Bench {
 
-  private static final String NAMESPACE = "default";
-  private static final String NAME = "demo";
+  static final String NAMESPACE = "default";
+  static final String NAME = "demo";
   static final Duration READY_WITHIN = Duration.ofMinutes(2);
 
   private final Laboratory laboratory;
@@ -104,6 +104,7 @@ public final class Bench {
               new Reconfiguration(cluster, members, terminal, results).run(options);
           case SNAPSHOT ->
               new Snapshots(laboratory, cluster, members, terminal, results).run(options);
+          case BACKUP -> new Backups(laboratory, members, terminal, results).run(options);
           case SCALE -> new Scale(cluster, members, terminal, results, options).run();
           case ORDINARY, COMPARE -> throw new IllegalArgumentException("needs no cluster");
         }

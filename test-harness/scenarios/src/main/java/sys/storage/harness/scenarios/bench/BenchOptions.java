@@ -23,6 +23,7 @@ public record BenchOptions(
     FAILOVER,
     RECONFIGURATION,
     SNAPSHOT,
+    BACKUP,
     SCALE,
     COMPARE;
 

@@ -34,7 +34,7 @@ final class PacedLoad {
   private final Demand demand;
   private final long startNanos;
   private final long measuredNanos;
-  private final long endNanos;
+  private volatile long endNanos;
   private final AtomicLong begun = new AtomicLong();
   private final AtomicLong answered = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
@@ -66,20 +66,40 @@ final class PacedLoad {
    */
   static Rate run(Demand demand, Duration warmUp, Duration length, IntFunction<Caller> callers)
       throws InterruptedException {
-    var load = new PacedLoad(demand, warmUp, length);
+    return new PacedLoad(demand, warmUp, length).measure(callers, () -> {});
+  }
+
+  /** Measures for as long as an action takes. */
+  static Rate during(KvClient client, Demand demand, Runnable action) throws InterruptedException {
+    byte[] value = value(demand);
+    var load = new PacedLoad(demand, Duration.ZERO, Duration.ofHours(1));
+    return load.measure(
+        _ -> random -> operation(client, demand, value, random),
+        () -> {
+          try {
+            action.run();
+          } finally {
+            load.endNanos = System.nanoTime();
+          }
+        });
+  }
+
+  private Rate measure(IntFunction<Caller> callers, Runnable meanwhile)
+      throws InterruptedException {
     var threads = new ArrayList<Thread>();
     for (int number = 0; number < demand.inFlight(); number++) {
       var random = new Random(number);
       Caller caller = callers.apply(number);
-      threads.add(Thread.ofVirtual().start(() -> load.ask(caller, random)));
+      threads.add(Thread.ofVirtual().start(() -> ask(caller, random)));
     }
+    meanwhile.run();
     for (Thread thread : threads) {
       thread.join();
     }
-    if (load.answered.get() == 0 && load.failed.get() > 0) {
-      throw new StepFailed("%s: the cluster did none: %s".formatted(demand.text(), load.failure));
+    if (answered.get() == 0 && failed.get() > 0) {
+      throw new StepFailed("%s: the cluster did none: %s".formatted(demand.text(), failure));
     }
-    return Rate.of(demand, load.micros, load.answered.get(), load.failed.get(), length.toNanos());
+    return Rate.of(demand, micros, answered.get(), failed.get(), endNanos - measuredNanos);
   }
 
   static byte[] value(Demand demand) {

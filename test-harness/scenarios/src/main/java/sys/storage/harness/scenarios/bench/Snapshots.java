@@ -65,7 +65,7 @@ final class Snapshots {
   void run(BenchOptions options) throws IOException {
     var snapshots = new ArrayList<Snapshot>();
     for (BenchOptions.State state : options.states()) {
-      fill(state);
+      fill(members, terminal, state);
       terminal.progress("  %s: a snapshot …".formatted(state.text()));
       snapshots.add(snapshot(state));
       terminal.eraseProgress();
@@ -75,7 +75,8 @@ final class Snapshots {
     summary(snapshots).forEach((name, text) -> terminal.line("  %-34s %s".formatted(name, text)));
   }
 
-  private void fill(BenchOptions.State state) {
+  /** Writes all keys of a state. */
+  static void fill(Members members, Terminal terminal, BenchOptions.State state) {
     byte[] value = new byte[state.valueBytes()];
     int batch = Math.clamp(BATCH_BYTES / state.valueBytes(), 1, BATCH_KEYS);
     try (var client = new KvClient(KvClientOptions.of(members.apiAddresses()), members.tls())) {

@@ -31,6 +31,7 @@ import sys.storage.harness.scenarios.terminal.Terminal;
           + " long writes stop when the leader is killed, what scaling costs the clients, and"
           + " snapshots. Members and clients share this machine.",
       "scale measures values of up to 1 MiB, up to 5,000 connections and up to nine members.",
+      "backup measures the latency of writes with and without a backup.",
       "ordinary measures new clusters and few requests beside etcd: what users meet first. compare"
           + " measures as many writes and reads as there can be. They need etcd (or ETCD_BIN), and"
           + " compare needs h2load.",
@@ -48,7 +49,7 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "PART",
       arity = "0..*",
       description =
-          "${COMPLETION-CANDIDATES}. Default: all but scale; ordinary and compare only where their"
+          "${COMPLETION-CANDIDATES}. Default: all but scale and backup; ordinary and compare only where their"
               + " programs are, and not with --quick.")
   private List<Part> parts = List.of();
 
@@ -66,7 +67,7 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "N",
       split = ",",
       description =
-          "Numbers of keys for snapshot, from small to large (default: 10000,50000, and 10000"
+          "Numbers of keys for snapshot and backup, from small to large (default: 10000,50000, and 10000"
               + " with --quick). The resource must leave room for them.")
   private List<Integer> keys = List.of();
 
@@ -74,7 +75,7 @@ final class BenchCommand implements Callable<Integer> {
       names = "--value-bytes",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "Length of each value for snapshot (default: ${DEFAULT-VALUE}).")
+      description = "Length of each value for snapshot and backup (default: ${DEFAULT-VALUE}).")
   private int valueBytes;
 
   @Option(
@@ -152,7 +153,7 @@ final class BenchCommand implements Callable<Integer> {
       terminal.line("ordinary and compare are left out: etcd or h2load is not installed");
     }
     return Stream.of(Part.values())
-        .filter(part -> part != Part.SCALE)
+        .filter(part -> part != Part.SCALE && part != Part.BACKUP)
         .filter(part -> compares || (part != Part.ORDINARY && part != Part.COMPARE))
         .toList();
   }
