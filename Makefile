@@ -208,6 +208,15 @@ kubernetes-on-raft: build ## a Kubernetes keeps its objects in a RaftCluster tha
 test-clients: build ## the tests of etcd's clients, against etcd and against this project: ETCD_BIN=FILE with etcdctl beside it, CLIENTS='patroni jetcd' for some of them
 	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' bin/test-clients $(CLIENTS)
 
+.PHONY: lint-clients
+lint-clients: ## style and types of the Python, Go and JavaScript files of make test-clients
+	@python3 -m venv target/lint-clients
+	@target/lint-clients/bin/python -m pip -q --disable-pip-version-check install ruff==0.14.0 mypy==1.18.2
+	@target/lint-clients/bin/python -m ruff check --no-cache test-harness/clients
+	@target/lint-clients/bin/python -m mypy --strict --cache-dir=target/lint-clients/cache test-harness/clients
+	@differences=$$(gofmt -d test-harness/clients/go) && [ -z "$$differences" ] || { echo "$$differences" >&2; exit 1; }
+	@node --check test-harness/clients/etcd3-tour.cjs
+
 .PHONY: test-etcd
 test-etcd: SEQUENCES = 1000
 test-etcd: build ## the same commands and random requests to a real etcd and to a cluster, which must answer the same: ETCD_BIN=FILE with etcdctl beside it, SEQUENCES=n, ETCD_SEED=x to repeat

@@ -87,14 +87,14 @@ func TestAWatchBeginsAtTheCompactedRevision(t *testing.T) {
 	require.Equal(t, revision, answer.Events[0].Kv.ModRevision)
 }
 
-func TestLeasesAreListedByExpiry(t *testing.T) {
+func TestGrantedLeasesAreListed(t *testing.T) {
 	client := connect(t, "")
 	var granted []clientv3.LeaseStatus
 	for _, seconds := range []int64{9000, 8000, 7000, 6000} {
-		granted = append([]clientv3.LeaseStatus{{ID: must(client.Grant(t.Context(), seconds)).ID}}, granted...)
+		granted = append(granted, clientv3.LeaseStatus{ID: must(client.Grant(t.Context(), seconds)).ID})
 	}
-	listed := must(client.Leases(t.Context())).Leases
-	require.Equal(t, granted, listed[len(listed)-len(granted):])
+	// A follower of etcd knows no expiry times, so its list has no defined order.
+	require.Subset(t, must(client.Leases(t.Context())).Leases, granted)
 }
 
 // This test comes last, because it leaves authentication on.
