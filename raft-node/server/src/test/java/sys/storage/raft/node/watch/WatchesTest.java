@@ -136,6 +136,7 @@ class WatchesTest {
                     .setStartRevision(3)
                     .setPrevKv(true))
             .build());
+    watches.follow();
 
     assertThat(answers.of(1))
         .flatExtracting(WatchResponse::getEventsList)
