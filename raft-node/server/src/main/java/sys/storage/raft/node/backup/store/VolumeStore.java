@@ -26,6 +26,9 @@ public final class VolumeStore implements BackupStore {
    */
   private static final String PARTIAL = ".partial";
 
+  /** One fsync of a whole backup would hold up the log of a member on the same disk. */
+  private static final int SYNC_BYTES = 1 << 20;
+
   private final Path root;
 
   /**
@@ -142,7 +145,10 @@ public final class VolumeStore implements BackupStore {
           told(
               () -> {
                 for (ByteBuffer left = ByteBuffer.wrap(bytes); left.hasRemaining(); ) {
-                  file.write(left);
+                  int written =
+                      file.write(left.slice().limit(Math.min(left.remaining(), SYNC_BYTES)));
+                  left.position(left.position() + written);
+                  file.force(false);
                 }
                 return path;
               });
