@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /** Labels of everything that belongs to a cluster. */
@@ -42,9 +43,7 @@ public final class Labels {
 
   /** The order enters the digest of an object, and {@code Map.of} has another order in each JVM. */
   private static Map<String, String> instance(String cluster, String instance) {
-    var labels = new LinkedHashMap<>(selector(cluster));
-    labels.put(INSTANCE, instance);
-    return labels;
+    return new TreeMap<>(Map.of(CLUSTER, cluster, INSTANCE, instance));
   }
 
   /** Returns the pods that are not those of read replicas. */
