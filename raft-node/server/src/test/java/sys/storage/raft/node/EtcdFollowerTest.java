@@ -25,6 +25,8 @@ import sys.storage.raft.etcd.api.HashKVRequest;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseGrantResponse;
 import sys.storage.raft.etcd.api.LeaseGrpc;
+import sys.storage.raft.etcd.api.LeaseKeepAliveRequest;
+import sys.storage.raft.etcd.api.LeaseKeepAliveResponse;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.PutResponse;
@@ -118,16 +120,20 @@ class EtcdFollowerTest {
 
   /** Takes the place of the leader's port, where the follower asks for leases. */
   private Server leader(Consumer<StreamObserver<LeaseGrantResponse>> answer) throws IOException {
+    return leaderServing(
+        new LeaseGrpc.LeaseImplBase() {
+          @Override
+          public void leaseGrant(
+              LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> out) {
+            answer.accept(out);
+          }
+        });
+  }
+
+  private Server leaderServing(LeaseGrpc.LeaseImplBase leases) throws IOException {
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .addService(
-                new LeaseGrpc.LeaseImplBase() {
-                  @Override
-                  public void leaseGrant(
-                      LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> out) {
-                    answer.accept(out);
-                  }
-                })
+            .addService(leases)
             .build()
             .start();
     cluster.addresses().pretendEtcd(cluster.leader().id().name(), server.getPort());
@@ -177,6 +183,36 @@ class EtcdFollowerTest {
           .hasMessage("UNAVAILABLE: etcdserver: server stopped");
     } finally {
       silent.shutdownNow();
+    }
+  }
+
+  @Test
+  void aRenewalIsRepeatedWhenTheConnectionToTheLeaderBreaks() throws Exception {
+    long lease = grantLease();
+    TestNode leader = cluster.leader();
+    Server dying =
+        leaderServing(
+            new LeaseGrpc.LeaseImplBase() {
+              @Override
+              public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
+                  StreamObserver<LeaseKeepAliveResponse> out) {
+                cluster
+                    .addresses()
+                    .pretendEtcd(leader.id().name(), leader.process().etcdPort().orElseThrow());
+                out.onError(
+                    Status.UNAVAILABLE.withDescription("Network closed").asRuntimeException());
+                return new Inbox<>();
+              }
+            });
+    try {
+      var answers = new Inbox<LeaseKeepAliveResponse>();
+      LeaseGrpc.newStub(client.channel())
+          .leaseKeepAlive(answers)
+          .onNext(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+
+      assertThat(answers.next().getTTL()).isEqualTo(60);
+    } finally {
+      dying.shutdownNow();
     }
   }
 }

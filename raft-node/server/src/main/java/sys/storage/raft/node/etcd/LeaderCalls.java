@@ -5,15 +5,19 @@ import com.google.protobuf.Parser;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
+import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.member.CommandResult;
@@ -32,7 +36,7 @@ import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * Lets the leader answer a request: this member, or the one that leads, which is asked once. While
+ * Lets the leader answer a request: this member, or the one that leads. A write is sent once. While
  * no leader is known it waits for an election to end. Any thread; nothing here blocks.
  */
 final class LeaderCalls implements AutoCloseable {
@@ -43,6 +47,17 @@ final class LeaderCalls implements AutoCloseable {
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(
           LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
+  /**
+   * Calls that go to the next leader when a leader dies before it answers. Patroni demotes its
+   * primary after a single failed renewal.
+   */
+  private static final Set<MethodDescriptor<?, ?>> IDEMPOTENT =
+      Set.of(
+          LeaseGrpc.getLeaseKeepAliveMethod(),
+          LeaseGrpc.getLeaseTimeToLiveMethod(),
+          LeaseGrpc.getLeaseLeasesMethod(),
+          KVGrpc.getRangeMethod());
 
   private final RaftNode node;
   private final PeerAddresses addresses;
@@ -138,10 +153,16 @@ final class LeaderCalls implements AutoCloseable {
     CompletableFuture<A> answer = once(question, mayForward);
     return answer.exceptionallyCompose(
         failure ->
-            mayForward && Failures.isNotExecuted(failure) && System.nanoTime() - deadline < 0
+            mayForward && mayRepeat(question, failure) && System.nanoTime() - deadline < 0
                 ? CompletableFuture.supplyAsync(() -> true, LATER)
                     .thenComposeAsync(_ -> attempt(question, true, deadline, inContext), inContext)
                 : CompletableFuture.failedFuture(failure));
+  }
+
+  private static boolean mayRepeat(Question<?, ?> question, Throwable failure) {
+    return Failures.isNotExecuted(failure)
+        || (IDEMPOTENT.contains(question.method())
+            && Failures.of(failure).getStatus().getCode() == Status.Code.UNAVAILABLE);
   }
 
   private <Q, A> CompletableFuture<A> once(Question<Q, A> question, boolean mayForward) {
