@@ -2,8 +2,10 @@ package sys.storage.raft.node.admin;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
@@ -15,6 +17,7 @@ import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.Configuration;
+import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.configuration.StaticPeers;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.RaftMember;
@@ -114,10 +117,30 @@ public final class Membership {
 
   public CompletableFuture<Reported<AdminResult.Changed>> enterJoint(
       AdminRequest.EnterJoint request) {
+    refuseReadReplicas(request);
     return change(
         request,
         request.expectedConfigurationIndex(),
         new MembershipChange.EnterJoint(MemberAccess.voters(request.voters())));
+  }
+
+  /**
+   * A read replica loses its disk with its pod, so it must never count in a majority. The core sees
+   * only a learner. The name tells the difference: the replicas of demo-0 are demo-read-0 and so
+   * on.
+   */
+  private void refuseReadReplicas(AdminRequest.EnterJoint request) {
+    Set<MemberId> voters = MemberAccess.voters(request.voters());
+    RaftMember member = access.member(request.clusterId());
+    String cluster = member.self().name().replaceFirst("-[0-9]+$", "");
+    for (MemberId learner : member.status().configuration().learners()) {
+      if (voters.contains(learner)
+          && learner.name().matches(Pattern.quote(cluster) + "-read-[0-9]+")) {
+        throw ProblemException.badRequest(
+            "%s is a read replica and cannot vote: raise spec.replicas for more voters"
+                .formatted(learner.name()));
+      }
+    }
   }
 
   public CompletableFuture<Reported<AdminResult.Changed>> commitNew(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import sys.storage.harness.model.StoredResource;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.fault.StepTrap.Moment;
 import sys.storage.harness.simulation.node.SimulatedMember;
@@ -18,11 +19,13 @@ import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.operator.workload.Names;
 
 /** Somebody calls nodes past the operator and without its care: what is wrong must be refused. */
 final class ForeignCalls {
 
   private static final long OLDEST_EPOCH = 1;
+  private static final Names NAMES = new Names(StoredResource.NAME);
 
   private final Scene scene;
   private final Draws draws;
@@ -100,7 +103,9 @@ final class ForeignCalls {
     var voters = new ArrayList<MemberName>();
     for (MemberId member : status.configuration().members()) {
       boolean eligible = withLearners || status.configuration().voters().contains(member);
-      if (eligible && scene.runs(member) && draws.chance(0.6)) {
+      // These calls go straight to the core. The admin API before it refuses read replicas.
+      boolean replica = NAMES.readOrdinal(member.name()).isPresent();
+      if (eligible && !replica && scene.runs(member) && draws.chance(0.6)) {
         scene.names().apply(member).ifPresent(voters::add);
       }
     }

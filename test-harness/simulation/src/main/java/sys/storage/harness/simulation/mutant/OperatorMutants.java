@@ -4,10 +4,12 @@ import static sys.storage.harness.mutation.Mutant.killedBy;
 import static sys.storage.harness.mutation.Mutant.mutant;
 import static sys.storage.harness.simulation.mutant.Changes.core;
 import static sys.storage.harness.simulation.mutant.Changes.operator;
+import static sys.storage.harness.simulation.mutant.Changes.server;
 
 import java.util.List;
 import sys.storage.harness.mutation.Edit.CallGives;
 import sys.storage.harness.mutation.Edit.CallReplaced;
+import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
@@ -31,11 +33,12 @@ final class OperatorMutants {
             killedBy("OperatorKeepsMembers"),
             operator("plan.Housekeeping", new CallGives("shrink", "inUse", 0))),
         mutant(
-            "the operator lets read replicas vote",
+            "operator and leader let read replicas vote",
             "Their data go with their pods, and what they acknowledged with them.",
             killedBy("ReadReplicasNeverVote"),
             operator(
-                "plan.NextVoters", new CallReplaced("of", "wantedSeats", "seatsOfReadReplicas"))),
+                "plan.NextVoters", new CallReplaced("of", "wantedSeats", "seatsOfReadReplicas")),
+            server("admin.Membership", new CallSkipped("enterJoint", "refuseReadReplicas"))),
         mutant(
             "the operator restarts two voters at once",
             "Each restart is one more voter down: one after the other, each after the one before is back.",
