@@ -2,6 +2,7 @@ package sys.storage.harness.scenarios.cluster;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
+import java.util.Objects;
 import java.util.Optional;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.Names;
@@ -21,7 +22,8 @@ public interface NodeReach extends AutoCloseable {
 
   /** What a pod's node speaks. */
   static String scheme(Pod pod) {
-    var names = new Names(pod.getMetadata().getLabels().get(Labels.CLUSTER));
+    var names =
+        new Names(Objects.requireNonNull(pod.getMetadata().getLabels().get(Labels.CLUSTER)));
     return TlsMount.isIn(pod.getSpec(), names) ? "https" : "http";
   }
 
