@@ -12,6 +12,9 @@ final class Follower implements RoleState {
   private final Roles roles;
   private long electionDeadlineNanos;
 
+  /** When the last heartbeat of the current leader came; 0 before the first. */
+  private long heartbeatNanos;
+
   Follower(Node node, Roles roles) {
     this.node = node;
     this.roles = roles;
@@ -28,9 +31,21 @@ final class Follower implements RoleState {
     electionDeadlineNanos = node.randomElectionDeadline();
   }
 
+  /** Heartbeats have a fixed interval, so a late one shows that a member lacks CPU time. */
+  void onHeartbeat() {
+    if (heartbeatNanos > 0) {
+      node.noteSilence(node.now() - heartbeatNanos);
+    }
+    heartbeatNanos = node.now();
+  }
+
+  private long campaignNanos() {
+    return electionDeadlineNanos + node.marginNanos();
+  }
+
   @Override
   public long dueNanos() {
-    return waitsForNobody() ? node.now() : Math.max(electionDeadlineNanos, node.boundUntilNanos());
+    return waitsForNobody() ? node.now() : Math.max(campaignNanos(), node.boundUntilNanos());
   }
 
   @Override
@@ -38,7 +53,7 @@ final class Follower implements RoleState {
     // Where this node waits for a processor, so does its leader on a machine that they share: its
     // heartbeats are late, or were not read yet.
     electionDeadlineNanos += node.late();
-    boolean waits = node.now() < electionDeadlineNanos || node.isBoundByFormerLife();
+    boolean waits = node.now() < campaignNanos() || node.isBoundByFormerLife();
     if (waits && !waitsForNobody()) {
       return;
     }

@@ -113,7 +113,12 @@ final class Inbox {
       case Message.PreVoteRequest request -> voting.onPreVote(request);
       case Message.VoteRequest request -> voting.onVote(request);
       case Message.AppendRequest request -> following.onAppend(request);
-      case Message.Heartbeat heartbeat -> following.onHeartbeat(heartbeat);
+      case Message.Heartbeat heartbeat -> {
+        following.onHeartbeat(heartbeat);
+        if (roles.current() instanceof Follower follower) {
+          follower.onHeartbeat();
+        }
+      }
       case Message.SnapshotChunk chunk -> snapshots.onChunk(chunk);
       case Message.TimeoutNow timeoutNow -> onTimeoutNow(timeoutNow);
       case Message.PreVoteResponse response -> {

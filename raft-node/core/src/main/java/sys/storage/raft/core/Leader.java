@@ -210,8 +210,10 @@ final class Leader implements RoleState {
 
   /** For how long no quorum was heard, but for pauses of this process. */
   private long silenceNanos() {
-    silenceNanos =
-        Math.min(silenceNanos + node.passed(), node.now() - replication.quorumContactNanos());
+    long grown = silenceNanos + node.passed();
+    silenceNanos = Math.min(grown, node.now() - replication.quorumContactNanos());
+    // Only the part that has ended counts. A silence that lasts must not extend its own limit.
+    node.noteSilence(grown - silenceNanos);
     return silenceNanos;
   }
 

@@ -131,6 +131,7 @@ final class Node {
       wallNanos = tick.wallNanos();
     }
     lateNanos = tick.lateNanos();
+    patience.delayed(lateNanos, nowNanos);
     passedNanos = Math.min(nowNanos - before, options.longestRestNanos());
     if (promisedMore && !isBoundByFormerLife()) {
       promisedMore = false;
@@ -151,14 +152,25 @@ final class Node {
     return lateNanos;
   }
 
-  /** For how long a leader or a quorum may be silent before a member stands for election. */
+  /** For how long a quorum may be silent before its leader steps down. */
   long patienceNanos() {
-    return patience.nanos(nowNanos);
+    return patience.nanos(nowNanos) + marginNanos();
+  }
+
+  /** How much longer than usual a silent leader or quorum is awaited, because of recent delays. */
+  long marginNanos() {
+    return patience.marginNanos(nowNanos);
+  }
+
+  /** Notes a gap between heartbeats, or between their answers. A tenth of jitter is normal. */
+  void noteSilence(long nanos) {
+    patience.delayed(nanos - options.heartbeatIntervalNanos() * 11 / 10, nowNanos);
   }
 
   /** When an election timeout that begins now ends: between one and two times the lower bound. */
   long randomElectionDeadline() {
-    return nowNanos + patienceNanos() + random.nextLong(patienceNanos());
+    long timeout = patience.nanos(nowNanos);
+    return nowNanos + timeout + random.nextLong(timeout);
   }
 
   // Term, vote and leader.

@@ -1,9 +1,16 @@
 package sys.storage.raft.core;
 
 /**
- * How long a silent leader is waited for. Where leaders do not last, the members are busy and not
- * dead, and each election makes them busier: then they wait up to four times the election timeout,
- * until a leader has lasted for a while.
+ * How long a member waits for a silent leader, and a leader for a silent quorum. Busy members look
+ * like dead ones, and each election makes them busier. So the wait grows, up to four election
+ * timeouts, on two signs of a busy machine:
+ *
+ * <ul>
+ *   <li>Leaders were replaced soon after their election.
+ *   <li>Messages or turns of this member were late a short time ago.
+ * </ul>
+ *
+ * <p>A longer wait is always safe: leases rely only on its lower bound.
  */
 final class Patience {
 
@@ -14,7 +21,19 @@ final class Patience {
 
   private static final int CALM_TIMEOUTS = 100;
 
+  /**
+   * Short delays predict long ones. A full garbage collection takes about eight times as long as
+   * the young collections before it, and a busy machine stretches both by the same factor.
+   */
+  private static final int MARGIN_PER_DELAY = 8;
+
+  /** The margin shrinks by one millisecond in this many. */
+  private static final int MARGIN_DECAY = 32;
+
   private final long timeoutNanos;
+
+  private long marginNanos;
+  private long marginSinceNanos;
 
   /** Leaders that were replaced soon, since one has lasted. The first may have handed over. */
   private int shortLived;
@@ -42,6 +61,25 @@ final class Patience {
 
   private boolean isCalm(long nowNanos) {
     return nowNanos - ledSinceNanos >= CALM_TIMEOUTS * timeoutNanos;
+  }
+
+  /** Notes that a heartbeat, a quorum's answer or a turn came this much too late. */
+  void delayed(long delayNanos, long nowNanos) {
+    // No margin covers a delay beyond the longest wait: that was an outage, not a busy machine.
+    if (delayNanos <= 0 || delayNanos >= MOST * timeoutNanos) {
+      return;
+    }
+    long wanted = Math.min(MARGIN_PER_DELAY * delayNanos, (MOST - 1) * timeoutNanos);
+    if (wanted > marginNanos(nowNanos)) {
+      marginNanos = wanted;
+      marginSinceNanos = nowNanos;
+    }
+  }
+
+  /** What recent delays add to {@link #nanos}. The sum is at most four election timeouts. */
+  long marginNanos(long nowNanos) {
+    long left = marginNanos - (nowNanos - marginSinceNanos) / MARGIN_DECAY;
+    return Math.clamp(left, 0, MOST * timeoutNanos - nanos(nowNanos));
   }
 
   long nanos(long nowNanos) {

@@ -204,8 +204,8 @@ class ElectionTest {
     assertThat(core.status().role()).isEqualTo(Role.PRE_CANDIDATE);
 
     core.receive(core.heartbeat(B, ++term));
-    for (int second = 0; second < 30; second++) {
-      core.elapse(1_000);
+    for (int beat = 0; beat < 300; beat++) {
+      core.elapse(100);
       core.receive(core.heartbeat(B, term));
     }
     core.elapse(600);
