@@ -47,7 +47,7 @@ spec:
           spec:
             properties:
               cluster:
-                description: RaftCluster of the same namespace
+                description: "Name of the RaftCluster to back up, in the same namespace"
                 maxLength: 40
                 minLength: 1
                 type: string
@@ -55,13 +55,13 @@ spec:
                 - message: "cluster cannot be changed: create another RaftBackup"
                   rule: self == oldSelf
               destination:
-                description: Where to; spec.backup.destination of the RaftCluster says it when absent
+                description: Where to store the backup. Defaults to spec.backup.destination of the RaftCluster
                 properties:
                   persistentVolumeClaim:
-                    description: A volume
+                    description: Store backups on a persistent volume
                     properties:
                       claimName:
-                        description: PersistentVolumeClaim of the same namespace
+                        description: Name of a PersistentVolumeClaim in the same namespace
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -69,7 +69,7 @@ spec:
                     - claimName
                     type: object
                   s3:
-                    description: "A bucket of AWS, or of a store that speaks the same protocol"
+                    description: Store backups in a bucket of Amazon S3 or an S3-compatible object store
                     properties:
                       bucket:
                         description: "Name of the bucket, which must exist"
@@ -77,15 +77,15 @@ spec:
                         minLength: 1
                         type: string
                       credentialsSecret:
-                        description: Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+                        description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
                         maxLength: 253
                         type: string
                       endpoint:
-                        description: "Address of an S3-compatible store, for example https://minio.example:9000; AWS's own when absent"
+                        description: "URL of an S3-compatible object store, for example https://minio.example:9000. If unset, Amazon S3 is used"
                         maxLength: 512
                         type: string
                       prefix:
-                        description: "Begins the names of all files, for example raft/production"
+                        description: "Prefix of all object names, for example raft/production"
                         maxLength: 512
                         type: string
                       region:
@@ -94,7 +94,7 @@ spec:
                         maxLength: 64
                         type: string
                       serviceAccountName:
-                        description: "Service account with a role for the bucket, in the place of a Secret. It is that of the pods which carry backups, not of the members"
+                        description: "Service account whose role grants access to the bucket, as an alternative to a Secret. Only the pods that transfer backups use it; the members do not"
                         maxLength: 253
                         type: string
                     required:
@@ -110,13 +110,13 @@ spec:
           status:
             properties:
               checksum:
-                description: SHA-256 of its file
+                description: SHA-256 checksum of the backup file
                 type: string
               completedAt:
-                description: When it was whole
+                description: When the backup completed
                 type: string
               conditions:
-                description: What holds and why
+                description: Current conditions of the backup
                 items:
                   properties:
                     lastTransitionTime:
@@ -139,13 +139,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               destination:
-                description: "Where it is kept, as the RaftCluster said when it was made"
+                description: "Destination that holds the backup, as configured when the backup was taken"
                 properties:
                   persistentVolumeClaim:
-                    description: A volume
+                    description: Store backups on a persistent volume
                     properties:
                       claimName:
-                        description: PersistentVolumeClaim of the same namespace
+                        description: Name of a PersistentVolumeClaim in the same namespace
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -153,7 +153,7 @@ spec:
                     - claimName
                     type: object
                   s3:
-                    description: "A bucket of AWS, or of a store that speaks the same protocol"
+                    description: Store backups in a bucket of Amazon S3 or an S3-compatible object store
                     properties:
                       bucket:
                         description: "Name of the bucket, which must exist"
@@ -161,15 +161,15 @@ spec:
                         minLength: 1
                         type: string
                       credentialsSecret:
-                        description: Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+                        description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
                         maxLength: 253
                         type: string
                       endpoint:
-                        description: "Address of an S3-compatible store, for example https://minio.example:9000; AWS's own when absent"
+                        description: "URL of an S3-compatible object store, for example https://minio.example:9000. If unset, Amazon S3 is used"
                         maxLength: 512
                         type: string
                       prefix:
-                        description: "Begins the names of all files, for example raft/production"
+                        description: "Prefix of all object names, for example raft/production"
                         maxLength: 512
                         type: string
                       region:
@@ -178,7 +178,7 @@ spec:
                         maxLength: 64
                         type: string
                       serviceAccountName:
-                        description: "Service account with a role for the bucket, in the place of a Secret. It is that of the pods which carry backups, not of the members"
+                        description: "Service account whose role grants access to the bucket, as an alternative to a Secret. Only the pods that transfer backups use it; the members do not"
                         maxLength: 253
                         type: string
                     required:
@@ -189,19 +189,19 @@ spec:
                 - message: a destination needs exactly one of persistentVolumeClaim and s3
                   rule: has(self.persistentVolumeClaim) != has(self.s3)
               duration:
-                description: "How long it took, for example 12s"
+                description: "How long the backup took, for example 12s"
                 type: string
               location:
-                description: Where its file lies
+                description: Location of the backup file
                 type: string
               member:
-                description: Member that gave its state
+                description: Member from which the backup was taken
                 type: string
               name:
-                description: "Name in the destination, for spec.restoreFrom.name"
+                description: Name of the backup within the destination. Use it as spec.restoreFrom.name
                 type: string
               phase:
-                description: How far it is
+                description: Current phase of the backup
                 enum:
                 - Failed
                 - Pending
@@ -209,13 +209,13 @@ spec:
                 - Succeeded
                 type: string
               revision:
-                description: Newest revision of the store that it has
+                description: Latest store revision that the backup contains
                 type: integer
               sizeBytes:
-                description: Size of its file
+                description: Size of the backup file in bytes
                 type: integer
               startedAt:
-                description: When it was begun
+                description: When the backup started
                 type: string
             type: object
         required:

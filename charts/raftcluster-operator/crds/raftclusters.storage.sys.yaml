@@ -60,7 +60,7 @@ spec:
             properties:
               acknowledgeUnsafe:
                 default: false
-                description: "Must be true for an unsafe mode, which loses acknowledged writes"
+                description: Must be true to use an unsafe mode. Unsafe modes lose acknowledged writes
                 type: boolean
               affinity:
                 description: Scheduling affinity of the pods
@@ -394,23 +394,23 @@ spec:
               annotations:
                 additionalProperties:
                   type: string
-                description: Annotations of every object that the operator makes
+                description: Annotations for every object that the operator creates
                 type: object
               backup:
-                description: Where and when backups are made
+                description: Backup destination and schedule
                 properties:
                   archive:
                     default: false
-                    description: "Write the log to the destination all the time: a new cluster can then begin at any moment, not only at that of a backup"
+                    description: "Continuously archive the Raft log to the destination. A new cluster can then be restored to any point in time, not only to the time of a backup"
                     type: boolean
                   destination:
-                    description: Where backups are kept
+                    description: Where backups are stored
                     properties:
                       persistentVolumeClaim:
-                        description: A volume
+                        description: Store backups on a persistent volume
                         properties:
                           claimName:
-                            description: PersistentVolumeClaim of the same namespace
+                            description: Name of a PersistentVolumeClaim in the same namespace
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -418,7 +418,7 @@ spec:
                         - claimName
                         type: object
                       s3:
-                        description: "A bucket of AWS, or of a store that speaks the same protocol"
+                        description: Store backups in a bucket of Amazon S3 or an S3-compatible object store
                         properties:
                           bucket:
                             description: "Name of the bucket, which must exist"
@@ -426,15 +426,15 @@ spec:
                             minLength: 1
                             type: string
                           credentialsSecret:
-                            description: Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+                            description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
                             maxLength: 253
                             type: string
                           endpoint:
-                            description: "Address of an S3-compatible store, for example https://minio.example:9000; AWS's own when absent"
+                            description: "URL of an S3-compatible object store, for example https://minio.example:9000. If unset, Amazon S3 is used"
                             maxLength: 512
                             type: string
                           prefix:
-                            description: "Begins the names of all files, for example raft/production"
+                            description: "Prefix of all object names, for example raft/production"
                             maxLength: 512
                             type: string
                           region:
@@ -443,7 +443,7 @@ spec:
                             maxLength: 64
                             type: string
                           serviceAccountName:
-                            description: "Service account with a role for the bucket, in the place of a Secret. It is that of the pods which carry backups, not of the members"
+                            description: "Service account whose role grants access to the bucket, as an alternative to a Secret. Only the pods that transfer backups use it; the members do not"
                             maxLength: 253
                             type: string
                         required:
@@ -454,29 +454,29 @@ spec:
                     - message: a destination needs exactly one of persistentVolumeClaim and s3
                       rule: has(self.persistentVolumeClaim) != has(self.s3)
                   drill:
-                    description: "When the newest backup is restored on trial, as schedule writes it; never turns that off. Once a day when absent"
+                    description: "Cron schedule of the drill, which test-restores the newest backup. The value never disables the drill. If unset, the drill runs once a day"
                     maxLength: 128
                     type: string
                   retention:
-                    description: "For how long scheduled backups are kept: one goes when neither rule keeps it. The newest is always kept. All are kept when absent"
+                    description: "How long scheduled backups are kept. A backup is deleted when neither keepLast nor keepDays retains it. The newest backup is always kept. If unset, all backups are kept"
                     properties:
                       keepDays:
                         default: 0
-                        description: "Keeps each for so many days, 0 to 36500; 0: its age keeps none"
+                        description: "Number of days to keep each backup, 0 to 36500. The value 0 disables retention by age"
                         type: integer
                         x-kubernetes-validations:
                         - messageExpression: "'keepDays %d is outside 0..36500'.format([self])"
                           rule: self >= 0 && self <= 36500
                       keepLast:
                         default: 0
-                        description: "Keeps so many of the newest, 0 to 10000; 0: their number keeps none"
+                        description: "Number of most recent backups to keep, 0 to 10000. The value 0 disables retention by count"
                         type: integer
                         x-kubernetes-validations:
                         - messageExpression: "'keepLast %d is outside 0..10000'.format([self])"
                           rule: self >= 0 && self <= 10000
                     type: object
                   schedule:
-                    description: "When backups are made, as cron writes it: minute, hour, day of the month, month, day of the week. 0 3 * * * is every night at three. Only on demand when absent"
+                    description: "Backup schedule in cron format: minute, hour, day of month, month, day of week. For example, 0 3 * * * runs every day at 03:00. If unset, backups are taken only on demand"
                     maxLength: 128
                     type: string
                   timeZone:
@@ -495,7 +495,7 @@ spec:
                 - messageExpression: "'electionTimeoutMs %d is outside 100..10000'.format([self])"
                   rule: self >= 100 && self <= 10000
               env:
-                description: More environment variables of the node's container
+                description: Additional environment variables for the member container
                 items:
                   properties:
                     name:
@@ -568,17 +568,17 @@ spec:
                   rule: "self.all(e, e.name != 'RAFT_LOG_LEVEL' || !has(e.value) || e.value in 'error, warn, info, debug'.split(', '))"
                 - message: "RAFT_LOG_FORMAT in env is not one of text, json"
                   rule: "self.all(e, e.name != 'RAFT_LOG_FORMAT' || !has(e.value) || e.value in 'text, json'.split(', '))"
-                - message: RAFT_FAULT_INJECTION in env is not true or false
+                - message: RAFT_FAULT_INJECTION in env must be true or false
                   rule: "self.all(e, e.name != 'RAFT_FAULT_INJECTION' || !has(e.value) || e.value in ['true', 'false'])"
                 - message: RAFT_HISTORY_REVISIONS in env is not a number from 0 to 10000000
                   rule: "self.all(e, e.name != 'RAFT_HISTORY_REVISIONS' || !has(e.value) || (int(e.value) >= 0 && int(e.value) <= 10000000))"
               image:
-                description: "Image of the node, for example local/raft-node:latest"
+                description: "Container image of the members, for example local/raft-node:latest"
                 maxLength: 512
                 minLength: 1
                 type: string
               imagePullSecrets:
-                description: Secrets with the credentials of the image's registry
+                description: Secrets with the credentials for pulling the image
                 items:
                   properties:
                     name:
@@ -588,7 +588,7 @@ spec:
               labels:
                 additionalProperties:
                   type: string
-                description: Labels of every object that the operator makes; its own labels win
+                description: Labels for every object that the operator creates. The operator's own labels take precedence
                 type: object
               paused:
                 default: false
@@ -597,15 +597,15 @@ spec:
               podAnnotations:
                 additionalProperties:
                   type: string
-                description: More annotations of the pods
+                description: Additional annotations for the pods
                 type: object
               podLabels:
                 additionalProperties:
                   type: string
-                description: More labels of the pods; the operator's own labels win
+                description: Additional labels for the pods. The operator's own labels take precedence
                 type: object
               podSecurityContext:
-                description: "Security context of the pods, in the place of the operator's own (user and group 65532)"
+                description: "Security context of the pods. Replaces the default, which runs as user and group 65532"
                 properties:
                   appArmorProfile:
                     properties:
@@ -677,7 +677,7 @@ spec:
                 type: string
               readReplicas:
                 default: 0
-                description: "Number of members that answer reads and never vote, 0 to 32. The Service NAME-read leads to them"
+                description: "Number of read replicas, 0 to 32. A read replica serves reads and never votes. The Service NAME-read routes to the read replicas"
                 type: integer
                 x-kubernetes-validations:
                 - messageExpression: "'readReplicas %d is outside 0..32'.format([self])"
@@ -688,21 +688,21 @@ spec:
                 properties:
                   cooldownSeconds:
                     default: 60
-                    description: "Pause after a change before the next one starts, in seconds, 0 to 86400"
+                    description: "Seconds to wait after a membership change before the next one starts, 0 to 86400"
                     type: integer
                     x-kubernetes-validations:
                     - messageExpression: "'cooldownSeconds %d is outside 0..86400'.format([self])"
                       rule: self >= 0 && self <= 86400
                   maxParallel:
                     default: 1
-                    description: "Learners that may catch up at once, 1 to 8"
+                    description: "Maximum number of learners that catch up at the same time, 1 to 8"
                     type: integer
                     x-kubernetes-validations:
                     - messageExpression: "'maxParallel %d is outside 1..8'.format([self])"
                       rule: self >= 1 && self <= 8
                   rateLimit:
                     default: 1/min
-                    description: "Changes that may start per second, minute or hour, e.g. 1/min"
+                    description: "Maximum number of membership changes that can start per second, minute or hour, for example 1/min"
                     maxLength: 16
                     type: string
                     x-kubernetes-validations:
@@ -711,13 +711,13 @@ spec:
                 type: object
               replicas:
                 default: 3
-                description: "Number of voting members, 1 to 9. 0 hibernates the cluster: its pods go, its volumes and its membership stay"
+                description: "Number of voting members, 1 to 9. The value 0 hibernates the cluster: its pods are deleted, and its volumes and membership are kept"
                 type: integer
                 x-kubernetes-validations:
                 - messageExpression: "'replicas %d is outside 0..9'.format([self])"
                   rule: self >= 0 && self <= 9
               resources:
-                description: Resources of the node's container
+                description: Resource requests and limits of the member container
                 properties:
                   claims:
                     items:
@@ -744,25 +744,25 @@ spec:
                     type: object
                 type: object
                 x-kubernetes-validations:
-                - message: "resources has a quantity that is none; such are 500m of cpu, 512Mi of memory"
+                - message: "resources contains an invalid quantity: use values such as 500m for cpu or 512Mi for memory"
                   rule: "['cpu', 'memory', 'ephemeral-storage'].all(r, (!has(self.limits) || !(r in self.limits) || isQuantity(string(self.limits[r]))) && (!has(self.requests) || !(r in self.requests) || isQuantity(string(self.requests[r]))))"
-                - messageExpression: "'a memory limit of ' + string(self.limits['memory']) + ' is less than a mebibyte: Mi is the unit, as in 512Mi'"
+                - messageExpression: "'a memory limit of ' + string(self.limits['memory']) + ' is less than a mebibyte: use the unit Mi, as in 512Mi'"
                   rule: "!has(self.limits) || !('memory' in self.limits) || !isQuantity(string(self.limits['memory'])) || !quantity(string(self.limits['memory'])).isLessThan(quantity('1Mi'))"
               restoreFrom:
-                description: "Backup that a new cluster begins with. Read when the cluster is born, and never again"
+                description: "Backup from which a new cluster is restored. Used only once, when the cluster is created"
                 properties:
                   backup:
-                    description: RaftBackup of the same namespace
+                    description: Name of a RaftBackup in the same namespace
                     maxLength: 253
                     type: string
                   destination:
-                    description: "Where the backup is kept, when no RaftBackup tells"
+                    description: Where the backup is stored. Use it together with name when no RaftBackup exists for the backup
                     properties:
                       persistentVolumeClaim:
-                        description: A volume
+                        description: Store backups on a persistent volume
                         properties:
                           claimName:
-                            description: PersistentVolumeClaim of the same namespace
+                            description: Name of a PersistentVolumeClaim in the same namespace
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -770,7 +770,7 @@ spec:
                         - claimName
                         type: object
                       s3:
-                        description: "A bucket of AWS, or of a store that speaks the same protocol"
+                        description: Store backups in a bucket of Amazon S3 or an S3-compatible object store
                         properties:
                           bucket:
                             description: "Name of the bucket, which must exist"
@@ -778,15 +778,15 @@ spec:
                             minLength: 1
                             type: string
                           credentialsSecret:
-                            description: Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+                            description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
                             maxLength: 253
                             type: string
                           endpoint:
-                            description: "Address of an S3-compatible store, for example https://minio.example:9000; AWS's own when absent"
+                            description: "URL of an S3-compatible object store, for example https://minio.example:9000. If unset, Amazon S3 is used"
                             maxLength: 512
                             type: string
                           prefix:
-                            description: "Begins the names of all files, for example raft/production"
+                            description: "Prefix of all object names, for example raft/production"
                             maxLength: 512
                             type: string
                           region:
@@ -795,7 +795,7 @@ spec:
                             maxLength: 64
                             type: string
                           serviceAccountName:
-                            description: "Service account with a role for the bucket, in the place of a Secret. It is that of the pods which carry backups, not of the members"
+                            description: "Service account whose role grants access to the bucket, as an alternative to a Secret. Only the pods that transfer backups use it; the members do not"
                             maxLength: 253
                             type: string
                         required:
@@ -806,14 +806,14 @@ spec:
                     - message: a destination needs exactly one of persistentVolumeClaim and s3
                       rule: has(self.persistentVolumeClaim) != has(self.s3)
                   name:
-                    description: "Name of the backup there, with its folder: status.name of its RaftBackup, for example demo-1b2c3d4e/monday"
+                    description: "Name of the backup within the destination, including its folder, for example demo-1b2c3d4e/monday. A RaftBackup shows this value in status.name"
                     maxLength: 512
                     type: string
                   revision:
-                    description: "Go on from there to this revision, by the archived log"
+                    description: "After restoring the backup, replay the archived log up to this revision"
                     type: integer
                   time:
-                    description: "Go on from there to this time, by the archived log, for example 2026-12-23T10:15:00Z"
+                    description: "After restoring the backup, replay the archived log up to this time, for example 2026-12-23T10:15:00Z"
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -821,17 +821,17 @@ spec:
                       rule: "self == '' || self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,9})?Z$')"
                 type: object
                 x-kubernetes-validations:
-                - message: "restoreFrom needs either backup (a RaftBackup of the same namespace), or destination and name"
+                - message: "restoreFrom needs either backup (a RaftBackup in the same namespace), or destination and name"
                   rule: (has(self.backup) && self.backup != '') != (has(self.destination) && has(self.name) && self.name != '')
                 - message: "restoreFrom takes a time or a revision, not both"
                   rule: '!has(self.time) || self.time == '''' || !has(self.revision) || self.revision == 0'
               retainStorage:
                 default: false
-                description: "Keep the volume claims of members that were removed, and of a deleted cluster"
+                description: Keep the PersistentVolumeClaims when members are removed or the cluster is deleted
                 type: boolean
               safetyMode:
                 default: safe
-                description: "How members are changed. safe: learners and joint consensus. The unsafe modes break one rule each, to show what it is for"
+                description: "How membership changes are performed. The mode safe uses learners and joint consensus. Each unsafe mode breaks one safety rule, to demonstrate why the rule is needed"
                 enum:
                 - safe
                 - unsafe-early-vote
@@ -842,7 +842,7 @@ spec:
                 - messageExpression: "'safetyMode is ' + oldSelf + ' and cannot be changed to ' + self + ': create a new RaftCluster instead'"
                   rule: self == oldSelf
               securityContext:
-                description: "Security context of the node's container, in the place of the operator's own (no privileges, no capabilities, a root file system that cannot be written)"
+                description: "Security context of the member container. Replaces the default: no privileges, no capabilities and a read-only root file system"
                 properties:
                   allowPrivilegeEscalation:
                     type: boolean
@@ -908,7 +908,7 @@ spec:
                 type: object
               snapshotInterval:
                 default: 30s
-                description: "Time between two snapshots of a member, for example 30s"
+                description: "Interval between a member's snapshots, for example 30s"
                 maxLength: 16
                 type: string
                 x-kubernetes-validations:
@@ -917,35 +917,35 @@ spec:
                 - messageExpression: '''snapshotInterval '' + self + '' is outside 100ms..24h'''
                   rule: "!self.matches('^[1-9][0-9]{0,5}(ms|s|m|h)$') || (duration(self) >= duration('100ms') && duration(self) <= duration('24h'))"
               storageClassName:
-                description: Storage class of the volumes; the cluster's default when absent. Cannot be changed once there is a volume
+                description: "Storage class of the volumes. If unset, the default storage class is used. Cannot be changed once a volume exists"
                 maxLength: 253
                 type: string
               storageSize:
                 default: 1Gi
-                description: "Size of each member's volume, for example 1Gi. Volumes may grow, never shrink"
+                description: "Size of each member's volume, for example 1Gi. Volumes can grow but cannot shrink"
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
                 - messageExpression: '''storageSize '' + self + '' is not a size like 1Gi'''
                   rule: isQuantity(self) && !quantity(self).isLessThan(quantity('1Ki'))
               tls:
-                description: Members and clients speak TLS; plain text when absent. May be turned on and off while the cluster runs
+                description: "Enables TLS for member and client connections. If unset, connections are in plain text. TLS can be enabled or disabled while the cluster is running"
                 properties:
                   clientCertificates:
                     default: false
-                    description: "Clients, too, must show a certificate of the same authority; health and readiness need none"
+                    description: Require clients to present a certificate signed by the same CA. Health and readiness checks need no certificate
                     type: boolean
                   secretName:
-                    description: "Secret of the same namespace with tls.crt, tls.key and ca.crt, as cert-manager makes it. The operator looks at new files before the members get them"
+                    description: "Name of a Secret in the same namespace that contains tls.crt, tls.key and ca.crt, as created by cert-manager. The operator validates new files before it passes them to the members"
                     maxLength: 253
                     type: string
                   selfSigned:
                     default: false
-                    description: "The operator is the authority of this cluster: it signs the members' certificate and renews it"
+                    description: "The operator acts as the certificate authority (CA) of this cluster: it issues and renews the members' certificate"
                     type: boolean
                 type: object
                 x-kubernetes-validations:
-                - message: "tls needs exactly one of secretName (a Secret with tls.crt, tls.key and ca.crt) and selfSigned: true (the operator signs)"
+                - message: "tls needs exactly one of secretName (a Secret with tls.crt, tls.key and ca.crt) and selfSigned: true (the operator issues the certificate)"
                   rule: (has(self.secretName) && self.secretName != '') != self.selfSigned
               tolerations:
                 description: Tolerations of the pods
@@ -964,7 +964,7 @@ spec:
                   type: object
                 type: array
               topologySpreadConstraints:
-                description: How the pods are spread
+                description: Topology spread constraints of the pods
                 items:
                   properties:
                     labelSelector:
@@ -1015,10 +1015,10 @@ spec:
           status:
             properties:
               clusterId:
-                description: "Identity of the Raft cluster, recorded before it is born"
+                description: Unique ID of the Raft cluster. The operator records it before it bootstraps the cluster
                 type: string
               conditions:
-                description: What holds and why; docs/conditions.md lists all of them
+                description: Current conditions of the cluster. docs/conditions.md lists them all
                 items:
                   properties:
                     lastTransitionTime:
@@ -1041,10 +1041,10 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               configurationIndex:
-                description: Log index of the configuration in force
+                description: Log index of the current configuration
                 type: integer
               currentReconfigStep:
-                description: The step of a membership change that is under way
+                description: Current step of the membership change in progress
                 enum:
                 - ""
                 - AddLearner
@@ -1057,10 +1057,10 @@ spec:
                 - UnsafePeers
                 type: string
               failureTolerance:
-                description: Healthy members that may fail before writes stop
+                description: Number of healthy members that can fail without stopping writes
                 type: integer
               jointState:
-                description: How far a change is that needs two majorities
+                description: "State of the joint consensus change, during which decisions need a majority of both the old and the new voters"
                 enum:
                 - committed
                 - entering
@@ -1071,29 +1071,29 @@ spec:
                 description: When the last membership change started
                 type: string
               leader:
-                description: Name of the leading member
+                description: Name of the current leader
                 type: string
               members:
-                description: "Members, and pods that are to become or were members"
+                description: "Current members, and the pods of joining or removed members"
                 items:
                   properties:
                     caughtUp:
-                      description: Whether it holds the leader's log durably
+                      description: Whether the member has durably stored the leader's log
                       type: boolean
                     incarnation:
-                      description: Identity of the member's disk; empty while it is not known
+                      description: Unique ID of the member's data directory. Empty until it is known
                       type: string
                     lag:
-                      description: "Entries behind the leader, rounded up to a power of two; taken when the status last changed"
+                      description: "Number of log entries by which the member lags behind the leader, rounded up to a power of two. Sampled at the last status change"
                       type: integer
                     lastHeartbeat:
-                      description: When the leader last heard from it; taken when the status last changed
+                      description: When the leader last heard from the member. Sampled at the last status change
                       type: string
                     nodeID:
                       description: Name of the member's pod
                       type: string
                     role:
-                      description: Its part in the configuration in force
+                      description: Role of the member in the current configuration
                       enum:
                       - leader
                       - learner
@@ -1112,13 +1112,13 @@ spec:
                 - incarnation
                 x-kubernetes-list-type: map
               mode:
-                description: "safe, or UNSAFE and the rule that is broken"
+                description: "Either safe, or UNSAFE followed by the safety rule that the mode breaks"
                 type: string
               observedGeneration:
-                description: The generation of the spec that this status answers
+                description: Generation of the spec that this status reflects
                 type: integer
               phase:
-                description: In one word; the conditions say why
+                description: One-word summary of the cluster's state. See the conditions for details
                 enum:
                 - Degraded
                 - Hibernated
@@ -1140,14 +1140,14 @@ spec:
                 description: Label selector of the pods
                 type: string
               storageSize:
-                description: Size that each member's volume has at least; spec.storageSize cannot fall below it
+                description: Size that every member's volume has reached. spec.storageSize cannot be set below this value
                 maxLength: 32
                 type: string
               term:
                 description: Raft term of the leader
                 type: integer
               violations:
-                description: "What the nodes saw broken, in the unsafe modes"
+                description: Safety violations that the members detected in an unsafe mode
                 items:
                   type: string
                 type: array
@@ -1159,16 +1159,16 @@ spec:
         - messageExpression: "'the name ' + self.metadata.name + ' must start with a letter, consist of a-z, 0-9 and -, and have at most 40 characters: pods and services are named after it'"
           rule: "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')"
         - fieldPath: .spec.tls.secretName
-          messageExpression: "'secretName ' + self.spec.tls.secretName + ' is a name that the operator uses itself: give the Secret another name'"
+          messageExpression: "'secretName ' + self.spec.tls.secretName + ' is reserved for the operator: give the Secret another name'"
           rule: "!has(self.spec.tls) || !has(self.spec.tls.secretName) || !(self.spec.tls.secretName in [self.metadata.name + '-raft-tls', self.metadata.name + '-raft-authority', self.metadata.name + '-raft-admin'])"
         - fieldPath: .spec.storageSize
-          messageExpression: "'storageSize ' + self.spec.storageSize + ' is smaller than ' + self.status.storageSize + ', which the volumes have: they may grow, never shrink'"
+          messageExpression: "'storageSize ' + self.spec.storageSize + ' is smaller than ' + self.status.storageSize + ', the current size of the volumes: volumes can grow but cannot shrink'"
           rule: self.spec.storageSize == oldSelf.spec.storageSize || !has(self.status) || !has(self.status.storageSize) || !isQuantity(self.status.storageSize) || !isQuantity(self.spec.storageSize) || quantity(self.spec.storageSize).compareTo(quantity(self.status.storageSize)) >= 0
         - fieldPath: .spec.storageClassName
           message: "storageClassName cannot be changed: existing volumes would not move. Create a new RaftCluster instead"
           rule: '!has(self.status) || !has(self.status.storageSize) || self.status.storageSize == '''' || (has(self.spec.storageClassName) == has(oldSelf.spec.storageClassName) && (!has(self.spec.storageClassName) || self.spec.storageClassName == oldSelf.spec.storageClassName))'
         - fieldPath: .spec.restoreFrom
-          message: "restoreFrom is for a cluster that has no data yet: create a new RaftCluster with it"
+          message: "restoreFrom can be set only on a cluster that has no data yet: create a new RaftCluster to restore a backup"
           rule: '!has(self.spec.restoreFrom) || (has(oldSelf.spec.restoreFrom) && self.spec.restoreFrom == oldSelf.spec.restoreFrom) || !has(self.status) || !has(self.status.configurationIndex) || self.status.configurationIndex == 0'
     served: true
     storage: true

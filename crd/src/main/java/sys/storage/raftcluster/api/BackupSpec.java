@@ -7,10 +7,11 @@ import io.fabric8.generator.annotation.Size;
 
 /** Where and when backups of a cluster are made. */
 public record BackupSpec(
-    @JsonPropertyDescription("Where backups are kept") @Required DestinationSpec destination,
+    @JsonPropertyDescription("Where backups are stored") @Required DestinationSpec destination,
     @JsonPropertyDescription(
-            "When backups are made, as cron writes it: minute, hour, day of the month, month, day"
-                + " of the week. 0 3 * * * is every night at three. Only on demand when absent")
+            "Backup schedule in cron format: minute, hour, day of month, month, day of week. For"
+                + " example, 0 3 * * * runs every day at 03:00. If unset, backups are taken only"
+                + " on demand")
         @Size(max = 128)
         String schedule,
     @JsonPropertyDescription("Time zone of the schedule, for example Europe/Berlin")
@@ -18,17 +19,18 @@ public record BackupSpec(
         @Size(max = 64)
         String timeZone,
     @JsonPropertyDescription(
-            "For how long scheduled backups are kept: one goes when neither rule keeps it. The"
-                + " newest is always kept. All are kept when absent")
+            "How long scheduled backups are kept. A backup is deleted when neither keepLast nor"
+                + " keepDays retains it. The newest backup is always kept. If unset, all backups"
+                + " are kept")
         RetentionSpec retention,
     @JsonPropertyDescription(
-            "When the newest backup is restored on trial, as schedule writes it; never turns that"
-                + " off. Once a day when absent")
+            "Cron schedule of the drill, which test-restores the newest backup. The value never"
+                + " disables the drill. If unset, the drill runs once a day")
         @Size(max = 128)
         String drill,
     @JsonPropertyDescription(
-            "Write the log to the destination all the time: a new cluster can then begin at any"
-                + " moment, not only at that of a backup")
+            "Continuously archive the Raft log to the destination. A new cluster can then be"
+                + " restored to any point in time, not only to the time of a backup")
         @Default("false")
         boolean archive) {
 

@@ -11,23 +11,24 @@ public record BucketDestination(
         @Required
         @Size(min = 1, max = 253)
         String bucket,
-    @JsonPropertyDescription("Begins the names of all files, for example raft/production")
+    @JsonPropertyDescription("Prefix of all object names, for example raft/production")
         @Size(max = 512)
         String prefix,
     @JsonPropertyDescription(
-            "Address of an S3-compatible store, for example https://minio.example:9000; AWS's own"
-                + " when absent")
+            "URL of an S3-compatible object store, for example https://minio.example:9000. If"
+                + " unset, Amazon S3 is used")
         @Size(max = 512)
         String endpoint,
     @JsonPropertyDescription("Region of the bucket") @Default("us-east-1") @Size(max = 64)
         String region,
     @JsonPropertyDescription(
-            "Secret of the same namespace with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
+            "Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and"
+                + " AWS_SECRET_ACCESS_KEY")
         @Size(max = 253)
         String credentialsSecret,
     @JsonPropertyDescription(
-            "Service account with a role for the bucket, in the place of a Secret. It is that of"
-                + " the pods which carry backups, not of the members")
+            "Service account whose role grants access to the bucket, as an alternative to a"
+                + " Secret. Only the pods that transfer backups use it; the members do not")
         @Size(max = 253)
         String serviceAccountName) {
 

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Size;
 
 /** A volume that backups are kept on. */
 public record ClaimDestination(
-    @JsonPropertyDescription("PersistentVolumeClaim of the same namespace")
+    @JsonPropertyDescription("Name of a PersistentVolumeClaim in the same namespace")
         @Required
         @Size(min = 1, max = 253)
         String claimName) {

@@ -9,10 +9,11 @@ import io.fabric8.generator.annotation.ValidationRule;
     value = "has(self.persistentVolumeClaim) != has(self.s3)",
     message = "a destination needs exactly one of persistentVolumeClaim and s3")
 public record DestinationSpec(
-    @JsonPropertyDescription("A volume")
+    @JsonPropertyDescription("Store backups on a persistent volume")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = ClaimDestination.class)
         ClaimDestination persistentVolumeClaim,
-    @JsonPropertyDescription("A bucket of AWS, or of a store that speaks the same protocol")
+    @JsonPropertyDescription(
+            "Store backups in a bucket of Amazon S3 or an S3-compatible object store")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = BucketDestination.class)
         BucketDestination s3) {
 

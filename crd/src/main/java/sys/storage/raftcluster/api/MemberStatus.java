@@ -6,16 +6,17 @@ import io.fabric8.generator.annotation.Required;
 /** One member, as the leader sees it. */
 public record MemberStatus(
     @JsonPropertyDescription("Name of the member's pod") @Required String nodeID,
-    @JsonPropertyDescription("Identity of the member's disk; empty while it is not known")
+    @JsonPropertyDescription("Unique ID of the member's data directory. Empty until it is known")
         String incarnation,
-    @JsonPropertyDescription("Its part in the configuration in force") MemberRole role,
-    @JsonPropertyDescription("Whether it holds the leader's log durably") boolean caughtUp,
+    @JsonPropertyDescription("Role of the member in the current configuration") MemberRole role,
+    @JsonPropertyDescription("Whether the member has durably stored the leader's log")
+        boolean caughtUp,
     @JsonPropertyDescription(
-            "Entries behind the leader, rounded up to a power of two; taken when the status last"
-                + " changed")
+            "Number of log entries by which the member lags behind the leader, rounded up to a"
+                + " power of two. Sampled at the last status change")
         long lag,
     @JsonPropertyDescription(
-            "When the leader last heard from it; taken when the status last changed")
+            "When the leader last heard from the member. Sampled at the last status change")
         String lastHeartbeat) {
 
   public MemberStatus {

@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 
 /** What to make a backup of. */
 public record RaftBackupSpec(
-    @JsonPropertyDescription("RaftCluster of the same namespace")
+    @JsonPropertyDescription("Name of the RaftCluster to back up, in the same namespace")
         @Required
         @Size(min = 1, max = 40)
         @ValidationRule(
@@ -16,7 +16,7 @@ public record RaftBackupSpec(
             message = "cluster cannot be changed: create another RaftBackup")
         String cluster,
     @JsonPropertyDescription(
-            "Where to; spec.backup.destination of the RaftCluster says it when absent")
+            "Where to store the backup. Defaults to spec.backup.destination of the RaftCluster")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DestinationSpec.class)
         DestinationSpec destination) {
 

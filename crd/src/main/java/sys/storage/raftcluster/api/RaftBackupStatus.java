@@ -7,20 +7,23 @@ import java.util.List;
 
 /** What came of a backup. */
 public record RaftBackupStatus(
-    @JsonPropertyDescription("How far it is") BackupPhase phase,
-    @JsonPropertyDescription("Newest revision of the store that it has") long revision,
-    @JsonPropertyDescription("Size of its file") long sizeBytes,
-    @JsonPropertyDescription("How long it took, for example 12s") String duration,
-    @JsonPropertyDescription("SHA-256 of its file") String checksum,
-    @JsonPropertyDescription("Where its file lies") String location,
-    @JsonPropertyDescription("Name in the destination, for spec.restoreFrom.name") String name,
-    @JsonPropertyDescription("Where it is kept, as the RaftCluster said when it was made")
+    @JsonPropertyDescription("Current phase of the backup") BackupPhase phase,
+    @JsonPropertyDescription("Latest store revision that the backup contains") long revision,
+    @JsonPropertyDescription("Size of the backup file in bytes") long sizeBytes,
+    @JsonPropertyDescription("How long the backup took, for example 12s") String duration,
+    @JsonPropertyDescription("SHA-256 checksum of the backup file") String checksum,
+    @JsonPropertyDescription("Location of the backup file") String location,
+    @JsonPropertyDescription(
+            "Name of the backup within the destination. Use it as spec.restoreFrom.name")
+        String name,
+    @JsonPropertyDescription(
+            "Destination that holds the backup, as configured when the backup was taken")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DestinationSpec.class)
         DestinationSpec destination,
-    @JsonPropertyDescription("Member that gave its state") String member,
-    @JsonPropertyDescription("When it was begun") String startedAt,
-    @JsonPropertyDescription("When it was whole") String completedAt,
-    @JsonPropertyDescription("What holds and why") List<Condition> conditions) {
+    @JsonPropertyDescription("Member from which the backup was taken") String member,
+    @JsonPropertyDescription("When the backup started") String startedAt,
+    @JsonPropertyDescription("When the backup completed") String completedAt,
+    @JsonPropertyDescription("Current conditions of the backup") List<Condition> conditions) {
 
   public static final RaftBackupStatus EMPTY =
       new RaftBackupStatus(

@@ -75,8 +75,8 @@ import java.io.Serial;
             + " self.metadata.name + '-raft-authority', self.metadata.name + '-raft-admin'])",
     fieldPath = ".spec.tls.secretName",
     messageExpression =
-        "'secretName ' + self.spec.tls.secretName + ' is a name that the operator uses itself: give"
-            + " the Secret another name'")
+        "'secretName ' + self.spec.tls.secretName + ' is reserved for the operator: give the"
+            + " Secret another name'")
 // Only what exists binds a wish: before, it may be taken back.
 @ValidationRule(
     value =
@@ -87,7 +87,7 @@ import java.io.Serial;
     fieldPath = ".spec.storageSize",
     messageExpression =
         "'storageSize ' + self.spec.storageSize + ' is smaller than ' + self.status.storageSize +"
-            + " ', which the volumes have: they may grow, never shrink'")
+            + " ', the current size of the volumes: volumes can grow but cannot shrink'")
 @ValidationRule(
     value =
         "!has(self.status) || !has(self.status.storageSize) || self.status.storageSize == '' ||"
@@ -104,7 +104,9 @@ import java.io.Serial;
             + " oldSelf.spec.restoreFrom) || !has(self.status) ||"
             + " !has(self.status.configurationIndex) || self.status.configurationIndex == 0",
     fieldPath = ".spec.restoreFrom",
-    message = "restoreFrom is for a cluster that has no data yet: create a new RaftCluster with it")
+    message =
+        "restoreFrom can be set only on a cluster that has no data yet: create a new RaftCluster"
+            + " to restore a backup")
 public class RaftCluster extends CustomResource<RaftClusterSpec, RaftClusterStatus>
     implements Namespaced {
 

@@ -33,20 +33,20 @@ import sys.storage.raft.client.settings.SettingLimits;
             + " acknowledgeUnsafe: true to run it, or use safetyMode: safe'")
 public record RaftClusterSpec(
     @JsonPropertyDescription(
-            "Number of voting members, 1 to 9. 0 hibernates the cluster: its pods go, its volumes"
-                + " and its membership stay")
+            "Number of voting members, 1 to 9. The value 0 hibernates the cluster: its pods are"
+                + " deleted, and its volumes and membership are kept")
         @Default("3")
         @SpecReplicas
         @ValidationRule(
             value = "self >= 0 && self <= 9",
             messageExpression = "'replicas %d is outside 0..9'.format([self])")
         int replicas,
-    @JsonPropertyDescription("Image of the node, for example local/raft-node:latest")
+    @JsonPropertyDescription("Container image of the members, for example local/raft-node:latest")
         @Required
         @Size(min = 1, max = 512)
         String image,
     @JsonPropertyDescription(
-            "Size of each member's volume, for example 1Gi. Volumes may grow, never shrink")
+            "Size of each member's volume, for example 1Gi. Volumes can grow but cannot shrink")
         @Default("1Gi")
         @Size(max = 32)
         @ValidationRule(
@@ -54,11 +54,11 @@ public record RaftClusterSpec(
             messageExpression = "'storageSize ' + self + ' is not a size like 1Gi'")
         String storageSize,
     @JsonPropertyDescription(
-            "Storage class of the volumes; the cluster's default when absent. Cannot be changed once"
-                + " there is a volume")
+            "Storage class of the volumes. If unset, the default storage class is used. Cannot be"
+                + " changed once a volume exists")
         @Size(max = 253)
         String storageClassName,
-    @JsonPropertyDescription("Time between two snapshots of a member, for example 30s")
+    @JsonPropertyDescription("Interval between a member's snapshots, for example 30s")
         @Default("30s")
         @Size(max = 16)
         @ValidationRule(
@@ -96,8 +96,9 @@ public record RaftClusterSpec(
                     + "'.format([self])")
         int electionTimeoutMs,
     @JsonPropertyDescription(
-            "How members are changed. safe: learners and joint consensus. The unsafe modes break"
-                + " one rule each, to show what it is for")
+            "How membership changes are performed. The mode safe uses learners and joint"
+                + " consensus. Each unsafe mode breaks one safety rule, to demonstrate why the"
+                + " rule is needed")
         @Default("safe")
         @ValidationRule(
             value = "self == oldSelf",
@@ -105,17 +106,18 @@ public record RaftClusterSpec(
                 "'safetyMode is ' + oldSelf + ' and cannot be changed to ' + self + ': create a new"
                     + " RaftCluster instead'")
         SafetyMode safetyMode,
-    @JsonPropertyDescription("Must be true for an unsafe mode, which loses acknowledged writes")
+    @JsonPropertyDescription(
+            "Must be true to use an unsafe mode. Unsafe modes lose acknowledged writes")
         @Default("false")
         boolean acknowledgeUnsafe,
     @JsonPropertyDescription("Limits on membership changes") ReconfigSpec reconfig,
     @JsonPropertyDescription("The operator changes nothing while this is true") @Default("false")
         boolean paused,
     @JsonPropertyDescription(
-            "Keep the volume claims of members that were removed, and of a deleted cluster")
+            "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted")
         @Default("false")
         boolean retainStorage,
-    @JsonPropertyDescription("Resources of the node's container")
+    @JsonPropertyDescription("Resource requests and limits of the member container")
         @ValidationRule(
             value =
                 "['cpu', 'memory', 'ephemeral-storage'].all(r, (!has(self.limits) || !(r in"
@@ -123,40 +125,45 @@ public record RaftClusterSpec(
                     + " (!has(self.requests) || !(r in self.requests) ||"
                     + " isQuantity(string(self.requests[r]))))",
             message =
-                "resources has a quantity that is none; such are 500m of cpu, 512Mi of memory")
+                "resources contains an invalid quantity: use values such as 500m for cpu or 512Mi"
+                    + " for memory")
         @ValidationRule(
             value =
                 "!has(self.limits) || !('memory' in self.limits) ||"
                     + " !isQuantity(string(self.limits['memory'])) ||"
                     + " !quantity(string(self.limits['memory'])).isLessThan(quantity('1Mi'))",
             messageExpression =
-                "'a memory limit of ' + string(self.limits['memory']) + ' is less than a mebibyte:"
-                    + " Mi is the unit, as in 512Mi'")
+                "'a memory limit of ' + string(self.limits['memory']) + ' is less than a"
+                    + " mebibyte: use the unit Mi, as in 512Mi'")
         ResourceRequirements resources,
     @JsonPropertyDescription("Scheduling affinity of the pods") Affinity affinity,
     @JsonPropertyDescription("Tolerations of the pods") List<Toleration> tolerations,
-    @JsonPropertyDescription("How the pods are spread")
+    @JsonPropertyDescription("Topology spread constraints of the pods")
         List<TopologySpreadConstraint> topologySpreadConstraints,
-    @JsonPropertyDescription("More labels of the pods; the operator's own labels win")
+    @JsonPropertyDescription(
+            "Additional labels for the pods. The operator's own labels take precedence")
         Map<String, String> podLabels,
-    @JsonPropertyDescription("More annotations of the pods") Map<String, String> podAnnotations,
-    @JsonPropertyDescription("Labels of every object that the operator makes; its own labels win")
+    @JsonPropertyDescription("Additional annotations for the pods")
+        Map<String, String> podAnnotations,
+    @JsonPropertyDescription(
+            "Labels for every object that the operator creates. The operator's own labels take"
+                + " precedence")
         Map<String, String> labels,
-    @JsonPropertyDescription("Annotations of every object that the operator makes")
+    @JsonPropertyDescription("Annotations for every object that the operator creates")
         Map<String, String> annotations,
-    @JsonPropertyDescription("Secrets with the credentials of the image's registry")
+    @JsonPropertyDescription("Secrets with the credentials for pulling the image")
         List<LocalObjectReference> imagePullSecrets,
     @JsonPropertyDescription("Priority class of the pods") @Size(max = 253)
         String priorityClassName,
     @JsonPropertyDescription(
-            "Security context of the pods, in the place of the operator's own (user and group"
-                + " 65532)")
+            "Security context of the pods. Replaces the default, which runs as user and group"
+                + " 65532")
         PodSecurityContext podSecurityContext,
     @JsonPropertyDescription(
-            "Security context of the node's container, in the place of the operator's own (no"
-                + " privileges, no capabilities, a root file system that cannot be written)")
+            "Security context of the member container. Replaces the default: no privileges, no"
+                + " capabilities and a read-only root file system")
         SecurityContext securityContext,
-    @JsonPropertyDescription("More environment variables of the node's container")
+    @JsonPropertyDescription("Additional environment variables for the member container")
         @Size(max = 64)
         @ValidationRule(
             value =
@@ -180,7 +187,7 @@ public record RaftClusterSpec(
             value =
                 "self.all(e, e.name != 'RAFT_FAULT_INJECTION' || !has(e.value) || e.value in"
                     + " ['true', 'false'])",
-            message = "RAFT_FAULT_INJECTION in env is not true or false")
+            message = "RAFT_FAULT_INJECTION in env must be true or false")
         @ValidationRule(
             value =
                 "self.all(e, e.name != 'RAFT_HISTORY_REVISIONS' || !has(e.value) || (int(e.value)"
@@ -192,20 +199,21 @@ public record RaftClusterSpec(
                     + SettingLimits.MOST_HISTORY_REVISIONS)
         List<EnvVar> env,
     @JsonPropertyDescription(
-            "Members and clients speak TLS; plain text when absent. May be turned on and off while"
-                + " the cluster runs")
+            "Enables TLS for member and client connections. If unset, connections are in plain"
+                + " text. TLS can be enabled or disabled while the cluster is running")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = TlsSpec.class)
         TlsSpec tls,
-    @JsonPropertyDescription("Where and when backups are made")
+    @JsonPropertyDescription("Backup destination and schedule")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = BackupSpec.class)
         BackupSpec backup,
     @JsonPropertyDescription(
-            "Backup that a new cluster begins with. Read when the cluster is born, and never again")
+            "Backup from which a new cluster is restored. Used only once, when the cluster is"
+                + " created")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = RestoreSpec.class)
         RestoreSpec restoreFrom,
     @JsonPropertyDescription(
-            "Number of members that answer reads and never vote, 0 to 32. The Service NAME-read"
-                + " leads to them")
+            "Number of read replicas, 0 to 32. A read replica serves reads and never votes. The"
+                + " Service NAME-read routes to the read replicas")
         @Default("0")
         @ValidationRule(
             value = "self >= 0 && self <= 32",

@@ -9,34 +9,43 @@ import java.util.List;
 
 /** What the operator found. A text that is not known is empty, a number is 0. */
 public record RaftClusterStatus(
-    @JsonPropertyDescription("The generation of the spec that this status answers")
+    @JsonPropertyDescription("Generation of the spec that this status reflects")
         long observedGeneration,
-    @JsonPropertyDescription("In one word; the conditions say why") Phase phase,
-    @JsonPropertyDescription("safe, or UNSAFE and the rule that is broken") String mode,
-    @JsonPropertyDescription("Identity of the Raft cluster, recorded before it is born")
+    @JsonPropertyDescription(
+            "One-word summary of the cluster's state. See the conditions for details")
+        Phase phase,
+    @JsonPropertyDescription(
+            "Either safe, or UNSAFE followed by the safety rule that the mode breaks")
+        String mode,
+    @JsonPropertyDescription(
+            "Unique ID of the Raft cluster. The operator records it before it bootstraps the cluster")
         String clusterId,
-    @JsonPropertyDescription("Name of the leading member") String leader,
+    @JsonPropertyDescription("Name of the current leader") String leader,
     @JsonPropertyDescription("Raft term of the leader") long term,
     @JsonPropertyDescription("Number of pods") @StatusReplicas int replicas,
     @JsonPropertyDescription("Number of voting members whose pod is ready") int readyReplicas,
     @JsonPropertyDescription("Number of read replicas whose pod is ready") int readyReadReplicas,
     @JsonPropertyDescription("Label selector of the pods") @LabelSelector String selector,
-    @JsonPropertyDescription("The step of a membership change that is under way")
+    @JsonPropertyDescription("Current step of the membership change in progress")
         ReconfigStep currentReconfigStep,
-    @JsonPropertyDescription("How far a change is that needs two majorities") JointState jointState,
-    @JsonPropertyDescription("Log index of the configuration in force") long configurationIndex,
+    @JsonPropertyDescription(
+            "State of the joint consensus change, during which decisions need a majority of both the"
+                + " old and the new voters")
+        JointState jointState,
+    @JsonPropertyDescription("Log index of the current configuration") long configurationIndex,
     @JsonPropertyDescription("When the last membership change started") String lastReconfigAt,
-    @JsonPropertyDescription("Healthy members that may fail before writes stop")
+    @JsonPropertyDescription("Number of healthy members that can fail without stopping writes")
         int failureTolerance,
     @JsonPropertyDescription(
-            "Size that each member's volume has at least; spec.storageSize cannot fall below it")
+            "Size that every member's volume has reached. spec.storageSize cannot be set below"
+                + " this value")
         @Size(max = 32)
         String storageSize,
-    @JsonPropertyDescription("Members, and pods that are to become or were members")
+    @JsonPropertyDescription("Current members, and the pods of joining or removed members")
         List<MemberStatus> members,
-    @JsonPropertyDescription("What the nodes saw broken, in the unsafe modes")
+    @JsonPropertyDescription("Safety violations that the members detected in an unsafe mode")
         List<String> violations,
-    @JsonPropertyDescription("What holds and why; docs/conditions.md lists all of them")
+    @JsonPropertyDescription("Current conditions of the cluster. docs/conditions.md lists them all")
         List<Condition> conditions) {
 
   /** The condition that says how the newest backups ended; another controller writes it. */

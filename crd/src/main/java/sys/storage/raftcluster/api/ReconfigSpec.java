@@ -7,7 +7,9 @@ import io.fabric8.generator.annotation.ValidationRule;
 
 /** Limits on membership changes. */
 public record ReconfigSpec(
-    @JsonPropertyDescription("Changes that may start per second, minute or hour, e.g. 1/min")
+    @JsonPropertyDescription(
+            "Maximum number of membership changes that can start per second, minute or hour, for"
+                + " example 1/min")
         @Default("1/min")
         @Size(max = 16)
         @ValidationRule(
@@ -16,14 +18,14 @@ public record ReconfigSpec(
                 "'rateLimit ' + self + ' is not a number of changes per s, min or h, for example"
                     + " 1/min'")
         String rateLimit,
-    @JsonPropertyDescription("Learners that may catch up at once, 1 to 8")
+    @JsonPropertyDescription("Maximum number of learners that catch up at the same time, 1 to 8")
         @Default("1")
         @ValidationRule(
             value = "self >= 1 && self <= 8",
             messageExpression = "'maxParallel %d is outside 1..8'.format([self])")
         int maxParallel,
     @JsonPropertyDescription(
-            "Pause after a change before the next one starts, in seconds, 0 to 86400")
+            "Seconds to wait after a membership change before the next one starts, 0 to 86400")
         @Default("60")
         @ValidationRule(
             value = "self >= 0 && self <= 86400",

@@ -11,23 +11,27 @@ import io.fabric8.generator.annotation.ValidationRule;
         "(has(self.backup) && self.backup != '') != (has(self.destination) && has(self.name) &&"
             + " self.name != '')",
     message =
-        "restoreFrom needs either backup (a RaftBackup of the same namespace), or destination and"
+        "restoreFrom needs either backup (a RaftBackup in the same namespace), or destination and"
             + " name")
 @ValidationRule(
     value = "!has(self.time) || self.time == '' || !has(self.revision) || self.revision == 0",
     message = "restoreFrom takes a time or a revision, not both")
 public record RestoreSpec(
-    @JsonPropertyDescription("RaftBackup of the same namespace") @Size(max = 253) String backup,
-    @JsonPropertyDescription("Where the backup is kept, when no RaftBackup tells")
+    @JsonPropertyDescription("Name of a RaftBackup in the same namespace") @Size(max = 253)
+        String backup,
+    @JsonPropertyDescription(
+            "Where the backup is stored. Use it together with name when no RaftBackup exists for the"
+                + " backup")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DestinationSpec.class)
         DestinationSpec destination,
     @JsonPropertyDescription(
-            "Name of the backup there, with its folder: status.name of its RaftBackup, for example"
-                + " demo-1b2c3d4e/monday")
+            "Name of the backup within the destination, including its folder, for example"
+                + " demo-1b2c3d4e/monday. A RaftBackup shows this value in status.name")
         @Size(max = 512)
         String name,
     @JsonPropertyDescription(
-            "Go on from there to this time, by the archived log, for example 2026-12-23T10:15:00Z")
+            "After restoring the backup, replay the archived log up to this time, for example"
+                + " 2026-12-23T10:15:00Z")
         @Size(max = 32)
         @ValidationRule(
             value =
@@ -35,7 +39,8 @@ public record RestoreSpec(
                     + " self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]{1,9})?Z$')",
             messageExpression = "'time ' + self + ' is not a time like 2026-12-23T10:15:00Z'")
         String time,
-    @JsonPropertyDescription("Go on from there to this revision, by the archived log")
+    @JsonPropertyDescription(
+            "After restoring the backup, replay the archived log up to this revision")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         long revision) {
 

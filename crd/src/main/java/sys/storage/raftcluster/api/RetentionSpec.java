@@ -6,13 +6,16 @@ import io.fabric8.generator.annotation.ValidationRule;
 
 /** For how long scheduled backups are kept. */
 public record RetentionSpec(
-    @JsonPropertyDescription("Keeps so many of the newest, 0 to 10000; 0: their number keeps none")
+    @JsonPropertyDescription(
+            "Number of most recent backups to keep, 0 to 10000. The value 0 disables retention by"
+                + " count")
         @Default("0")
         @ValidationRule(
             value = "self >= 0 && self <= 10000",
             messageExpression = "'keepLast %d is outside 0..10000'.format([self])")
         int keepLast,
-    @JsonPropertyDescription("Keeps each for so many days, 0 to 36500; 0: its age keeps none")
+    @JsonPropertyDescription(
+            "Number of days to keep each backup, 0 to 36500. The value 0 disables retention by age")
         @Default("0")
         @ValidationRule(
             value = "self >= 0 && self <= 36500",

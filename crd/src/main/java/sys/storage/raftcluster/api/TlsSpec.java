@@ -10,21 +10,22 @@ import io.fabric8.generator.annotation.ValidationRule;
     value = "(has(self.secretName) && self.secretName != '') != self.selfSigned",
     message =
         "tls needs exactly one of secretName (a Secret with tls.crt, tls.key and ca.crt) and"
-            + " selfSigned: true (the operator signs)")
+            + " selfSigned: true (the operator issues the certificate)")
 public record TlsSpec(
     @JsonPropertyDescription(
-            "Secret of the same namespace with tls.crt, tls.key and ca.crt, as cert-manager makes"
-                + " it. The operator looks at new files before the members get them")
+            "Name of a Secret in the same namespace that contains tls.crt, tls.key and ca.crt, as"
+                + " created by cert-manager. The operator validates new files before it passes"
+                + " them to the members")
         @Size(max = 253)
         String secretName,
     @JsonPropertyDescription(
-            "The operator is the authority of this cluster: it signs the members' certificate and"
-                + " renews it")
+            "The operator acts as the certificate authority (CA) of this cluster: it issues and"
+                + " renews the members' certificate")
         @Default("false")
         boolean selfSigned,
     @JsonPropertyDescription(
-            "Clients, too, must show a certificate of the same authority; health and readiness need"
-                + " none")
+            "Require clients to present a certificate signed by the same CA. Health and readiness"
+                + " checks need no certificate")
         @Default("false")
         boolean clientCertificates) {
 

@@ -27,7 +27,7 @@ final class ApiPage {
 
         # The RaftBackup resource
 
-        `apiVersion: storage.sys/v1`, `kind: RaftBackup`. How to use it: [backup.md](backup.md).
+        `apiVersion: storage.sys/v1`, `kind: RaftBackup`. See [backup.md](backup.md) for how to use it.
         """);
     page.resource(backups);
     return page.page.toString();
@@ -48,9 +48,9 @@ final class ApiPage {
 
         <!-- Generated from the classes in crd/: ./mvnw -pl crd test -Dcrd.write=true -->
 
-        `apiVersion: %s/%s`, `kind: RaftCluster`; for short %s (where `rc` is taken by ReplicationControllers, say `raft`).
-        What the fields do in practice, the requests that are given as annotations, and every condition with what to do: [operations.md](operations.md) leads to these pages.
-        The HTTP API of the nodes: [http-api.md](http-api.md). `kubectl explain raftcluster.spec` says the same from the cluster.
+        `apiVersion: %s/%s`, `kind: RaftCluster`. Short names: %s. Use `raft` where `rc` refers to ReplicationControllers.
+        [operations.md](operations.md) links to the pages that explain the fields in practice, the requests that you make with annotations, and every condition.
+        [http-api.md](http-api.md) describes the HTTP API of the members. `kubectl explain raftcluster.spec` shows the same field descriptions as this page.
         """
             .formatted(
                 definition.getSpec().getGroup(),
@@ -62,7 +62,7 @@ final class ApiPage {
 
   private void table(String path, JSONSchemaProps object) {
     page.append("\n## `%s`\n\n".formatted(path));
-    page.append("| field | type | default | what it is |\n|---|---|---|---|\n");
+    page.append("| field | type | default | description |\n|---|---|---|---|\n");
     object
         .getProperties()
         .forEach(
@@ -123,7 +123,7 @@ final class ApiPage {
         field.getMaxLength() == null
             ? null
             : "At most %d characters".formatted(field.getMaxLength()),
-        field.getMaxItems() == null ? null : "At most %d".formatted(field.getMaxItems()));
+        field.getMaxItems() == null ? null : "At most %d items".formatted(field.getMaxItems()));
   }
 
   private void rules(JSONSchemaProps root) {
@@ -132,7 +132,7 @@ final class ApiPage {
 
         ## What is refused
 
-        The API server refuses what breaks one of these rules, with the message in the second column (an expression where it names the value).
+        The API server refuses a resource that breaks one of these rules, and returns the message in the second column. A message that includes the invalid value is shown as a CEL expression.
 
         | rule | message |
         |---|---|

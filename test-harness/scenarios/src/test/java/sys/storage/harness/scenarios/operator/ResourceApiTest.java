@@ -43,8 +43,10 @@ final class ResourceApiTest {
         Arguments.of("storageSize: lots", "storageSize lots is not a size like 1Gi"),
         Arguments.of("storageSize: 0Gi", "storageSize 0Gi is not a size like 1Gi"),
         Arguments.of("storageSize: 100m", "storageSize 100m is not a size like 1Gi"),
-        Arguments.of("resources: {limits: {memory: 512MB}}", "resources has a quantity that is"),
-        Arguments.of("resources: {requests: {cpu: half}}", "resources has a quantity that is"),
+        Arguments.of(
+            "resources: {limits: {memory: 512MB}}", "resources contains an invalid quantity"),
+        Arguments.of(
+            "resources: {requests: {cpu: half}}", "resources contains an invalid quantity"),
         Arguments.of("resources: {limits: {memory: 512m}}", "a memory limit of 512m is less than"),
         Arguments.of("resources: {limits: {memory: 512}}", "a memory limit of 512 is less than"),
         Arguments.of("snapshotInterval: often", "snapshotInterval often is not a number"),
