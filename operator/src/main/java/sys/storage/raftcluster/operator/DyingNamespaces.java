@@ -37,7 +37,9 @@ record DyingNamespaces(KubernetesClient client, Set<String> watched, String fina
                 }
               });
     } catch (KubernetesClientException e) {
-      LOG.debug("namespaces are left as they are: {}", e.getMessage());
+      LOG.debug(
+          "cannot release the RaftClusters of namespaces that are being deleted: {}",
+          e.getMessage());
     }
   }
 
@@ -85,7 +87,7 @@ record DyingNamespaces(KubernetesClient client, Set<String> watched, String fina
             .asJson(Map.of("metadata", Map.of("finalizers", others)));
     client.resource(cluster).patch(MERGE, patch);
     LOG.info(
-        "{}/{} goes with its namespace",
+        "{}/{} is being deleted with its namespace",
         cluster.getMetadata().getNamespace(),
         cluster.getMetadata().getName());
   }

@@ -73,7 +73,8 @@ final class Epoch implements OperatorEpoch {
     }
     raises++;
     LOG.info(
-        "nodes know operator epoch {}, and the Lease {}/{} says {}: this operator goes on with {}",
+        "the members have seen operator epoch {}, but the Lease {}/{} gives epoch {}: this"
+            + " operator continues with epoch {}",
         other,
         namespace,
         lease,

@@ -50,7 +50,8 @@ final class Farewell {
       case ORPHANED -> !freesClaims(cluster, objects);
       case DEFINITION -> {
         LOG.warn(
-            "{}/{} is deleted because its definition is: pods and disks stay, for the next one of this name",
+            "{}/{} is being deleted because its CRD was deleted: its pods and volumes are kept"
+                + " for the next RaftCluster with this name",
             cluster.getMetadata().getNamespace(),
             cluster.getMetadata().getName());
         kubernetes.orphan(cluster);
@@ -101,7 +102,9 @@ final class Farewell {
         throw e;
       }
       LOG.warn(
-          "the pods of {} go without notice: {}", cluster.getMetadata().getName(), e.getMessage());
+          "cannot scale down {} before its pods are deleted: {}",
+          cluster.getMetadata().getName(),
+          e.getMessage());
       return false;
     }
   }

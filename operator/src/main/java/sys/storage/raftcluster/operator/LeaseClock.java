@@ -98,8 +98,8 @@ final class LeaseClock {
 
   private void free(Lease lease) {
     LOG.warn(
-        "the Lease {}/{} is stamped {}, which is in the future, and {} does not renew it: taking it"
-            + " over",
+        "the Lease {}/{} has the renew time {}, which is in the future, and {} is not renewing"
+            + " it: taking it over",
         namespace,
         name,
         lease.getSpec().getRenewTime(),

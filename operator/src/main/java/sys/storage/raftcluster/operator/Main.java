@@ -33,11 +33,12 @@ import sys.storage.raftcluster.api.RaftCluster;
     version = "raft-operator 0.1.0",
     sortOptions = false,
     description =
-        "Runs RaftClusters: creates their members and changes them through joint consensus.",
+        "Manages RaftClusters: creates their members and changes membership through joint"
+            + " consensus.",
     footer = {
       "",
-      "Each option can be given as an environment variable: --health-port as"
-          + " RAFT_OPERATOR_HEALTH_PORT. SIGTERM ends the operator; the clusters run on."
+      "Each option can also be set as an environment variable, for example --health-port as"
+          + " RAFT_OPERATOR_HEALTH_PORT. SIGTERM stops the operator; the clusters keep running."
     })
 public final class Main implements Callable<Integer> {
 
@@ -50,7 +51,7 @@ public final class Main implements Callable<Integer> {
 
   private static final int NOT_FOUND = 404;
   private static final String UNKNOWN =
-      "the API server does not know RaftCluster: kubectl apply --server-side -k manifests/crd";
+      "the RaftCluster CRD is not installed: run kubectl apply --server-side -k manifests/crd";
 
   /** Less than the start probe of the manifests allows. */
   private static final Duration API_PATIENCE = Duration.ofSeconds(50);
@@ -76,22 +77,22 @@ public final class Main implements Callable<Integer> {
       names = "--leader-election",
       defaultValue = "${env:RAFT_OPERATOR_LEADER_ELECTION:-false}",
       description =
-          "Act only while holding a Lease, so that several replicas can stand by. The operator"
-              + " epoch is then the number of times the Lease has changed hands.")
+          "Act only while holding a Lease, so that other replicas can stand by. The operator"
+              + " epoch is then the number of Lease transitions.")
   private boolean leaderElection;
 
   @Option(
       names = "--lease-name",
       paramLabel = "NAME",
       defaultValue = "${env:RAFT_OPERATOR_LEASE_NAME:-raftcluster-operator}",
-      description = "Name of that Lease. Default: ${DEFAULT-VALUE}")
+      description = "Name of the leader election Lease. Default: ${DEFAULT-VALUE}")
   private String leaseName = "";
 
   @Option(
       names = "--lease-namespace",
       paramLabel = "NAME",
       defaultValue = "${env:RAFT_OPERATOR_LEASE_NAMESPACE}",
-      description = "Namespace of that Lease. Default: the operator's own.")
+      description = "Namespace of the leader election Lease. Default: the operator's namespace.")
   private Optional<String> leaseNamespace = Optional.empty();
 
   @Option(
@@ -99,22 +100,22 @@ public final class Main implements Callable<Integer> {
       paramLabel = "NUMBER",
       defaultValue = "${env:RAFT_OPERATOR_OPERATOR_EPOCH:-1}",
       description =
-          "Without leader election: the epoch, at least 1. Nodes refuse calls of a lower epoch than"
-              + " the highest they have seen. Default: ${DEFAULT-VALUE}")
+          "Operator epoch to use without leader election, at least 1. Members reject calls whose"
+              + " epoch is lower than the highest they have seen. Default: ${DEFAULT-VALUE}")
   private long epoch;
 
   @Option(
       names = "--health-address",
       paramLabel = "ADDRESS",
       defaultValue = "${env:RAFT_OPERATOR_HEALTH_ADDRESS:-127.0.0.1}",
-      description = "Where /health and /metrics are served. Default: ${DEFAULT-VALUE}")
+      description = "Address on which /health and /metrics are served. Default: ${DEFAULT-VALUE}")
   private String healthAddress = "";
 
   @Option(
       names = "--health-port",
       paramLabel = "PORT",
       defaultValue = "${env:RAFT_OPERATOR_HEALTH_PORT:-8081}",
-      description = "Port of /health and /metrics; 0: any free one. Default: ${DEFAULT-VALUE}")
+      description = "Port for /health and /metrics; 0 picks a free port. Default: ${DEFAULT-VALUE}")
   private int healthPort;
 
   @Spec private CommandLine.Model.CommandSpec command = CommandLine.Model.CommandSpec.create();
@@ -136,9 +137,9 @@ public final class Main implements Callable<Integer> {
     try {
       return run(stop);
     } catch (IOException e) {
-      return fail("cannot serve health at %s:%d".formatted(healthAddress, healthPort), e);
+      return fail("cannot serve /health at %s:%d".formatted(healthAddress, healthPort), e);
     } catch (KubernetesClientException | OperatorException e) {
-      return fail("cannot work with the Kubernetes API", e);
+      return fail("cannot use the Kubernetes API", e);
     } finally {
       stopped.countDown();
     }
@@ -236,7 +237,7 @@ public final class Main implements Callable<Integer> {
           throw unknown ? new OperatorException(UNKNOWN, e) : e;
         }
         LOG.warn(
-            "{} does not answer yet: {}",
+            "{} is not responding yet: {}",
             client.getMasterUrl(),
             unknown ? UNKNOWN : e.getMessage());
       }

@@ -75,14 +75,15 @@ final class MemberTrust extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
     if (getAcceptedIssuers().length == 0) {
-      throw new CertificateException("the Secret of the members' certificate is gone");
+      throw new CertificateException("the Secret with the members' certificate no longer exists");
     }
     authorities.checkServerTrusted(chain, type);
     String address = engine.getPeerHost();
     String host = address == null ? null : hosts.get(InetAddress.ofLiteral(bare(address)));
     if (host == null || !CertificateNames.cover(chain[0], host)) {
       throw new CertificateException(
-          "the certificate at %s is not for %s: give the members one that names them all"
+          ("the certificate at %s is not valid for %s: give the members a certificate that covers"
+                  + " all their names")
               .formatted(address, host));
     }
   }

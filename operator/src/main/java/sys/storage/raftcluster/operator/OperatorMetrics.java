@@ -16,7 +16,7 @@ public final class OperatorMetrics {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final Timer passes =
       Timer.builder("raftcluster_operator_pass")
-          .description("Time of one pass of one cluster")
+          .description("Duration of one reconciliation of one cluster")
           .register(registry);
 
   private final BackupMetrics backups = new BackupMetrics(registry, System::nanoTime);
@@ -37,7 +37,7 @@ public final class OperatorMetrics {
       return;
     }
     Counter.builder("raftcluster_operator_actions")
-        .description("Actions by kind, holds by reason, each with what came of it")
+        .description("Number of actions by kind and of holds by reason, with their outcome")
         .tag("action", Descriptions.reason(passed.action()))
         .tag("outcome", name(passed.outcome()))
         .register(registry)

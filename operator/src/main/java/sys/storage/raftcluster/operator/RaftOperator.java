@@ -144,7 +144,7 @@ public final class RaftOperator implements AutoCloseable {
   /** Another operator may act by now: this one ends before it does anything more. */
   private void leadsNoMore() {
     if (!closing.get()) {
-      LOG.warn("{} has lost the Lease and ends", identity);
+      LOG.warn("{} has lost the Lease and is exiting", identity);
       System.exit(1);
     }
   }

@@ -119,7 +119,7 @@ public final class Reconciliation {
     try {
       kubernetes.writeStatus(cluster, after);
     } catch (KubernetesClientException e) {
-      LOG.debug("{}: nor can the status be written: {}", name(cluster), e.getMessage());
+      LOG.debug("{}: the status could not be written either: {}", name(cluster), e.getMessage());
     }
   }
 

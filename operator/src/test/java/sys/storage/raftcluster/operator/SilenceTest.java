@@ -39,7 +39,8 @@ class SilenceTest {
         .containsExactly("Ready", "Progressing", "Degraded");
     assertThat(world.status().conditions())
         .filteredOn(
-            condition -> condition.getMessage().startsWith("the others follow demo-0, which"))
+            condition ->
+                condition.getMessage().startsWith("the other members follow demo-0, which"))
         .extracting(Condition::getType)
         .containsExactly("Ready", "Degraded");
     assertThat(world.effects()).isEmpty();

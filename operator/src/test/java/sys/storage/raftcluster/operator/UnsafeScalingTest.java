@@ -109,7 +109,7 @@ class UnsafeScalingTest {
             condition -> {
               assertThat(condition.getStatus()).isEqualTo("False");
               assertThat(condition.getReason()).startsWith("Unsafe");
-              assertThat(condition.getMessage()).contains("acknowledged writes get lost");
+              assertThat(condition.getMessage()).contains("acknowledged writes can be lost");
             });
     assertThat(warnings(run)).as("one event").singleElement().asString().startsWith("Unsafe");
   }

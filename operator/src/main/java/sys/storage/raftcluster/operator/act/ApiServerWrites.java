@@ -117,7 +117,7 @@ public final class ApiServerWrites implements KubernetesWrites {
       if (version.isEmpty() || !Unchangeable.saysSo(e)) {
         throw e;
       }
-      LOG.warn("{} is made anew: {}", wanted.getMetadata().getName(), e.getMessage());
+      LOG.warn("recreating {}: {}", wanted.getMetadata().getName(), e.getMessage());
       // What hangs on the object stays: the next StatefulSet takes the pods over as they run.
       delete(wanted, version.get(), "Orphan");
     }
@@ -126,7 +126,7 @@ public final class ApiServerWrites implements KubernetesWrites {
   private void requireVersion(HasMetadata wanted, Optional<String> version) {
     if (version.isEmpty() && client.resource(wanted).get() != null) {
       // An apply that names no version would overwrite what has been created since.
-      throw new KubernetesClientException("the object has been created", CONFLICT, null);
+      throw new KubernetesClientException("the object was created concurrently", CONFLICT, null);
     }
     version.ifPresent(wanted.getMetadata()::setResourceVersion);
   }
@@ -200,7 +200,8 @@ public final class ApiServerWrites implements KubernetesWrites {
             .withName(claim)
             .get();
     if (found == null || found.isMarkedForDeletion()) {
-      throw new KubernetesClientException("claim %s is deleted".formatted(claim), CONFLICT, null);
+      throw new KubernetesClientException(
+          "claim %s has been deleted".formatted(claim), CONFLICT, null);
     }
   }
 
@@ -220,7 +221,7 @@ public final class ApiServerWrites implements KubernetesWrites {
       if (e.getCode() != NOT_FOUND && e.getCode() != CONFLICT) {
         throw e;
       }
-      LOG.debug("{} is gone already, or another object", path);
+      LOG.debug("{} was already deleted or replaced", path);
     }
   }
 

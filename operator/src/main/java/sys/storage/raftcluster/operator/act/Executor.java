@@ -190,7 +190,7 @@ public final class Executor {
       return written;
     }
     return troubles.isEmpty()
-        ? new Outcome.TryAgain("a pod of its own is at work")
+        ? new Outcome.TryAgain("the restore pod is still running")
         : new Outcome.Failed("RestorationFails", troubles.getFirst());
   }
 
@@ -230,10 +230,13 @@ public final class Executor {
     return switch (problem.type()) {
       case Problem.STALE_OPERATOR ->
           outbids(problem)
-              ? new Outcome.TryAgain("nodes know a higher operator epoch: this one goes above it")
+              ? new Outcome.TryAgain(
+                  "the members have seen a higher operator epoch: this operator is raising its"
+                      + " own epoch above it")
               : new Outcome.Failed(
                   "StaleOperator",
-                  "another operator with a higher epoch acts on this cluster: stop one of them. "
+                  "another operator with a higher epoch is managing this cluster: stop one of the"
+                      + " two. "
                       + problem.detail());
       case Problem.BAD_REQUEST,
           Problem.FORBIDDEN,
@@ -275,7 +278,7 @@ public final class Executor {
       return new Outcome.Done(true);
     } catch (KubernetesClientException e) {
       if (e.getCode() == CONFLICT) {
-        return new Outcome.TryAgain("another writer has changed it meanwhile");
+        return new Outcome.TryAgain("another writer changed the object concurrently");
       }
       if (e.getCode() >= CLIENT_ERRORS && e.getCode() < SERVER_ERRORS) {
         return isOfDyingNamespace(e)

@@ -31,8 +31,8 @@ public final class BackupControllers {
       return true;
     } catch (KubernetesClientException e) {
       LOG.warn(
-          "there are no backups: {}. Apply manifests/crd and the operator's roles, and start it"
-              + " again",
+          "backups are disabled: {}. Apply manifests/crd and the operator's roles, then restart"
+              + " the operator",
           e.getMessage());
       return false;
     }

@@ -10,20 +10,19 @@ public interface BackupFigures {
   enum Figure {
     NEWEST_BACKUP(
         "raftcluster_newest_backup_timestamp_seconds",
-        "When the newest good backup was whole, in seconds since 1970"),
+        "Completion time of the newest successful backup, in seconds since the Unix epoch"),
     BACKUP_DUE(
         "raftcluster_backup_due_timestamp_seconds",
-        "When the scheduled backup is due that comes after the newest good one, in seconds since"
-            + " 1970"),
+        "Due time of the first scheduled backup after the newest successful one, in seconds since"
+            + " the Unix epoch"),
     NEWEST_DRILL(
         "raftcluster_newest_drill_timestamp_seconds",
-        "When the newest drill ended, in seconds since 1970"),
+        "End time of the latest drill, in seconds since the Unix epoch"),
     DRILL_DUE(
         "raftcluster_drill_due_timestamp_seconds",
-        "When the next drill is due, in seconds since 1970"),
+        "Due time of the next drill, in seconds since the Unix epoch"),
     VERIFIED(
-        "raftcluster_backup_verified",
-        "1 when the newest drill has restored a backup, 0 when it has not");
+        "raftcluster_backup_verified", "1 if the latest drill restored a backup, 0 if it did not");
 
     private final String metric;
     private final String description;

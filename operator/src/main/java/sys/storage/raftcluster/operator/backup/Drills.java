@@ -162,7 +162,7 @@ final class Drills {
   /** What is known of an earlier backup stands until this one is tried. */
   private void reportTrying(RaftCluster cluster, String backup, Optional<String> trouble) {
     if (before(cluster).filter(it -> FOUND.contains(it.getReason())).isEmpty()) {
-      String text = backup + " is being restored on trial";
+      String text = "a test restore of " + backup + " is in progress";
       report(
           cluster, condition("False", NOT_TRIED, trouble.map(it -> text + ": " + it).orElse(text)));
     }
@@ -210,12 +210,11 @@ final class Drills {
             ? condition(
                 "True",
                 VERIFIED,
-                "%s was restored on trial at %s: %s".formatted(name, now, result.text()))
+                "%s passed a test restore at %s: %s".formatted(name, now, result.text()))
             : condition(
                 "False",
                 DAMAGED,
-                "%s cannot be restored, as was found at %s: %s"
-                    .formatted(name, now, result.text()));
+                "%s failed a test restore at %s: %s".formatted(name, now, result.text()));
     writes.condition(
         backup,
         backup.progress().conditions(),
@@ -235,14 +234,17 @@ final class Drills {
           case PodProgress.Done _, PodProgress.Lost _ -> true;
           case PodProgress.Trying(var _, int failures) -> failures >= TRIES;
         };
-    String why = words.filter(it -> !it.isEmpty()).orElse("its pod has left no word");
+    String why =
+        words.filter(it -> !it.isEmpty()).orElse("the drill pod left no termination message");
     return late || over
         ? Optional.of(
             condition(
                 "False",
                 FAILED,
-                "whether %s can be restored is unknown, and tried again an hour after %s: %s%s"
-                    .formatted(name, now, over ? "" : "it was not done within an hour; ", why)))
+                ("could not determine whether %s can be restored; the operator retries one hour"
+                        + " after %s: %s%s")
+                    .formatted(
+                        name, now, over ? "" : "the drill did not finish within an hour; ", why)))
         : Optional.empty();
   }
 

@@ -81,13 +81,15 @@ final class LogArchive {
       return condition(
           "True",
           "Archiving",
-          "the log is written to %s as it grows".formatted(wanted.destination().locationOf("")));
+          "the log is being archived continuously to %s"
+              .formatted(wanted.destination().locationOf("")));
     }
     Optional<String> trouble =
         PodProgress.of(pod) instanceof PodProgress.Trying(var why, int _) ? why : Optional.empty();
     return trouble
         .map(why -> condition("False", "ArchiveFails", why))
-        .orElseGet(() -> condition("False", "Starting", "the pod that archives the log starts"));
+        .orElseGet(
+            () -> condition("False", "Starting", "the pod that archives the log is starting"));
   }
 
   private boolean isSteady(Pod pod) {

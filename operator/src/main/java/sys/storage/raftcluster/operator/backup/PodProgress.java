@@ -60,7 +60,8 @@ sealed interface PodProgress {
         .map(
             words ->
                 words.contains(UNKNOWN_COMMAND)
-                    ? "image %s is of an earlier release, which cannot do this: give the RaftCluster a newer one"
+                    ? ("image %s is from an earlier release that does not support this operation:"
+                            + " set a newer image in the RaftCluster")
                         .formatted(container.getImage())
                     : words)
         .or(() -> waiting(container));
@@ -84,7 +85,7 @@ sealed interface PodProgress {
   /** Whoever is killed for its memory leaves no word, or one of something else. */
   private static Optional<String> message(ContainerStateTerminated end) {
     return OUT_OF_MEMORY.equals(end.getReason())
-        ? Optional.of(OUT_OF_MEMORY + ": it needs more memory than its container may have")
+        ? Optional.of(OUT_OF_MEMORY + ": the container exceeded its memory limit")
         : Optional.ofNullable(end.getMessage());
   }
 

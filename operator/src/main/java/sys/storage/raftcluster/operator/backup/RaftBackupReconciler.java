@@ -137,7 +137,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
       return waiting(
           before,
           "NoDestination",
-          "spec.destination is missing, and so is spec.backup.destination of RaftCluster %s"
+          "no destination: set spec.destination, or spec.backup.destination of RaftCluster %s"
               .formatted(name));
     }
     // Written down before there is a pod: whoever finds that may know nothing else.
@@ -148,7 +148,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
         BackupPhase.RUNNING,
         destination,
         before.startedAt().isEmpty() ? now().toString() : before.startedAt(),
-        conditions(before, "False", "Running", "the backup is being made"));
+        conditions(before, "False", "Running", "the backup is in progress"));
   }
 
   private RaftBackupStatus waiting(RaftBackupStatus before, String reason, String text) {
@@ -178,7 +178,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
                   before,
                   "False",
                   "Failed",
-                  trouble.orElse("its pod ended %d times".formatted(TRIES))));
+                  trouble.orElse("the backup pod failed %d times".formatted(TRIES))));
       case PodProgress.Trying(var trouble, int _) ->
           trouble.map(why -> trying(before, why)).orElse(before);
     };
@@ -197,7 +197,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     try {
       result = JSON.readTree(message);
     } catch (JsonProcessingException e) {
-      return trying(before, "its pod left no result: " + message);
+      return trying(before, "the backup pod reported no result: " + message);
     }
     Instant now = now();
     Instant since = before.startedAt().isEmpty() ? now : Instant.parse(before.startedAt());
@@ -218,7 +218,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
         result.path("member").asText(),
         before.startedAt(),
         now.toString(),
-        conditions(before, "True", "Whole", "the backup is whole"));
+        conditions(before, "True", "Whole", "the backup is complete"));
   }
 
   /** The files of these are gone from the store. */

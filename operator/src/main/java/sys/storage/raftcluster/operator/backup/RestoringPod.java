@@ -42,7 +42,7 @@ public final class RestoringPod {
     Optional<Source> source = source(cluster, spec);
     if (source.isEmpty()) {
       return Optional.of(
-          "there is no RaftBackup %s that has succeeded in namespace %s"
+          "there is no successful RaftBackup %s in namespace %s"
               .formatted(spec.backup(), cluster.getMetadata().getNamespace()));
     }
     Pod wanted =

@@ -38,10 +38,11 @@ record Schedule(ExecutionTime times, ZoneId zone) {
       return new Schedule(ExecutionTime.forCron(parser.parse(cron)), ZoneId.of(timeZone));
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          "timeZone '%s' is unknown: Europe/Berlin is one, for example".formatted(timeZone), e);
+          "timeZone '%s' is unknown: use a name such as Europe/Berlin".formatted(timeZone), e);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "%s '%s' is none: 0 3 * * * is every night at three, for example (%s)"
+          ("%s '%s' is not a valid cron schedule: for example, 0 3 * * * runs every day at 03:00"
+                  + " (%s)")
               .formatted(field, cron, e.getMessage()),
           e);
     }

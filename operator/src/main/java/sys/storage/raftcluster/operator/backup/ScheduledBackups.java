@@ -264,7 +264,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
         ? condition(
             "True",
             "BackedUp",
-            "%s has revision %d, and was whole at %s"
+            "%s has revision %d and completed at %s"
                 .formatted(
                     newest.getMetadata().getName(),
                     newest.progress().revision(),

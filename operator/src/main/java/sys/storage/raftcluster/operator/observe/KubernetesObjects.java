@@ -156,7 +156,7 @@ public record KubernetesObjects(
               .map(
                   found ->
                       wantedNoMore
-                          ? Optional.of("no read replicas are asked for")
+                          ? Optional.of("the spec requests no read replicas")
                           : found instanceof Secret secret
                               ? difference(objects, secret, now)
                               : memory
@@ -180,7 +180,8 @@ public record KubernetesObjects(
     if (notCreated.isPresent()
         && !givenUp.containsKey(ManagedObject.STATEFUL_SET)
         && set.filter(found -> CreationFailures.isRetryDue(found, now)).isPresent()) {
-      wrong.putIfAbsent(ManagedObject.STATEFUL_SET, "its controller does not create all pods");
+      wrong.putIfAbsent(
+          ManagedObject.STATEFUL_SET, "the StatefulSet controller has not created all pods");
     }
     return new Workload(
         replicas,
@@ -203,7 +204,7 @@ public record KubernetesObjects(
 
   private static Optional<String> difference(HasMetadata wanted, HasMetadata found) {
     return found instanceof PodDisruptionBudget budget && maxUnavailable(budget).isEmpty()
-        ? Optional.of("maxUnavailable is no number")
+        ? Optional.of("maxUnavailable is not a number")
         : Drift.between(wanted, found);
   }
 

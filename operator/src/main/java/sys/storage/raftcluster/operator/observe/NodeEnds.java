@@ -48,7 +48,8 @@ final class NodeEnds {
                 OOM_KILLED.equals(end.getReason())
                     ? new PodProblem(
                         Kind.OUT_OF_MEMORY,
-                        "the node of pod %s was killed because it needs more memory than its limit: raise spec.resources.limits.memory"
+                        ("the member in pod %s was killed because it exceeded its memory limit:"
+                                + " raise spec.resources.limits.memory")
                             .formatted(pod.getMetadata().getName()))
                     : new PodProblem(Kind.NODE_FAILS, text(pod, status, end, events)));
   }
@@ -65,11 +66,11 @@ final class NodeEnds {
   private static String text(
       Pod pod, ContainerStatus status, ContainerStateTerminated end, PodEvents events) {
     String why = reason(Objects.requireNonNullElse(end.getMessage(), ""));
-    return "the node of pod %s ended with exit code %d%s%s%s; see kubectl logs -n %s %s --previous"
+    return "the member in pod %s exited with code %d%s%s%s; see kubectl logs -n %s %s --previous"
         .formatted(
             pod.getMetadata().getName(),
             end.getExitCode(),
-            events.endedByProbe(pod) ? ", because its liveness probe had failed," : "",
+            events.endedByProbe(pod) ? " after its liveness probe failed" : "",
             restarted(pod, status, end),
             why.isEmpty() ? "" : ": " + why,
             pod.getMetadata().getNamespace(),

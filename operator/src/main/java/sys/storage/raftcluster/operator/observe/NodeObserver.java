@@ -82,7 +82,7 @@ public final class NodeObserver {
     try {
       return answer.get();
     } catch (ExecutionException e) {
-      return new Seen.Unreachable<>("the question failed: " + e.getCause());
+      return new Seen.Unreachable<>("the status request failed: " + e.getCause());
     }
   }
 
@@ -102,7 +102,8 @@ public final class NodeObserver {
       case Answer.Ok<NodeStatus>(NodeStatus status) ->
           status.member().name().equals(pod.name())
               ? new Seen.Value<>(status)
-              : new Seen.Unreachable<>("its address is answered by " + status.member().name());
+              : new Seen.Unreachable<>(
+                  "a different member, " + status.member().name() + ", answers at its address");
       case Answer.Refused<NodeStatus>(var problem) -> new Seen.Unreachable<>(problem.detail());
       case Answer.Unreachable<NodeStatus>(String reason) ->
           new Seen.Unreachable<>(pod.problem().map(PodProblem::text).orElse(reason));
@@ -128,7 +129,10 @@ public final class NodeObserver {
             .max(Comparator.comparingLong(NodeStatus::term));
     return claimant
         .map(node -> confirmed(nodes, pods, node))
-        .orElseGet(() -> new Seen.Unreachable<>("no node leads; by ordinal: " + summary(answers)));
+        .orElseGet(
+            () ->
+                new Seen.Unreachable<>(
+                    "no member is the leader; state by pod ordinal: " + summary(answers)));
   }
 
   private static Seen<NodeStatus> confirmed(
@@ -143,13 +147,14 @@ public final class NodeObserver {
       case Answer.Ok<NodeStatus>(NodeStatus status) ->
           status.isLeader() && status.member().equals(claimant.member())
               ? new Seen.Value<>(status)
-              : new Seen.Unreachable<>(name + " has just ceased to lead");
+              : new Seen.Unreachable<>(name + " has just stepped down as leader");
       case Answer.Refused<NodeStatus>(var problem) ->
           new Seen.Unreachable<>(
-              "%s says that it leads, and cannot prove it: %s".formatted(name, problem.detail()));
+              "%s claims to be the leader but cannot confirm its leadership: %s"
+                  .formatted(name, problem.detail()));
       case Answer.Unreachable<NodeStatus>(String reason) ->
           new Seen.Unreachable<>(
-              "%s says that it leads, and does not answer any more: %s".formatted(name, reason));
+              "%s claimed to be the leader and then stopped answering: %s".formatted(name, reason));
     };
   }
 

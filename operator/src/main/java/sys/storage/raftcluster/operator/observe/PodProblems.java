@@ -78,7 +78,7 @@ final class PodProblems {
                 ? evicted(pod, PodEvents.text(pod.getStatus().getMessage()))
                 : new PodProblem(
                     Kind.NOT_STARTED,
-                    "pod %s was ended by Kubernetes: %s: %s"
+                    "pod %s was terminated by Kubernetes: %s: %s"
                         .formatted(
                             pod.getMetadata().getName(),
                             reason,
@@ -117,7 +117,8 @@ final class PodProblems {
                 Readiness.isRecent(scheduled.get(), IMAGE_COMES_WITHIN, now)
                     ? Optional.empty()
                     : Optional.of(
-                        "its containers are awaited since %s, and Kubernetes names no cause; kubectl describe pod -n %s %s says what it waits for"
+                        ("its containers have been waiting since %s, and Kubernetes reports no"
+                                + " cause; see kubectl describe pod -n %s %s")
                             .formatted(
                                 scheduled.get(),
                                 pod.getMetadata().getNamespace(),
@@ -143,7 +144,7 @@ final class PodProblems {
         .findFirst()
         .map(
             limit ->
-                "; its memory limit is %s, less than a mebibyte: Mi is the unit, as in 512Mi"
+                "; its memory limit is %s, less than a mebibyte: use the unit Mi, as in 512Mi"
                     .formatted(limit))
         .orElse("");
   }
@@ -160,9 +161,11 @@ final class PodProblems {
         new PodProblem(
             Kind.STUCK,
             holders.isEmpty()
-                ? "pod %s was deleted, and its machine %s does not confirm that it has stopped: if that machine is dead for good, kubectl delete node %s"
+                ? ("pod %s was deleted, but its Kubernetes node %s has not confirmed that the pod"
+                        + " stopped: if that node is permanently down, run kubectl delete node %s")
                     .formatted(name, pod.getSpec().getNodeName(), pod.getSpec().getNodeName())
-                : "pod %s was deleted, and is held by the finalizer %s: see to whoever has set it"
+                : ("pod %s was deleted, but the finalizer %s blocks its removal: check the"
+                        + " controller that set the finalizer")
                     .formatted(name, String.join(", ", holders))));
   }
 
@@ -180,7 +183,7 @@ final class PodProblems {
             condition ->
                 new PodProblem(
                     Kind.UNSCHEDULABLE,
-                    "pod %s finds no place: %s%s"
+                    "pod %s cannot be scheduled: %s%s"
                         .formatted(
                             name,
                             condition.getMessage(),
@@ -201,7 +204,8 @@ final class PodProblems {
       return Optional.of(
           new PodProblem(
               Kind.IMAGE_PULL_FAILED,
-              "the image %s of pod %s cannot be pulled (%s): correct spec.image, or make the image available; kubectl describe pod -n %s %s says why"
+              ("the image %s of pod %s cannot be pulled (%s): correct spec.image, or make the"
+                      + " image available; for the cause, see kubectl describe pod -n %s %s")
                   .formatted(
                       status.getImage(),
                       pod.getName(),
@@ -233,7 +237,9 @@ final class PodProblems {
     return Optional.of(
         new PodProblem(
             pulls ? Kind.IMAGE_PULL_FAILED : Kind.CONTAINER_CONFIG,
-            "container %s with the image %s of pod %s does not run (%s). It was added by others: correct it, or take it away, in the template of the StatefulSet or where else it comes from"
+            ("container %s with the image %s of pod %s is not running (%s). The operator did not"
+                    + " add this container: fix or remove it in the StatefulSet template, or"
+                    + " wherever it is injected")
                 .formatted(
                     status.getName(),
                     status.getImage(),

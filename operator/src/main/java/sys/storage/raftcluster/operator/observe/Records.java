@@ -67,7 +67,8 @@ public final class Records {
     try {
       return Optional.of(UUID.fromString(status.clusterId()));
     } catch (IllegalArgumentException e) {
-      LOG.warn("status.clusterId '{}' is no identity and is ignored", status.clusterId());
+      LOG.warn(
+          "status.clusterId '{}' is not a valid cluster ID and is ignored", status.clusterId());
       return Optional.empty();
     }
   }

@@ -15,7 +15,8 @@ final class RestoredPods {
             there ->
                 new PodProblem(
                     PodProblem.Kind.MADE_ELSEWHERE,
-                    "pod %s was restored from namespace %s and looks for its peers there: it is replaced"
+                    ("pod %s was restored from namespace %s and still looks for its peers there:"
+                            + " the operator is replacing it")
                         .formatted(pod.getMetadata().getName(), there)));
   }
 }

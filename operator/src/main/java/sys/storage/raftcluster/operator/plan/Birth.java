@@ -29,7 +29,7 @@ final class Birth {
     if (desired.replicas() == 0) {
       return Optional.of(
           Action.Hold.atRest(
-              Reason.HIBERNATED, "spec.replicas is 0: the cluster is founded when it is raised"));
+              Reason.HIBERNATED, "spec.replicas is 0: raise it to bootstrap the cluster"));
     }
     // What former claims hold decides who this cluster is: their nodes speak first.
     return formerData(desired, seen)
@@ -61,11 +61,13 @@ final class Birth {
     return broken
         ? Action.Hold.atRest(
             Reason.FORMER_DATA,
-            "claim %s is older than this RaftCluster and its node does not answer: it may hold a former cluster. Let its pod start, or delete the claim"
+            ("claim %s is older than this RaftCluster and may hold the data of a former cluster."
+                    + " Its member does not answer: get its pod to start, or delete the claim")
                 .formatted(claim.name()))
         : Action.Hold.atRest(
             Reason.WAITING_FOR_PODS,
-            "claim %s is older than this RaftCluster: its node is awaited, to say what it holds"
+            ("claim %s is older than this RaftCluster: waiting for its member to report what data"
+                    + " it holds")
                 .formatted(claim.name()));
   }
 
@@ -89,7 +91,7 @@ final class Birth {
       case Seen.Value<NodeStatus> _ when pod.terminating() ->
           waiting(name, "its claim was deleted");
       case Seen.Value<NodeStatus> _ ->
-          Pods.giveUp(pod, "its claim was deleted, and its disk would go with it");
+          Pods.giveUp(pod, "its claim was deleted, so its volume would be deleted with the pod");
     };
   }
 
@@ -104,6 +106,6 @@ final class Birth {
 
   private static Action waiting(String name, String why) {
     return Action.Hold.atRest(
-        Reason.WAITING_FOR_PODS, "%s, the first voter, is awaited: %s".formatted(name, why));
+        Reason.WAITING_FOR_PODS, "waiting for the first voter, %s: %s".formatted(name, why));
   }
 }

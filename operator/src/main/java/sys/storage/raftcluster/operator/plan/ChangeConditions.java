@@ -31,7 +31,8 @@ final class ChangeConditions {
     return Optional.of(
         Action.Hold.atRest(
             Reason.SCALE_IN_REFUSED,
-            "going on with %s would lose the majority, because %s does not take part: bring it back, or set replicas back to %d"
+            ("changing the voters to %s would lose the majority because of unhealthy members"
+                    + " (%s): bring them back, or set replicas back to %d")
                 .formatted(
                     Situation.names(next),
                     Situation.names(dead),
@@ -77,7 +78,8 @@ final class ChangeConditions {
                 () ->
                     Action.Hold.asBefore(
                         Reason.NO_TRANSFER_TARGET,
-                        "the leader %s is to leave, and no voter that stays has caught up with it yet"
+                        ("the leader %s must be removed, but no remaining voter has caught up"
+                                + " with it yet")
                             .formatted(situation.leader().member().name()))));
   }
 

@@ -52,11 +52,11 @@ final class ClaimCare {
   }
 
   private static Optional<Action> makeAnew(Observation seen, ObservedClaim claim) {
-    String why = "it has no volume yet, and another storage class is asked for now";
+    String why = "it has no volume yet, and the spec now requests a different storage class";
     return claim.terminating()
         ? Optional.ofNullable(seen.pods().get(claim.ordinal()))
             .filter(pod -> claim.held() && !pod.terminating())
-            .map(pod -> Pods.giveUp(pod, "its claim is made anew: " + why))
+            .map(pod -> Pods.giveUp(pod, "its claim is being recreated: " + why))
         : Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
   }
 

@@ -31,7 +31,10 @@ public final class Copies {
                 node.copy()
                     .map(
                         copy ->
-                            "the disks are copies of those of Raft cluster %1$s in namespace %2$s, so their members take part in nothing. To make a cluster of its own of them: kubectl annotate -n %3$s raftcluster %4$s storage.sys/force-new-cluster=%5$s/%1$s"
+                            ("the volumes are copies from Raft cluster %1$s in namespace %2$s, so"
+                                    + " their members stay inactive. To turn the copies into an"
+                                    + " independent cluster, run: kubectl annotate -n %3$s"
+                                    + " raftcluster %4$s storage.sys/force-new-cluster=%5$s/%1$s")
                                 .formatted(
                                     node.clusterId().map(UUID::toString).orElse("none"),
                                     copy.home(),

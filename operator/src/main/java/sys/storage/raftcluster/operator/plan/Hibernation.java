@@ -30,8 +30,8 @@ public final class Hibernation {
             isJoint(seen)
                 ? Action.Hold.asBefore(
                     Reason.NO_LEADER,
-                    "a membership change is half done: the cluster hibernates when a leader has"
-                        + " completed it")
+                    "a membership change is in progress: the cluster hibernates after a leader"
+                        + " completes it")
                 : stop(seen));
   }
 
@@ -51,7 +51,9 @@ public final class Hibernation {
             pod ->
                 Action.Hold.atRest(
                     Reason.HIBERNATION_REFUSED,
-                    "the claim of %s was deleted, and its disk would go with its pod: set spec.replicas back, and it is replaced first"
+                    ("the claim of %s was deleted, so stopping its pod would delete its volume:"
+                            + " set spec.replicas back so that the operator replaces the member"
+                            + " first")
                         .formatted(pod.name())))
         .orElseGet(() -> new Action.Scale(seen.workload().replicas().orElse(0), 0));
   }
@@ -60,7 +62,8 @@ public final class Hibernation {
     return seen.pods().isEmpty()
         ? Action.Hold.atRest(
             Reason.HIBERNATED,
-            "spec.replicas is 0: volumes and membership are kept; raise it to wake the cluster up")
+            "spec.replicas is 0: volumes and membership are kept; raise spec.replicas to resume"
+                + " the cluster")
         : Action.Hold.atRest(
             Reason.WAITING_FOR_PODS, "the cluster hibernates as soon as its pods have stopped");
   }

@@ -59,7 +59,7 @@ final class Housekeeping {
         .map(
             claim ->
                 new Action.DeleteClaim(
-                    claim.name(), claim.uid(), "its member has left and its pod is gone"));
+                    claim.name(), claim.uid(), "its member was removed and its pod is gone"));
   }
 
   private static Optional<Action> allowDisruption(Situation situation) {
@@ -94,12 +94,12 @@ final class Housekeeping {
                 List<String> missing = notServing(situation, pod);
                 return Action.Hold.asBefore(
                     Reason.RESTART_DEFERRED,
-                    "%s is outdated; it restarts when every other member is healthy%s"
+                    "%s is outdated; it restarts when all other members are healthy%s"
                         .formatted(
                             pod.name(),
                             missing.isEmpty()
                                 ? ""
-                                : " and its pod ready: " + String.join(", ", missing)));
+                                : " and these pods are ready: " + String.join(", ", missing)));
               }
               return handOver(situation, member)
                   .orElseGet(

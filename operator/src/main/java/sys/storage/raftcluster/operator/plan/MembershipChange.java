@@ -28,7 +28,7 @@ final class MembershipChange {
               "configuration %d is not committed yet: it needs a majority of %s"
                   .formatted(
                       situation.leader().configuration().index(),
-                      configuration.isJoint() ? "both halves" : "the voters")));
+                      configuration.isJoint() ? "both the old and the new voters" : "the voters")));
     }
     if (configuration.isJoint()) {
       return Optional.of(new Action.CommitNew(situation.addressee()));
@@ -93,7 +93,8 @@ final class MembershipChange {
           return Optional.of(
               Action.Hold.atRest(
                   Reason.FOREIGN_DATA,
-                  "%s holds data of another Raft cluster: delete claim %s and the pod to let it join"
+                  ("%s holds data of another Raft cluster: delete claim %s and the pod so that a"
+                          + " new member can join")
                       .formatted(member.name(), situation.desired().names().claim(ordinal))));
         }
         case Seat.Stale(int ordinal, MemberId member) -> {

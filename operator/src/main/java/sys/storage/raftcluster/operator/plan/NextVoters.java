@@ -61,8 +61,8 @@ final class NextVoters {
                         clause.accept(
                             name
                                 + (active
-                                    ? " catches up"
-                                    : " is a learner that is not heard from"));
+                                    ? " is catching up"
+                                    : " is a learner that is not responding"));
                     case Seat.Blank _ -> clause.accept(name + " is not a member yet");
                     case Seat.Stale _ -> clause.accept(name + " holds stale data");
                     case Seat.Foreign _ -> clause.accept(name + " holds data of another cluster");

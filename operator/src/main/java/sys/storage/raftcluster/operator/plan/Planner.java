@@ -55,7 +55,9 @@ public final class Planner {
           .orElseGet(
               () ->
                   Action.Hold.asBefore(
-                      Reason.PAUSED, "spec.paused is true: nothing is changed until it is false"));
+                      Reason.PAUSED,
+                      "spec.paused is true: the operator changes nothing until it is set to"
+                          + " false"));
     }
     return formerObjects(seen)
         .or(() -> namesTaken(seen))
@@ -125,7 +127,7 @@ public final class Planner {
             pod ->
                 Action.Hold.asBefore(
                     Reason.WAITING_FOR_PODS,
-                    "pod %s was deleted, and the next one comes as soon as it has ended"
+                    "pod %s was deleted and will be recreated as soon as it has terminated"
                         .formatted(pod.name())));
   }
 
@@ -147,7 +149,7 @@ public final class Planner {
         : Optional.of(
             Action.Hold.asBefore(
                 Reason.FORMER_OBJECTS,
-                "what belongs to a former RaftCluster of this name is still being deleted: %s"
+                "objects of a former RaftCluster with this name are still being deleted: %s"
                     .formatted(String.join(", ", seen.workload().former()))));
   }
 
@@ -203,7 +205,10 @@ public final class Planner {
         .map(
             pod ->
                 Pods.restart(
-                    seen, pod, "it has not become ready, and its template has been replaced"));
+                    seen,
+                    pod,
+                    "it has not become ready, and the pod template has changed since it was"
+                        + " created"));
   }
 
   private static boolean isHopeless(Observation seen, ObservedPod pod) {
@@ -240,7 +245,8 @@ public final class Planner {
     return Optional.of(
         Action.Hold.asBefore(
             Reason.FOREIGN_DATA,
-            "the nodes belong to Raft cluster %s, but this resource is %s: delete the claims of the other cluster"
+            ("the members belong to Raft cluster %s, but this RaftCluster has cluster ID %s:"
+                    + " delete the claims of the other cluster")
                 .formatted(situation.clusterId(), recorded.get())));
   }
 }

@@ -57,7 +57,7 @@ final class ReadReplicas {
                     .filter(node -> !follows(situation, node))
                     .isPresent())
         .findFirst()
-        .map(replica -> Pods.giveUp(replica.pod(), "its data are not those of this cluster"));
+        .map(replica -> Pods.giveUp(replica.pod(), "its data does not belong to this cluster"));
   }
 
   private static boolean follows(Situation situation, NodeStatus node) {

@@ -41,7 +41,8 @@ public enum Reason {
    * @param objects kinds and names
    */
   public static String nameTaken(Collection<String> objects) {
-    return "%s exists already and is not this cluster's: it is left alone; delete it, or give the RaftCluster another name"
+    return ("%s already exists and does not belong to this cluster, so the operator leaves it alone:"
+            + " delete it, or give the RaftCluster another name")
         .formatted(String.join(", ", objects));
   }
 

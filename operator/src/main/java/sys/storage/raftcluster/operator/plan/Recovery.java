@@ -90,7 +90,7 @@ public final class Recovery {
           Annotations.FORCE_NEW_CLUSTER,
           Optional.of(order.boundTo(binding)),
           "RecoveryBegins",
-          "found a new cluster from %s: every claim of another member is given up afterwards"
+          "create a new cluster from %s; the claims of all other members are deleted afterwards"
               .formatted(end(survivor)));
     }
     return new Action.ForceNewCluster(
@@ -124,19 +124,22 @@ public final class Recovery {
   private static Optional<Action> objection(
       Desired desired, Observation seen, RecoveryOrder order) {
     if (desired.safetyMode() != SafetyMode.SAFE) {
-      return refused("a cluster recovers with safetyMode: safe only: remove the annotation");
+      return refused("recovery requires safetyMode: safe; remove the annotation");
     }
     Optional<UUID> meant = Copies.clusterId(seen).or(() -> seen.recorded().clusterId());
     if (!meant.equals(Optional.of(order.clusterId()))) {
       return refused(
-          "the order is for Raft cluster %s, this is %s (status.clusterId): make sure that the right cluster is meant"
+          ("the annotation names Raft cluster %s, but status.clusterId is %s: make sure that you"
+                  + " annotated the right cluster")
               .formatted(order.clusterId(), meant.map(UUID::toString).orElse("none")));
     }
     return majority(seen, order.clusterId())
         .flatMap(
             alive ->
                 refused(
-                    "a majority is there (%s) and elects a leader by itself: remove the annotation, and see what keeps them from it"
+                    ("a majority of the voters is reachable (%s) and can elect a leader without"
+                            + " recovery: remove the annotation, and check what prevents the"
+                            + " election")
                         .formatted(alive)))
         .or(() -> outOfReach(seen, order))
         .or(() -> otherThatWentOn(seen, order));
@@ -149,7 +152,8 @@ public final class Recovery {
       return order.binding().isPresent()
           ? Optional.of(
               Action.Hold.asBefore(
-                  Reason.NO_LEADER, order.member() + " is to go on alone, and does not answer yet"))
+                  Reason.NO_LEADER,
+                  "waiting for " + order.member() + ", the member chosen for recovery, to answer"))
           : refused(order.member() + " does not answer: choose a member that does");
     }
     NodeStatus survivor = answer.get();
@@ -167,7 +171,8 @@ public final class Recovery {
     return fits
         ? Optional.empty()
         : refused(
-            "%s is no voter of Raft cluster %s with the disk that was meant: choose a member that is"
+            ("%s is not a voter of Raft cluster %s, or its disk was replaced: choose a voter that"
+                    + " still has its data")
                 .formatted(order.member(), order.clusterId()));
   }
 
@@ -181,7 +186,8 @@ public final class Recovery {
         .flatMap(
             other ->
                 refused(
-                    "%1$s goes on alone already, by an earlier order: give that one again (%1$s/%2$s), or delete its pod and claim first"
+                    ("%1$s already started a new cluster because of an earlier request: repeat"
+                            + " that request (%1$s/%2$s), or delete its pod and claim first")
                         .formatted(other, order.clusterId())));
   }
 
@@ -213,7 +219,8 @@ public final class Recovery {
         .flatMap(
             ready ->
                 refused(
-                    "%s is ready, so it knows a leader, and only the operator cannot reach it: see what keeps it, or remove the annotation"
+                    ("%s is ready, so it has a leader and only the operator cannot reach it:"
+                            + " check the connection from the operator, or remove the annotation")
                         .formatted(ready)));
   }
 
@@ -257,7 +264,7 @@ public final class Recovery {
     }
     if (!newClusterId(order).equals(Optional.of(situation.clusterId()))) {
       return refused(
-          "%s leads the cluster: nothing is to be recovered; remove the annotation"
+          "%s is the leader, so the cluster needs no recovery: remove the annotation"
               .formatted(situation.leader().member().name()));
     }
     SortedSet<String> former =
@@ -269,7 +276,7 @@ public final class Recovery {
       if (former.contains(claim.uid())) {
         any = true;
         Optional<Action> next =
-            Replacement.giveUp(situation, claim, "it belongs to the cluster that was given up");
+            Replacement.giveUp(situation, claim, "it belongs to the former cluster");
         if (next.isPresent()) {
           return next;
         }
@@ -282,7 +289,8 @@ public final class Recovery {
                 Annotations.FORCE_NEW_CLUSTER,
                 Optional.empty(),
                 "Recovered",
-                "nothing is left of Raft cluster %s; %s goes on from %s"
+                ("no members or claims of Raft cluster %s remain; the new cluster %s continues"
+                        + " from the data of %s")
                     .formatted(order.clusterId(), situation.clusterId(), order.member())));
   }
 
@@ -297,7 +305,8 @@ public final class Recovery {
         .map(
             order -> {
               RecoveryOrder.Binding binding = order.binding().orElseThrow();
-              return "%s goes on alone from index %d of term %d: writes that Raft cluster %s acknowledged and it did not hold are lost"
+              return ("%s continues alone from index %d of term %d: any writes that Raft cluster %s"
+                      + " acknowledged but this member did not receive are lost")
                   .formatted(
                       order.member(), binding.lastIndex(), binding.lastTerm(), order.clusterId());
             });

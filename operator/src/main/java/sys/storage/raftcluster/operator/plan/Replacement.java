@@ -43,7 +43,7 @@ final class Replacement {
     Optional<String> text = situation.desired().orders().replaceMember();
     if (situation.desired().safetyMode() != SafetyMode.SAFE) {
       return text.map(
-          _ -> refused("members are replaced with safetyMode: safe only: remove the annotation"));
+          _ -> refused("replacing a member requires safetyMode: safe; remove the annotation"));
     }
     return text.isPresent()
         ? ordered(situation, text.get()).or(() -> lostClaim(situation))
@@ -61,7 +61,7 @@ final class Replacement {
                     Annotations.REPLACEMENT,
                     Optional.empty(),
                     "OrderWithdrawn",
-                    "no file orders a replacement any more"));
+                    "the applied manifest no longer requests a replacement"));
   }
 
   private static Optional<Action> ordered(Situation situation, String text) {
@@ -69,7 +69,7 @@ final class Replacement {
     if (parsed.isEmpty()) {
       return Optional.of(
           refused(
-              "'%s' is not the name of a member, for example %s: correct or remove the annotation"
+              "'%s' is not a member name such as %s: correct or remove the annotation"
                   .formatted(text, situation.desired().names().pod(0))));
     }
     ReplacementOrder order = parsed.get();
@@ -113,7 +113,7 @@ final class Replacement {
         .orElseGet(
             () ->
                 refused(
-                    "%s is no member; the members are %s: correct or remove the annotation"
+                    "%s is not a member; the members are %s: correct or remove the annotation"
                         .formatted(name, Situation.names(situation.configuration().members()))));
   }
 
@@ -127,7 +127,7 @@ final class Replacement {
         note.annotation(),
         Optional.of(note.prefix() + ReplacementOrder.text(member, claim)),
         "ReplacementBegins",
-        "replace %s, the disk with incarnation %s, by an empty one"
+        "replace the disk of %s (incarnation %s) with an empty one"
             .formatted(member.name(), member.incarnation()));
   }
 
@@ -149,7 +149,7 @@ final class Replacement {
               note.annotation(),
               note.end(),
               "MemberReplaced",
-              "%s with incarnation %s is no member any more".formatted(name, disk.incarnation())));
+              "%s with incarnation %s is no longer a member".formatted(name, disk.incarnation())));
     }
     int ordinal = situation.desired().names().ordinal(name).orElseThrow();
     ObservedClaim claim = situation.seen().claims().get(ordinal);
@@ -200,7 +200,8 @@ final class Replacement {
     return situation.desired().retainStorage() && claim != null && !claim.terminating()
         ? Optional.of(
             refused(
-                "retainStorage is true, so claim %s is not deleted by the operator: delete it, and the replacement goes on"
+                ("retainStorage is true, so the operator does not delete claim %s: delete it"
+                        + " yourself to continue the replacement")
                     .formatted(claim.name())))
         : Optional.empty();
   }
@@ -214,7 +215,7 @@ final class Replacement {
             other ->
                 Action.Hold.asBefore(
                     Reason.REPLACEMENT_DEFERRED,
-                    "%s is replaced after %s, which has an empty disk already"
+                    "%s will be replaced after %s, which already has an empty disk"
                         .formatted(member.name(), other.name())));
   }
 
@@ -250,9 +251,12 @@ final class Replacement {
     return Optional.of(
         refused(
             missing.isEmpty()
-                ? "%s is one of %d voters, and the rest is no majority: scale to %d first"
+                ? ("%s is one of %d voters, and the others do not form a majority: scale to %d"
+                        + " first")
                     .formatted(member.name(), voters, 3)
-                : "the disk of %s is needed while %s is not healthy or has lost its claim: without it no majority of the %d voters is left; bring that back first, or remove the annotation"
+                : ("the disk of %s is needed while %s is unhealthy or has lost its claim: without"
+                        + " this disk, no majority of the %d voters remains; bring back the"
+                        + " unhealthy members first, or remove the annotation")
                     .formatted(member.name(), Situation.names(missing), voters)));
   }
 
@@ -269,7 +273,8 @@ final class Replacement {
                 () ->
                     Action.Hold.asBefore(
                         Reason.NO_TRANSFER_TARGET,
-                        "the leader %s is to be replaced, and no other voter has caught up with it yet"
+                        ("the leader %s must be replaced, but no other voter has caught up with"
+                                + " it yet")
                             .formatted(member.name()))));
   }
 

@@ -53,9 +53,9 @@ final class TlsCare {
             Action.Hold.atRest(
                 Reason.WAITING_FOR_CERTIFICATES,
                 tls.asked()
-                    ? "the members take TLS alone as soon as each of them has a certificate"
-                    : "the members leave TLS as soon as each of them has seen that plain text is"
-                        + " allowed, which takes up to two minutes"));
+                    ? "the members will require TLS as soon as all of them have a certificate"
+                    : "the members stop using TLS as soon as all of them allow plain text, which"
+                        + " takes up to two minutes"));
   }
 
   private static List<TlsStage.Pod> pods(Observation seen) {

@@ -84,9 +84,10 @@ final class Conditions {
               false,
               "Hibernated",
               it.desired().replicas() == 0
-                  ? "spec.replicas is 0: no member runs"
-                  : "the members are being started again");
-      case RECONFIGURING -> new Verdict(false, "Reconfiguring", "the members are being changed");
+                  ? "spec.replicas is 0: no member is running"
+                  : "the members are starting again");
+      case RECONFIGURING ->
+          new Verdict(false, "Reconfiguring", "a membership change is in progress");
       case DEGRADED ->
           it.situation()
               .map(situation -> unhealthy(it, situation))
@@ -126,7 +127,7 @@ final class Conditions {
       return new Verdict(
           true,
           "ChangeDeferred",
-          "a membership change is being completed; replicas %d is taken up after it"
+          "a membership change is in progress; scaling to %d replicas starts after it completes"
               .formatted(it.desired().replicas()));
     }
     Optional<Verdict> refused = refused(it);
@@ -139,9 +140,9 @@ final class Conditions {
               false,
               "Settled",
               Health.troubles(it).isEmpty()
-                  ? "the cluster is as the specification asks"
-                  : "the members are those that the specification asks for; Degraded says what is"
-                      + " wrong with them");
+                  ? "the cluster matches the spec"
+                  : "the membership matches the spec, but there is a problem: see the Degraded"
+                      + " condition");
       case Action.Hold(var reason, String text, var _) ->
           new Verdict(!reason.needsPerson() && !reason.isRest(), reason.text(), text);
       case Action action ->
@@ -192,9 +193,11 @@ final class Conditions {
         .filter(name -> !answers(it, name))
         .map(
             name ->
-                "the others follow %s, which does not answer the operator: clients may be served, but nothing can be changed until it does"
+                ("the other members follow %s, which does not answer the operator: clients may"
+                        + " still be served, but the operator can change nothing until that member"
+                        + " answers")
                     .formatted(name))
-        .orElse("a majority answers, and elects a leader");
+        .orElse("a majority of the members is reachable and is electing a leader");
   }
 
   private static boolean answers(Circumstances it, String name) {
@@ -206,12 +209,12 @@ final class Conditions {
   private static String quorumLost(Circumstances it) {
     String silent = silent(it).mapToObj(it.desired().names()::pod).collect(joining(", "));
     return silent.isEmpty()
-        ? "every node answers, but no majority of the members is among them"
-        : "%s: no answer; %s"
+        ? "all pods answer, but they do not include a majority of the members"
+        : "no answer from %s; %s"
             .formatted(
                 silent,
                 silentPodsRun(it)
-                    ? "their pods are there, and writes go on as soon as a majority answers"
+                    ? "their pods exist, and writes resume as soon as a majority answers"
                     : "bring their pods back");
   }
 
@@ -239,32 +242,32 @@ final class Conditions {
             .collect(joining("; "));
     return ends.isEmpty()
         ? ""
-        : "; if they are lost for good, see docs/lost-majority.md (last entries: %s)"
+        : "; if they are permanently lost, see docs/lost-majority.md (last log entries: %s)"
             .formatted(ends);
   }
 
   private static Verdict safetyMode(SafetyMode mode) {
     return switch (mode) {
-      case SAFE ->
-          new Verdict(true, "Safe", "members are changed through learners and joint consensus");
+      case SAFE -> new Verdict(true, "Safe", "membership changes use learners and joint consensus");
       case UNSAFE_EARLY_VOTE ->
           new Verdict(
               false,
               "UnsafeEarlyVote",
-              "voters are lists outside the log and vote before they have it: acknowledged writes"
-                  + " get lost; never keep data here that matters");
+              "the voter list is kept outside the log, and new members vote before they have the"
+                  + " log: acknowledged writes can be lost; never store important data in this"
+                  + " cluster");
       case UNSAFE_NO_JOINT ->
           new Verdict(
               false,
               "UnsafeNoJoint",
-              "voters change in one step, without a joint configuration: acknowledged writes get"
-                  + " lost; never keep data here that matters");
+              "voters change in one step, without a joint configuration: acknowledged writes can"
+                  + " be lost; never store important data in this cluster");
       case UNSAFE_IDENTITY_REUSE ->
           new Verdict(
               false,
               "UnsafeIdentityReuse",
-              "an empty disk is taken for the member that lost its own: acknowledged writes get"
-                  + " lost; never keep data here that matters");
+              "a member that lost its disk keeps its identity with an empty disk: acknowledged"
+                  + " writes can be lost; never store important data in this cluster");
     };
   }
 

@@ -45,10 +45,10 @@ public final class Confession {
 
   private static String text(RuntimeException failure) {
     if (failure instanceof KubernetesClientException refusal && refusal.getStatus() != null) {
-      return "the operator cannot go on, as the API server says: "
+      return "the operator cannot continue because the API server returned an error: "
           + refusal.getStatus().getMessage();
     }
-    return "the operator cannot go on: %s: %s; its log says more"
+    return "the operator cannot continue: %s: %s; see the operator's log for details"
         .formatted(failure.getClass().getSimpleName(), failure.getMessage());
   }
 }

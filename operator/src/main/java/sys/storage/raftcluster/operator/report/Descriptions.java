@@ -49,15 +49,15 @@ public final class Descriptions {
   /** A sentence without numbers that change all the time. */
   public static String text(Action action) {
     return switch (action) {
-      case Action.Settled _ -> "the cluster is as the specification asks";
+      case Action.Settled _ -> "the cluster matches the spec";
       case Action.Hold(var _, String text, var _) -> text;
-      case Action.RecordClusterId _ -> "record the identity of the Raft cluster";
+      case Action.RecordClusterId _ -> "record the ID of the Raft cluster";
       case Action.Apply(ManagedObject piece, int _, int _) -> "create or repair the " + kind(piece);
       case Action.KeepCertificates(TlsSecret secret, TlsStage stage) -> text(secret, stage);
       case Action.Scale(int from, int to) ->
           "scale the StatefulSet from %d to %d pods".formatted(from, to);
       case Action.LimitDisruption(int maxUnavailable) ->
-          "let evictions take away %d pods at once".formatted(maxUnavailable);
+          "allow %d pods to be evicted at a time".formatted(maxUnavailable);
       case Action.DeleteClaim(String claim, String _, String why) ->
           "delete claim %s: %s".formatted(claim, why);
       case Action.DeletePod(String pod, String _, var _, String why) ->
@@ -66,56 +66,59 @@ public final class Descriptions {
       case Action.GrowClaim(String claim, String _, long bytes) ->
           "grow claim %s to %d bytes".formatted(claim, bytes);
       case Action.OwnClaim(String claim, String _) ->
-          "let claim %s belong to the RaftCluster, and go with nothing else".formatted(claim);
+          "make the RaftCluster the only owner of claim %s".formatted(claim);
       case Action.LabelPod(String pod, String _) ->
-          "put the label back by which pod %s is found".formatted(pod);
+          "restore the selector label of pod %s".formatted(pod);
       case Action.Bootstrap(Action.Addressee node, var _) ->
-          "found the cluster with %s as its only voter".formatted(node.pod());
+          "bootstrap the cluster with %s as its only voter".formatted(node.pod());
       case Action.Restore(Action.Addressee node, var _) ->
-          "bring the backup of spec.restoreFrom to %s, which founds the cluster with it"
+          "restore the backup in spec.restoreFrom to %s, which bootstraps the cluster from it"
               .formatted(node.pod());
       case Action.ForceNewCluster(var _, var newClusterId, String survivor) ->
-          "found Raft cluster %s from %s: acknowledged writes that it does not hold are lost"
+          ("create Raft cluster %s from %s: acknowledged writes that this member does not have"
+                  + " are lost")
               .formatted(newClusterId, survivor);
       case Action.AddLearner(var _, MemberId member, boolean _) ->
           "add %s as a learner".formatted(member.name());
       case Action.AddReadReplica(var _, MemberId member) ->
-          "let %s follow the log as a read replica".formatted(member.name());
+          "add %s as a read replica".formatted(member.name());
       case Action.RemoveLearner(var _, MemberId member) ->
-          "remove the learner %s, which is not wanted any more".formatted(member.name());
+          "remove the learner %s, which is no longer needed".formatted(member.name());
       case Action.CatchUp(var _, var learners) ->
-          "wait until the log is durable at %s".formatted(names(learners));
+          "wait for %s to store the log durably".formatted(names(learners));
       case Action.TransferLeader(
               Action.Addressee leader,
               MemberId target,
               boolean part,
               boolean _) ->
-          "hand leadership over from %s, which is to %s, to %s"
+          "transfer leadership from %s, which is about to %s, to %s"
               .formatted(leader.pod(), part ? "leave" : "restart", target.name());
       case Action.EnterJoint(var _, var voters, boolean _) ->
-          "enter the joint configuration towards %s".formatted(names(voters));
+          "enter the joint configuration with the new voters %s".formatted(names(voters));
       case Action.UnsafePeers(Action.Addressee node, var voters, boolean _) ->
-          "UNSAFE: let %s go by the list %s, whatever its log says"
+          "UNSAFE: make %s use the voter list %s, regardless of its log"
               .formatted(node.pod(), names(voters));
       case Action.UnsafeConfiguration(var _, var voters, boolean _) ->
-          "UNSAFE: go to %s in one entry, without a joint configuration".formatted(names(voters));
-      case Action.CommitNew _ -> "leave the old configuration behind";
+          "UNSAFE: change the voters to %s in one entry, without a joint configuration"
+              .formatted(names(voters));
+      case Action.CommitNew _ ->
+          "leave the joint configuration, so that only the new voters decide";
       case Action.LeaveJoint(var _, var _, var waitingFor) ->
           waitingFor.isEmpty()
               ? "confirm that every member knows the new configuration"
-              : "tell %s about the new configuration".formatted(names(waitingFor));
+              : "inform %s of the new configuration".formatted(names(waitingFor));
     };
   }
 
   private static String text(TlsSecret secret, TlsStage stage) {
     return switch (secret) {
       case AUTHORITY ->
-          "keep the authority of the members' certificate, or remove one that signs no more";
+          "maintain the CA of the members' certificate, or remove a CA that is no longer used";
       case MEMBERS ->
           switch (stage) {
-            case OFF -> "remove the members' certificate, which no pod has any more";
-            case BOTH -> "let members take both TLS and plain text";
-            case REQUIRED -> "let members take TLS alone";
+            case OFF -> "remove the members' certificate, which no pod uses any more";
+            case BOTH -> "let members accept both TLS and plain text";
+            case REQUIRED -> "let members accept only TLS";
             case LEAVING -> "let members restart without a certificate";
           };
     };
@@ -123,7 +126,7 @@ public final class Descriptions {
 
   static String kind(TlsSecret secret) {
     return switch (secret) {
-      case AUTHORITY -> "Secret of the authority";
+      case AUTHORITY -> "Secret of the certificate authority";
       case MEMBERS -> "Secret of the members' certificate";
     };
   }

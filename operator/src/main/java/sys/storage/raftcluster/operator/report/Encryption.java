@@ -36,14 +36,14 @@ final class Encryption {
       return new Conditions.Verdict(
           required,
           TURNING_OFF,
-          "spec.tls is gone: the members go back to plain text, one after the other");
+          "spec.tls was removed: the members switch back to plain text, one at a time");
     }
     return required
-        ? new Conditions.Verdict(true, REQUIRED, "members and clients speak TLS" + end(tls))
+        ? new Conditions.Verdict(true, REQUIRED, "members and clients use TLS" + end(tls))
         : new Conditions.Verdict(
             false,
             TURNING_ON,
-            "plain text is taken as well, until each member has restarted with a certificate");
+            "plain text is also accepted until every member has restarted with a certificate");
   }
 
   private static String end(ObservedTls tls) {
@@ -51,9 +51,9 @@ final class Encryption {
         .map(
             end ->
                 tls.renewed()
-                    ? "; the certificate runs out on %s, and is renewed a month before"
+                    ? "; the certificate expires on %s and is renewed one month earlier"
                         .formatted(day(end))
-                    : "; the certificate runs out on %s: renew its Secret before"
+                    : "; the certificate expires on %s: renew its Secret before then"
                         .formatted(day(end)))
         .orElse("");
   }
@@ -62,9 +62,9 @@ final class Encryption {
     return tls.notAfter()
         .map(
             end ->
-                "the members go on with the certificate that they have, which %s on %s"
-                    .formatted(end.isAfter(now) ? "runs out" : "ran out", day(end)))
-        .orElse("the members get none");
+                "the members keep their current certificate, which %s on %s"
+                    .formatted(end.isAfter(now) ? "expires" : "expired", day(end)))
+        .orElse("the members get no certificate");
   }
 
   private static LocalDate day(Instant time) {

@@ -128,7 +128,8 @@ final class Health {
             first ->
                 new Trouble(
                     REPAIR_REFUSED,
-                    "the %s is not as it should be, and the API server refuses to change it: %s"
+                    ("the %s differs from its desired state, and the API server refuses to change"
+                            + " it: %s")
                         .formatted(first, refused.get(first))));
   }
 
@@ -169,7 +170,7 @@ final class Health {
         .min(Map.Entry.comparingByKey())
         .map(
             entry ->
-                "another writer changes the %s back each time, which is tolerated: %s"
+                "another writer keeps reverting the %s, so the operator leaves it as it is: %s"
                     .formatted(Descriptions.kind(entry.getKey()), entry.getValue().why()))
         .or(() -> missingReadReplicas(it));
   }
@@ -209,14 +210,14 @@ final class Health {
   private static Optional<Trouble> full(Circumstances it) {
     return it.situation()
         .flatMap(situation -> situation.leader().full())
-        .map(why -> new Trouble("Full", "no new data is taken: " + why));
+        .map(why -> new Trouble("Full", "the cluster accepts no new data: " + why));
   }
 
   private static Optional<Trouble> notCreated(Circumstances it) {
     return it.seen()
         .workload()
         .notCreated()
-        .map(why -> new Trouble("PodsNotCreated", "Kubernetes does not create a pod: " + why));
+        .map(why -> new Trouble("PodsNotCreated", "Kubernetes cannot create a pod: " + why));
   }
 
   private static Optional<Trouble> silentVoters(Circumstances it) {
@@ -232,7 +233,7 @@ final class Health {
             silent ->
                 new Trouble(
                     "MembersUnhealthy",
-                    "the leader does not hear from %s"
+                    "the leader gets no response from %s"
                         .formatted(silent.stream().map(MemberId::name).collect(joining(", ")))));
   }
 
@@ -240,7 +241,7 @@ final class Health {
   static String census(Situation situation) {
     var voters = situation.configuration().voters();
     long live = voters.stream().filter(situation.live()::contains).count();
-    return "%d of %d voters take part, %s leads"
+    return "%d of %d voters are active, %s is the leader"
         .formatted(live, voters.size(), situation.leader().member().name());
   }
 }

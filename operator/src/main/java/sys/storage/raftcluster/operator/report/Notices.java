@@ -117,7 +117,8 @@ public final class Notices {
                   configuration ->
                       Notice.normal(
                           "MembersChanged",
-                          "%d members vote now".formatted(configuration.voters().size())));
+                          "the cluster now has %d voters"
+                              .formatted(configuration.voters().size())));
       case Action.Settled _,
           Action.Hold _,
           Action.RecordClusterId _,

@@ -66,7 +66,8 @@ record Authority(X509Certificate certificate, PrivateKey key) {
           Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
       return new Authority(sign(builder, keys.getPrivate()), keys.getPrivate());
     } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
-      throw new IllegalStateException("the authority of %s cannot be made".formatted(cluster), e);
+      throw new IllegalStateException(
+          "the certificate authority of %s cannot be created".formatted(cluster), e);
     }
   }
 

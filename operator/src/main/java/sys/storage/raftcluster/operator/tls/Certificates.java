@@ -63,7 +63,8 @@ public final class Certificates {
   }
 
   private static String taken(List<String> secrets) {
-    return "%s exists already and is not this cluster's: it is left alone; delete it"
+    return ("%s already exists and does not belong to this cluster, so the operator leaves it alone:"
+            + " delete it")
         .formatted(String.join(", ", secrets));
   }
 
@@ -118,7 +119,7 @@ public final class Certificates {
     Optional<Secret> wanted = wanted(which, stage);
     Optional<Secret> present = found.get(which);
     if (wanted.isEmpty()) {
-      return present.filter(_ -> which == TlsSecret.AUTHORITY).map(_ -> "not wanted any more");
+      return present.filter(_ -> which == TlsSecret.AUTHORITY).map(_ -> "no longer needed");
     }
     if (present.isEmpty()) {
       return Optional.of("missing");
@@ -126,7 +127,7 @@ public final class Certificates {
     return wanted.get().getData().entrySet().stream()
             .allMatch(it -> it.getValue().equals(data(present.get()).get(it.getKey())))
         ? Drift.between(withoutData(wanted.get()), withoutData(present.get()))
-        : Optional.of("its files are not those that are wanted");
+        : Optional.of("its files differ from the desired ones");
   }
 
   private static Map<String, String> data(Secret secret) {

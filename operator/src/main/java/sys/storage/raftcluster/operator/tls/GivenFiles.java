@@ -82,15 +82,15 @@ final class GivenFiles {
     } catch (GeneralSecurityException e) {
       return refused(
           INCOMPLETE,
-          "holds a file that cannot be read: write certificates and the key in PEM form, the key"
-              + " without a password");
+          "contains a file that cannot be read: provide the certificates and the key in PEM"
+              + " format, and the key without a password");
     }
     var files = new MemberFiles(chain, key, authorities);
     return files.belongTogether()
         ? inspect(files, hosts)
         : refused(
             INCOMPLETE,
-            "holds a key that does not belong to its certificate: write tls.crt and tls.key"
+            "contains a key that does not match its certificate: update tls.crt and tls.key"
                 + " together");
   }
 
@@ -99,28 +99,29 @@ final class GivenFiles {
       if (!certificate.getNotAfter().toInstant().isAfter(now)) {
         return refused(
             EXPIRED,
-            "holds a certificate that ran out on %s: renew it"
+            "contains a certificate that expired on %s: renew it"
                 .formatted(day(certificate.getNotAfter())));
       }
       if (certificate.getNotBefore().toInstant().isAfter(now)) {
         return refused(
             NOT_YET_VALID,
-            "holds a certificate that is good from %s on: it is taken then, or give one that is"
+            ("contains a certificate that is not valid before %s: wait until then, or provide one"
+                        + " that is")
                     .formatted(certificate.getNotBefore().toInstant())
-                + " good now");
+                + " valid now");
       }
     }
     if (!isForBothSides(files.certificate())) {
       return refused(
           USAGE,
-          "holds a certificate that is not for servers and clients alike: members are both, so"
-              + " issue it with the usages 'server auth' and 'client auth'");
+          "contains a certificate that is not valid for both servers and clients: members act as"
+              + " both, so issue it with the usages 'server auth' and 'client auth'");
     }
     if (!isTrusted(files)) {
       return refused(
           FOREIGN,
-          "holds a certificate that no authority in its ca.crt has signed: put the authority's"
-              + " certificate into ca.crt, and those in between into tls.crt");
+          "contains a certificate that is not signed by any CA in its ca.crt: put the CA"
+              + " certificate into ca.crt, and any intermediate certificates into tls.crt");
     }
     List<String> missing =
         hosts.stream().filter(it -> !CertificateNames.cover(files.certificate(), it)).toList();
@@ -128,7 +129,8 @@ final class GivenFiles {
         ? new UserCertificate.Good(files)
         : refused(
             NAMES,
-            "holds a certificate that is not for %s: issue it for these names, or for a wildcard"
+            ("contains a certificate that is not valid for %s: issue it for these names, or for a"
+                    + " wildcard")
                 .formatted(String.join(", ", missing)));
   }
 

@@ -92,7 +92,7 @@ public final class AdminAccess {
     return wanted.getData().entrySet().stream()
             .allMatch(entry -> entry.getValue().equals(found.getData().get(entry.getKey())))
         ? Drift.between(withoutData(wanted), withoutData(found))
-        : Optional.of("its secrets are not those that are wanted");
+        : Optional.of("its secrets differ from the desired ones");
   }
 
   private static Secret withoutData(Secret secret) {

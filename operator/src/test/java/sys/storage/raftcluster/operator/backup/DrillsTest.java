@@ -48,7 +48,7 @@ class DrillsTest {
     world.backup(DEMO, "second");
     world.pass(DEMO);
     assertThat(tried()).isEqualTo("second");
-    assertCondition("False", "NotTried", "second is being restored on trial");
+    assertCondition("False", "NotTried", "a test restore of second is in progress");
 
     world.podFinds(DEMO, true, "revision 7 with 2 keys");
     world.pass(DEMO);
@@ -94,7 +94,7 @@ class DrillsTest {
     world.backup(DEMO, "second");
     world.pass(DEMO);
     assertThat(tried()).isEqualTo("second");
-    assertCondition("False", "BackupDamaged", "first cannot be restored");
+    assertCondition("False", "BackupDamaged", "first failed a test restore");
   }
 
   @Test
@@ -149,7 +149,7 @@ class DrillsTest {
     world.later(Duration.ofMinutes(2));
     world.pass(DEMO);
     assertThat(tried()).isEqualTo("none");
-    assertCondition("False", "DrillFailed", "it was not done within an hour");
+    assertCondition("False", "DrillFailed", "the drill did not finish within an hour");
   }
 
   @Test
@@ -223,6 +223,7 @@ class DrillsTest {
     world.pass("other");
     assertThat(tried()).isEqualTo("none");
     assertThat(world.hasCondition(DEMO)).isFalse();
-    assertThat(world.verified("other").getMessage()).startsWith("drill 'at night' is none");
+    assertThat(world.verified("other").getMessage())
+        .startsWith("drill 'at night' is not a valid cron schedule");
   }
 }

@@ -54,7 +54,7 @@ class PodProgressTest {
     assertThat(PodProgress.of(pod("Running", container)))
         .isEqualTo(
             new PodProgress.Trying(
-                Optional.of("OOMKilled: it needs more memory than its container may have"), 1));
+                Optional.of("OOMKilled: the container exceeded its memory limit"), 1));
   }
 
   @Test
@@ -64,8 +64,8 @@ class PodProgressTest {
         .isEqualTo(
             new PodProgress.Trying(
                 Optional.of(
-                    "image node:1 is of an earlier release, which cannot do this: give the"
-                        + " RaftCluster a newer one"),
+                    "image node:1 is from an earlier release that does not support this"
+                        + " operation: set a newer image in the RaftCluster"),
                 1));
   }
 

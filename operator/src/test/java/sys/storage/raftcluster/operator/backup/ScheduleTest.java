@@ -34,8 +34,10 @@ class ScheduleTest {
   void whatIsNoScheduleIsNamedWithOneThatIs() {
     assertThatThrownBy(() -> schedule("at night", "UTC"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("schedule 'at night' is none: 0 3 * * * is every night at three");
+        .hasMessageStartingWith(
+            "schedule 'at night' is not a valid cron schedule: for example, 0 3 * * * runs every"
+                + " day at 03:00");
     assertThatThrownBy(() -> schedule("0 3 * * *", "Berlin"))
-        .hasMessageStartingWith("timeZone 'Berlin' is unknown: Europe/Berlin is one");
+        .hasMessageStartingWith("timeZone 'Berlin' is unknown: use a name such as Europe/Berlin");
   }
 }

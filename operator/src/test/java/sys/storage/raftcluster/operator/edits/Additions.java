@@ -34,7 +34,7 @@ final class Additions {
     var all = new TreeSet<String>();
     for (ObjectNode pod : objects("pods")) {
       if (Meta.isDeleting(pod) && !names(pod).isEmpty()) {
-        all.add("held by the finalizer " + String.join(", ", names(pod)));
+        all.add("the finalizer " + String.join(", ", names(pod)) + " blocks its removal");
       }
     }
     for (ObjectNode set : objects("statefulsets")) {

@@ -32,8 +32,8 @@ class PodProblemsTest {
                 PodProblem.Kind.IMAGE_PULL_FAILED,
                 "the image no/such:image of pod demo-2 cannot be pulled ("
                     + (reason.equals("InvalidImageName") ? reason : "ImagePullBackOff")
-                    + "): correct spec.image, or make the image available; kubectl describe pod -n"
-                    + " shop demo-2 says why"));
+                    + "): correct spec.image, or make the image available; for the cause, see"
+                    + " kubectl describe pod -n shop demo-2"));
   }
 
   @Test
@@ -43,7 +43,7 @@ class PodProblemsTest {
             problem ->
                 assertThat(problem.text())
                     .startsWith(
-                        "container proxy with the image no/such:image of pod demo-2 does not run"
+                        "container proxy with the image no/such:image of pod demo-2 is not running"
                             + " (ImagePullBackOff)")
                     .doesNotContain("spec.image"));
   }
@@ -103,7 +103,7 @@ class PodProblemsTest {
         .hasValue(
             new PodProblem(
                 PodProblem.Kind.NODE_FAILS,
-                "the node of pod demo-2 ended with exit code 3 and was restarted 2 times since"
+                "the member in pod demo-2 exited with code 3 and was restarted 2 times since"
                     + " 2026-01-01T09:00:00Z (CrashLoopBackOff): ERROR Main no disk; see kubectl"
                     + " logs -n shop demo-2 --previous"));
     assertThat(running).isEqualTo(waiting);
@@ -130,8 +130,8 @@ class PodProblemsTest {
             problem ->
                 assertThat(problem.text())
                     .startsWith(
-                        "the node of pod demo-2 ended with exit code 137, because its liveness"
-                            + " probe had failed, and was restarted once, at 2026-01-01T09:53:00Z")
+                        "the member in pod demo-2 exited with code 137 after its liveness"
+                            + " probe failed and was restarted once, at 2026-01-01T09:53:00Z")
                     .doesNotContain("CrashLoopBackOff"));
     assertThat(PodProblems.of(pod, NO_EVENTS, NOW.plusSeconds(600)))
         .as("it has run for long since then, and is not ready for another reason")
@@ -153,7 +153,7 @@ class PodProblemsTest {
                 PodProblem.Kind.NOT_STARTED,
                 "pod demo-2 does not start: FailedCreatePodSandBox: Failed to start sandbox"
                     + " container task \"…\": memory limit too low?; its memory limit is 512m, less"
-                    + " than a mebibyte: Mi is the unit, as in 512Mi"));
+                    + " than a mebibyte: use the unit Mi, as in 512Mi"));
     assertThat(PodProblems.of(pod, NO_EVENTS, NOW)).as("an image may be on its way").isEmpty();
     assertThat(PodProblems.of(pod, NO_EVENTS, NOW.plusSeconds(110)))
         .hasValueSatisfying(problem -> assertThat(problem.text()).contains("kubectl describe pod"));
@@ -263,7 +263,7 @@ class PodProblemsTest {
         .hasValueSatisfying(
             problem ->
                 assertThat(problem.text())
-                    .contains("exit code 4: ERROR Main an impossible state was found; see"));
+                    .contains("exited with code 4: ERROR Main an impossible state was found; see"));
   }
 
   @Test
@@ -273,7 +273,9 @@ class PodProblemsTest {
                 pod(s -> s.withState(running()).withLastState(ended(0, "")).withRestartCount(1))))
         .hasValueSatisfying(
             problem ->
-                assertThat(problem.text()).contains("exit code 0").contains("restarted once"));
+                assertThat(problem.text())
+                    .contains("exited with code 0")
+                    .contains("restarted once"));
     assertThat(problem(pod(s -> s.withState(ended(0, "")).withRestartCount(0)))).isEmpty();
   }
 

@@ -50,7 +50,7 @@ class NewTemplateTest {
     holds(
         new Scene().outdated(2).pods(Readiness.READY, false, 1),
         Reason.RESTART_DEFERRED,
-        "its pod ready: demo-1");
+        "these pods are ready: demo-1");
   }
 
   @ParameterizedTest

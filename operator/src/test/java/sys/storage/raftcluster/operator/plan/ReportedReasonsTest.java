@@ -39,13 +39,13 @@ class ReportedReasonsTest {
     var order = "demo-2/" + member(2).incarnation() + "/claim-uid-2";
     assertThat(
             message("Degraded", new Scene().replaces(order).broken(1, false).notHeard(member(1))))
-        .startsWith("the disk of demo-2 is needed while demo-1 is not healthy")
+        .startsWith("the disk of demo-2 is needed while demo-1 is unhealthy")
         .endsWith("; no such image");
   }
 
   @Test
   void aClusterWhoseVotersAllTakePartSaysWhatElseIsWrong() {
     assertThat(message("Ready", new Scene().outdatedAndFailedBefore(1)))
-        .isEqualTo("3 of 3 voters take part, demo-0 leads; it ended with 3");
+        .isEqualTo("3 of 3 voters are active, demo-0 is the leader; it ended with 3");
   }
 }

@@ -48,17 +48,18 @@ class GivenFilesTest {
         Arguments.of(
             GivenFiles.INCOMPLETE,
             with(GOOD, "tls.key", other.texts().getOrDefault("tls.key", "")),
-            "write tls.crt and tls.key together"),
-        Arguments.of(GivenFiles.EXPIRED, old.texts(), "ran out on 2026-02-28: renew it"),
-        Arguments.of(GivenFiles.NOT_YET_VALID, early.texts(), "good from 2026-03-02T09:00:00Z on"),
+            "update tls.crt and tls.key together"),
+        Arguments.of(GivenFiles.EXPIRED, old.texts(), "expired on 2026-02-28: renew it"),
+        Arguments.of(
+            GivenFiles.NOT_YET_VALID, early.texts(), "not valid before 2026-03-02T09:00:00Z"),
         Arguments.of(
             GivenFiles.FOREIGN,
             with(GOOD, "ca.crt", other.texts().getOrDefault("ca.crt", "")),
-            "no authority in its ca.crt has signed"),
+            "not signed by any CA in its ca.crt"),
         Arguments.of(
             GivenFiles.NAMES,
             narrow.texts(),
-            "not for demo-1.demo-peers.default.svc, demo-2.demo-peers.default.svc: issue"));
+            "not valid for demo-1.demo-peers.default.svc, demo-2.demo-peers.default.svc: issue"));
   }
 
   @ParameterizedTest

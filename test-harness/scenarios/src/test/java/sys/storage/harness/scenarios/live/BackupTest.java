@@ -86,7 +86,7 @@ class BackupTest {
     try (FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(100);
       create(laboratory, clusters, BACKUP.formatted("first", "backups"));
-      test.awaitThat("the backup is whole", () -> status(laboratory, "first").ended());
+      test.awaitThat("the backup is complete", () -> status(laboratory, "first").ended());
     }
     RaftBackupStatus made = status(laboratory, "first");
     assertThat(made.phase()).as(made.toString()).isEqualTo(BackupPhase.SUCCEEDED);

@@ -72,7 +72,7 @@ class PartitionTest {
       MemberView leader = test.leader();
       machine.cut(operator, leader.pod());
       test.awaitThat(
-          "it is reported", () -> test.says("Ready", "the others follow " + leader.name()));
+          "it is reported", () -> test.says("Ready", "the other members follow " + leader.name()));
       test.awaitWrites(400);
       assertThat(uids(test)).isEqualTo(pods);
       assertThat(test.cluster().status().configurationIndex()).isEqualTo(configuration);

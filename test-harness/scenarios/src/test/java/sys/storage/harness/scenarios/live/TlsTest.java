@@ -133,15 +133,15 @@ class TlsTest {
     return List.of(
         new Fault(
             "CertificateExpired",
-            "ran out on",
+            "expired on",
             authority.sign(cluster, Instant.now().minus(Duration.ofDays(100)))),
         new Fault(
             "CertificateOfForeignAuthority",
-            "no authority in its ca.crt has signed",
+            "not signed by any CA in its ca.crt",
             with(good, "ca.crt", foreign.getOrDefault("ca.crt", ""))),
         new Fault(
             "CertificateNamesMissing",
-            "not for %s-0.%1$s-peers.default.svc".formatted(cluster),
+            "not valid for %s-0.%1$s-peers.default.svc".formatted(cluster),
             authority.sign("another", Instant.now())),
         new Fault(
             "CertificateIncomplete",
@@ -149,7 +149,7 @@ class TlsTest {
             with(good, "tls.crt", certificate.substring(0, certificate.length() / 2))),
         new Fault(
             "CertificateIncomplete",
-            "does not belong to its certificate",
+            "does not match its certificate",
             with(good, "tls.key", foreign.getOrDefault("tls.key", ""))));
   }
 

@@ -30,7 +30,7 @@ final class NodeFailureApiTest {
         server.hasImage(ApiServer.SHELL_IMAGE), server + " has no image " + ApiServer.SHELL_IMAGE);
     try (var cluster = OperatedCluster.on(server)) {
       cluster.create("{image: '%s'}".formatted(ApiServer.SHELL_IMAGE));
-      awaitTold(cluster, "exit code 0");
+      awaitTold(cluster, "exited with code 0");
     }
   }
 
@@ -42,7 +42,7 @@ final class NodeFailureApiTest {
           // Only the node sees what such a variable comes to.
           "{image: '%s', env: [{name: RAFT_LOG_LEVEL, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}"
               .formatted(ApiServer.NODE_IMAGE));
-      awaitTold(cluster, "exit code 2", "demo-0");
+      awaitTold(cluster, "exited with code 2", "demo-0");
     }
   }
 
@@ -56,7 +56,7 @@ final class NodeFailureApiTest {
       Files.writeString(
           volume(cluster).orElseThrow().resolve("metadata.json"), "{\"formatVersion\": 99}");
       cluster.patch("{\"spec\":{\"image\":\"%s\"}}".formatted(ApiServer.NODE_IMAGE));
-      awaitTold(cluster, "exit code 1", "metadata.json has format version 99");
+      awaitTold(cluster, "exited with code 1", "metadata.json has format version 99");
     }
   }
 
