@@ -34,18 +34,18 @@ import sys.storage.raft.node.tls.TlsFilesException;
     sortOptions = false,
     footer = {
       "",
-      "Commands for backups: backup, archive, send-backup, try-backup, read-backup.",
-      "Each has --help."
+      "Backup commands: backup, archive, send-backup, try-backup, read-backup.",
+      "Each command accepts --help."
     },
     subcommands = RestoreCommand.class,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:stopped by SIGTERM or SIGINT, in order",
-      "1:could not start: data directory, files for TLS or port cannot be used",
-      "2:wrong flag or environment variable",
-      "3:storage failed or is corrupt: see the log, the member may have to be replaced",
-      "4:an impossible state was found, or a thread died: restarting does no harm, please report"
-          + " it"
+      "0:clean shutdown after SIGTERM or SIGINT",
+      "1:could not start: the data directory, the TLS files or a port cannot be used",
+      "2:invalid flag or environment variable",
+      "3:storage failed or is corrupt: see the log; the member may have to be replaced",
+      "4:internal error (an inconsistent state, or a thread died): restarting is safe; please"
+          + " report the error"
     })
 public final class Main implements Callable<Integer> {
 
@@ -91,8 +91,8 @@ public final class Main implements Callable<Integer> {
               .getErr()
               .println(
                   wrong.getMessage()
-                      + "; a flag --a-b may also have come from a variable RAFT_A_B,"
-                      + " see raft-node --help");
+                      + "; the value of a flag such as --a-b can also come from the variable"
+                      + " RAFT_A_B; see raft-node --help");
           return commandLine.getCommandSpec().exitCodeOnInvalidInput();
         });
     return commandLine;
@@ -116,9 +116,9 @@ public final class Main implements Callable<Integer> {
         () -> {
           NodeProcess process = started.get();
           if (process == null) {
-            log.info("stopped before it had started");
+            log.info("stopped before start-up had completed");
           } else if (departing.compareAndSet(false, true)) { // A second signal ends it at once.
-            log.info("told to end: answers go on until no client comes, for 5 s at the most");
+            log.info("shutting down: serving requests until no more arrive, for at most 5 s");
             process.depart();
           }
           System.exit(0);
@@ -174,7 +174,7 @@ public final class Main implements Callable<Integer> {
     try {
       process.close();
     } catch (IOException e) {
-      log.error("not everything could be closed: {}", e.toString());
+      log.error("some resources could not be closed: {}", e.toString());
       Runtime.getRuntime().halt(STORAGE_FAILED);
     }
     log.info("stopped");
@@ -193,8 +193,8 @@ public final class Main implements Callable<Integer> {
     @Override
     public void storageFailed(Throwable cause) {
       log.error(
-          "storage failed, the node stops: {}. Look at the volume; what was acknowledged is there"
-              + " after a restart, or on the other members",
+          "storage failed, the member is stopping: {}. Check the volume. Acknowledged writes are"
+              + " available after a restart, or on the other members",
           cause.toString());
       log.debug("at", cause);
       Runtime.getRuntime().halt(STORAGE_FAILED);
@@ -203,7 +203,7 @@ public final class Main implements Callable<Integer> {
     @Override
     public void newClusterDecided(UUID newClusterId) {
       log.warn(
-          "this node leaves its cluster and starts again as the only voter of cluster {}",
+          "this member is leaving its cluster and restarting as the only voter of cluster {}",
           newClusterId);
       // The process ends as at a signal: the answer to the caller leaves first.
       Thread.ofPlatform().name("restart").start(() -> System.exit(0));
@@ -216,7 +216,7 @@ public final class Main implements Callable<Integer> {
         return;
       }
       try {
-        log.error("thread {} died, the node stops", thread.getName(), cause);
+        log.error("thread {} died, the member is stopping", thread.getName(), cause);
       } finally { // Where memory ran out, writing the line may fail as well.
         Runtime.getRuntime()
             .halt(cause instanceof OutOfMemoryError ? OUT_OF_MEMORY : INVARIANT_VIOLATED);
@@ -225,7 +225,7 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public void invariantViolated(Throwable cause) {
-      log.error("an impossible state was found, the node stops", cause);
+      log.error("internal error: inconsistent state, the member is stopping", cause);
       Runtime.getRuntime().halt(INVARIANT_VIOLATED);
     }
   }

@@ -173,8 +173,8 @@ final class NodeProcess implements AutoCloseable {
         faults.map(injected -> injected.sending(network)).orElse(network);
     if (faults.isPresent()) {
       log.warn(
-          "FAULT INJECTION IS ON: whoever reaches the admin port can cut off {}, slow it down and"
-              + " stop it; start it without RAFT_FAULT_INJECTION where data matters",
+          "FAULT INJECTION IS ON: anyone who can reach the admin port can isolate, slow down or"
+              + " stop {}; do not set RAFT_FAULT_INJECTION where the data matters",
           node.self().name());
     }
     var violations = new Violations();
@@ -299,7 +299,8 @@ final class NodeProcess implements AutoCloseable {
         throw e;
       }
       log.warn(
-          "there is no etcd API: {}. Choose another port with --etcd-port, or 0 for none",
+          "the etcd API is not available: {}. Choose another port with --etcd-port, or 0 to"
+              + " disable the API",
           e.getMessage());
       return Optional.empty();
     }

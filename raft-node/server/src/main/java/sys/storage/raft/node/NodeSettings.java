@@ -40,14 +40,16 @@ final class NodeSettings {
       names = "--name",
       paramLabel = "NAME",
       defaultValue = "${env:RAFT_NAME}",
-      description = "Name of this member, the pod's name. RAFT_NAME; default: the host name.")
+      description =
+          "Name of this member; in Kubernetes, the pod name. RAFT_NAME; default: the host name.")
   String name = hostName();
 
   @Option(
       names = "--data-dir",
       paramLabel = "DIR",
       defaultValue = "${env:RAFT_DATA_DIR:-/data}",
-      description = "Where identity, log and snapshots live. RAFT_DATA_DIR; default /data.")
+      description =
+          "Directory for the member's identity, log and snapshots. RAFT_DATA_DIR; default /data.")
   Path dataDir = Path.of("/data");
 
   @Option(
@@ -55,9 +57,9 @@ final class NodeSettings {
       paramLabel = "PLACE",
       defaultValue = "${env:RAFT_PLACE:-}",
       description =
-          "Where this node runs, the namespace of its pod. Data that were written elsewhere are a"
-              + " copy, with which the node takes part in nothing. RAFT_PLACE; default: the"
-              + " namespace that the pod's resolver names, if any.")
+          "Where this member runs; in Kubernetes, the namespace of its pod. Data written in"
+              + " another place is treated as a copy, and the member stays inactive. RAFT_PLACE;"
+              + " default: the namespace in the pod's DNS search path, if any.")
   String place = "";
 
   @Option(
@@ -71,7 +73,7 @@ final class NodeSettings {
       names = "--client-port",
       paramLabel = "PORT",
       defaultValue = "${env:RAFT_CLIENT_PORT:-8080}",
-      description = "Key-value API and metrics. RAFT_CLIENT_PORT; default 8080.")
+      description = "Port for the key-value API and metrics. RAFT_CLIENT_PORT; default 8080.")
   int clientPort = 8080;
 
   @Option(
@@ -79,22 +81,23 @@ final class NodeSettings {
       paramLabel = "PORT",
       defaultValue = "${env:RAFT_ETCD_PORT:-" + ETCD_PORT + "}",
       description =
-          "The etcd v3 API, for etcdctl and all clients of etcd; 0 for none. RAFT_ETCD_PORT;"
-              + " default 2379.")
+          "Port for the etcd v3 API, used by etcdctl and all etcd clients; 0 disables it."
+              + " RAFT_ETCD_PORT; default 2379.")
   int etcdPort = ETCD_PORT;
 
   @Option(
       names = "--peer-port",
       paramLabel = "PORT",
       defaultValue = "${env:RAFT_PEER_PORT:-9000}",
-      description = "Other members. RAFT_PEER_PORT; default 9000.")
+      description = "Port for traffic between members. RAFT_PEER_PORT; default 9000.")
   int peerPort = 9000;
 
   @Option(
       names = "--admin-port",
       paramLabel = "PORT",
       defaultValue = "${env:RAFT_ADMIN_PORT:-9090}",
-      description = "Admin API, for the operator alone. RAFT_ADMIN_PORT; default 9090.")
+      description =
+          "Port for the admin API, intended only for the operator. RAFT_ADMIN_PORT; default 9090.")
   int adminPort = 9090;
 
   @Option(
@@ -102,8 +105,9 @@ final class NodeSettings {
       paramLabel = "FILE",
       defaultValue = "${env:RAFT_ADMIN_SECRETS:-}",
       description =
-          "Holds secrets, one a line: the admin API answers who names one of them. Read at each"
-              + " call. RAFT_ADMIN_SECRETS; default none: it answers everybody.")
+          "File with the secrets of the admin API, one per line. A caller must present one of"
+              + " them. The file is read on each call. RAFT_ADMIN_SECRETS; default: none, so the"
+              + " admin API needs no authentication.")
   String adminSecrets = "";
 
   @Option(
@@ -111,11 +115,12 @@ final class NodeSettings {
       paramLabel = "DIR",
       defaultValue = "${env:RAFT_TLS_DIR:-}",
       description =
-          "Speak TLS on all ports, with tls.crt, tls.key and ca.crt from this directory; new files"
-              + " are taken up as the node runs. A file 'mode' that says 'both' lets in plain text"
-              + " as well, for a cluster that moves to TLS or away. A file 'client-certificates'"
-              + " that says 'required' turns away clients without a certificate of ca.crt, but for"
-              + " /health, which kubelets ask. RAFT_TLS_DIR; default none: plain text.")
+          "Use TLS on all ports, with tls.crt, tls.key and ca.crt from this directory. Changed"
+              + " files are reloaded without a restart. If the file 'mode' contains 'both',"
+              + " plain text is also accepted, so that a cluster can switch to or from TLS. If"
+              + " the file 'client-certificates' contains 'required', clients need a certificate"
+              + " signed by ca.crt, except for /health, which the kubelet probes. RAFT_TLS_DIR;"
+              + " default: none (plain text).")
   String tlsDir = "";
 
   @Option(
@@ -123,7 +128,7 @@ final class NodeSettings {
       paramLabel = "TEMPLATE",
       defaultValue = "${env:RAFT_PEER_HOST:-" + TemplateAddresses.NAME + "}",
       description =
-          "Host name of a member; {name} stands for its name, for example"
+          "Template for a member's host name; {name} is replaced by the member name, for example"
               + " {name}.demo-peers.default.svc.cluster.local. RAFT_PEER_HOST; default {name}.")
   String peerHost = TemplateAddresses.NAME;
 
@@ -132,8 +137,8 @@ final class NodeSettings {
       paramLabel = "MILLIS",
       defaultValue = "${env:RAFT_ELECTION_TIMEOUT_MILLIS:-300}",
       description =
-          "Without a leader for this long, up to twice as long, a voter campaigns; 100 to 10000."
-              + " RAFT_ELECTION_TIMEOUT_MILLIS; default 300.")
+          "Election timeout, 100 to 10000. A voter starts an election after one to two times this"
+              + " interval without a leader. RAFT_ELECTION_TIMEOUT_MILLIS; default 300.")
   long electionTimeoutMillis = 300;
 
   @Option(
@@ -142,8 +147,8 @@ final class NodeSettings {
       defaultValue = "${env:RAFT_SNAPSHOT_INTERVAL:-30s}",
       converter = DurationConverter.class,
       description =
-          "Between snapshots, for example 500ms, 30s, 5m or 1h. RAFT_SNAPSHOT_INTERVAL; default"
-              + " 30s.")
+          "Interval between snapshots, for example 500ms, 30s, 5m or 1h. RAFT_SNAPSHOT_INTERVAL;"
+              + " default 30s.")
   Duration snapshotInterval = Duration.ofSeconds(30);
 
   @Option(
@@ -152,8 +157,9 @@ final class NodeSettings {
       defaultValue = "${env:RAFT_SAFETY_MODE:-safe}",
       converter = SafetyModeConverter.class,
       description =
-          "safe, or what to break: unsafe-early-vote, unsafe-no-joint, unsafe-identity-reuse. The"
-              + " same on all members. RAFT_SAFETY_MODE; default safe.")
+          "Either safe, or a mode that breaks one safety rule: unsafe-early-vote,"
+              + " unsafe-no-joint, unsafe-identity-reuse. Must be the same on all members."
+              + " RAFT_SAFETY_MODE; default safe.")
   SafetyMode safetyMode = SafetyMode.SAFE;
 
   @Option(
@@ -161,8 +167,8 @@ final class NodeSettings {
       paramLabel = "COUNT",
       defaultValue = "${env:RAFT_HISTORY_REVISIONS:-100000}",
       description =
-          "Revisions kept for watches and reads of the past. That of the leader holds for all"
-              + " members. RAFT_HISTORY_REVISIONS; default 100000.")
+          "Number of revisions kept for watches and historical reads. The leader's value applies"
+              + " to all members. RAFT_HISTORY_REVISIONS; default 100000.")
   long historyRevisions = 100_000;
 
   @Option(
@@ -170,9 +176,10 @@ final class NodeSettings {
       paramLabel = "COUNT",
       defaultValue = "${env:RAFT_CONNECTIONS_PER_CLIENT:-0}",
       description =
-          "Connections that one address may have open to each of the client and the etcd port, at"
-              + " least 1000, as members pass on requests from one address, too; 0: all but an"
-              + " eighth. RAFT_CONNECTIONS_PER_CLIENT; default 0.")
+          "Maximum number of open connections from one address, on each of the client and etcd"
+              + " ports. Must be at least 1000, because members also forward requests from a"
+              + " single address. 0 lets one address use seven eighths of the port's"
+              + " connections. RAFT_CONNECTIONS_PER_CLIENT; default 0.")
   int connectionsPerClient;
 
   @Option(
@@ -181,8 +188,8 @@ final class NodeSettings {
       arity = "1",
       defaultValue = "${env:RAFT_READ_REPLICA:-false}",
       description =
-          "This member is to answer reads and never to vote: it is ready as a learner."
-              + " RAFT_READ_REPLICA; default false.")
+          "Run as a read replica, which serves reads and never votes. It reports ready while it"
+              + " is a learner. RAFT_READ_REPLICA; default false.")
   boolean readReplica;
 
   @Option(
@@ -197,7 +204,7 @@ final class NodeSettings {
       names = "--log-level",
       paramLabel = "LEVEL",
       defaultValue = "${env:RAFT_LOG_LEVEL:-info}",
-      description = "error, warn, info or debug. RAFT_LOG_LEVEL; default info.")
+      description = "Log level: error, warn, info or debug. RAFT_LOG_LEVEL; default info.")
   String logLevel = "info";
 
   @Option(
@@ -205,7 +212,7 @@ final class NodeSettings {
       paramLabel = "FORMAT",
       defaultValue = "${env:RAFT_LOG_FORMAT:-text}",
       description =
-          "text, or json: one object a line, for programs that collect logs. RAFT_LOG_FORMAT;"
+          "Log format: text, or json (one object per line, for log collectors). RAFT_LOG_FORMAT;"
               + " default text.")
   String logFormat = "text";
 
@@ -232,7 +239,7 @@ final class NodeSettings {
     MemberName.check(name);
     require(
         PLACE.matcher(place).matches(),
-        "--place '%s' must be of letters, digits, '-', '_' and '.', 63 at the most"
+        "--place '%s' must consist of at most 63 letters, digits, '-', '_' and '.'"
             .formatted(place));
     requireHost("--peer-host", peerHost.replace(TemplateAddresses.NAME, name));
     requireHost("--bind-address", bindAddress);
@@ -243,7 +250,7 @@ final class NodeSettings {
         "--etcd-port %d is outside 0..65535".formatted(etcdPort));
     require(
         etcdPort != clientPort && etcdPort != peerPort && etcdPort != adminPort,
-        "--etcd-port %d is that of another API".formatted(etcdPort));
+        "--etcd-port %d is already used by another API of this member".formatted(etcdPort));
     requirePort("--admin-port", adminPort);
     require(
         clientPort != peerPort && peerPort != adminPort && adminPort != clientPort,
@@ -271,7 +278,7 @@ final class NodeSettings {
             .formatted(historyRevisions, SettingLimits.MOST_HISTORY_REVISIONS));
     require(
         connectionsPerClient == 0 || connectionsPerClient >= FEWEST_CONNECTIONS_PER_CLIENT,
-        "--connections-per-client %d is neither 0 nor at least %d"
+        "--connections-per-client %d must be 0 or at least %d"
             .formatted(connectionsPerClient, FEWEST_CONNECTIONS_PER_CLIENT));
     require(
         List.of(SettingLimits.LOG_LEVELS.split(", ")).contains(logLevel),
@@ -291,7 +298,8 @@ final class NodeSettings {
       valid = false;
     }
     require(
-        valid, "%s gives the host '%s', which is no host name or address".formatted(flag, host));
+        valid,
+        "%s gives the host '%s', which is not a valid host name or address".formatted(flag, host));
   }
 
   private static void requirePort(String flag, int port) {

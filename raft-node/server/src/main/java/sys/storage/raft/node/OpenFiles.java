@@ -23,7 +23,8 @@ final class OpenFiles {
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         && system.getMaxFileDescriptorCount() < ENOUGH) {
       log.warn(
-          "this process may open {} files, and a node needs {}: raise the limit before the start, with ulimit -n {} or LimitNOFILE= of systemd",
+          "this process may open {} files, but a member needs {}: raise the limit before starting"
+              + " it, with ulimit -n {} or systemd's LimitNOFILE=",
           system.getMaxFileDescriptorCount(),
           ENOUGH,
           ENOUGH);

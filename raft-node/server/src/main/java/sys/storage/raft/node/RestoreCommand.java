@@ -24,11 +24,13 @@ import sys.storage.raft.node.storage.SnapshotRestoration;
     name = "restore",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes a data directory of a file that etcdctl snapshot save has written, of a RaftCluster or"
-          + " of an etcd from 3.4 on. A copy of an etcd's member/snap/db is taken as well.",
-      "A node that starts with it is the only voter of a new cluster, with all keys, leases and"
-          + " users of the old one.",
-      "It uses no revision of the old one again: watches from there are told to read anew."
+      "Creates a data directory from a snapshot file written by etcdctl snapshot save. The"
+          + " snapshot can come from a RaftCluster or from etcd 3.4 or later. A copy of etcd's"
+          + " member/snap/db file is also accepted.",
+      "A member started on this directory is the only voter of a new cluster, with all keys,"
+          + " leases and users of the old cluster.",
+      "The new cluster reuses no revision of the old one. Clients that watch from an old revision"
+          + " are told to read the keys again."
     },
     sortOptions = false)
 final class RestoreCommand implements Callable<Integer> {
@@ -37,21 +39,21 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FILE", description = "What etcdctl snapshot save has written.")
+  @Parameters(paramLabel = "FILE", description = "Snapshot file written by etcdctl snapshot save.")
   private Path file;
 
   @Option(
       names = "--data-dir",
       paramLabel = "DIR",
       required = true,
-      description = "The new data directory; must not exist, or be empty.")
+      description = "The new data directory. It must be empty or not exist yet.")
   private Path dataDir;
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
       required = true,
-      description = "Name of the member, with which the node is started later.")
+      description = "Name of the member that will be started on this directory.")
   private String name;
 
   /** Made by picocli, which sets the fields. */
@@ -74,7 +76,7 @@ final class RestoreCommand implements Callable<Integer> {
       spec.commandLine()
           .getOut()
           .printf(
-              "%s holds %s. Start it: raft-node --name=%s --data-dir=%s%n",
+              "%s now contains %s. Start the member with: raft-node --name=%s --data-dir=%s%n",
               dataDir, held, name, dataDir);
       return 0;
     } catch (IOException e) {
@@ -87,7 +89,9 @@ final class RestoreCommand implements Callable<Integer> {
   private void requireFile() throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException(
-          file + " is a directory, not a saved snapshot: in that of an etcd it is member/snap/db");
+          file
+              + " is a directory, not a snapshot file: for an etcd data directory, specify the"
+              + " file member/snap/db in it");
     }
   }
 
@@ -109,7 +113,7 @@ final class RestoreCommand implements Callable<Integer> {
     long bytes = SavedSnapshot.check(file, progress);
     try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
       SnapshotMetadata restored = new SnapshotRestoration(directory).restore(file, bytes, progress);
-      return "the state of log index " + restored.index();
+      return "the state at log index " + restored.index();
     }
   }
 
@@ -121,9 +125,10 @@ final class RestoreCommand implements Callable<Integer> {
         spec.commandLine()
             .getErr()
             .println(
-                "warning: the etcd had the alarm CORRUPT, so its members had different data: compare this with what another member has saved");
+                "warning: the etcd cluster had the alarm CORRUPT, so its members had different"
+                    + " data: compare this snapshot with one from another member");
       }
-      return "the state of an etcd at revision %d: %d keys, %d leases, %d users"
+      return "the state of etcd at revision %d: %d keys, %d leases, %d users"
           .formatted(etcd.revision(), etcd.keys(), etcd.leases(), etcd.users());
     }
   }

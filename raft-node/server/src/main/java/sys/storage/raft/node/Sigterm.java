@@ -38,7 +38,9 @@ final class Sigterm {
               .getMethod("handle", signal, handler)
               .invoke(null, signal.getConstructor(String.class).newInstance("TERM"), proxy);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
-      log.info("SIGTERM ends this node at once, as Ctrl-C does: {}", e.toString());
+      log.info(
+          "no graceful shutdown: SIGTERM will stop this member immediately, like Ctrl-C: {}",
+          e.toString());
     }
   }
 }

@@ -192,11 +192,12 @@ class AdminBadInputTest {
         post("force-new-cluster", body -> body.put("newClusterId", "x"))
             .refused(400, "bad-request", "'newClusterId'", "'x'", "UUID"),
         post("force-new-cluster", body -> body.put("newClusterId", TestCluster.ID.toString()))
-            .refused(400, "bad-request", "newClusterId is clusterId"),
+            .refused(400, "bad-request", "newClusterId equals clusterId"),
         post("force-new-cluster", _ -> {}).refused(409, "not-yet", "has a leader"),
         raw("unsafe/peers", "{}").refused(403, "forbidden", "unsafe/peers"),
         raw("unsafe/configuration", "{}").refused(403, "forbidden", "unsafe/configuration"),
-        raw("faults", "{}").refused(403, "forbidden", "faults", "RAFT_FAULT_INJECTION=true"),
+        raw("faults", "{}")
+            .refused(403, "forbidden", "fault injection", "RAFT_FAULT_INJECTION=true"),
         raw("faults/probe", "{}").refused(403, "forbidden", "RAFT_FAULT_INJECTION=true"),
         BadRequest.of("GET", "/admin/faults").refused(403, "forbidden", "RAFT_FAULT_INJECTION"),
         BadRequest.of("DELETE", "/admin/faults").refused(403, "forbidden", "RAFT_FAULT_INJECTION"),
@@ -284,7 +285,7 @@ class AdminBadInputTest {
         .assertUnchangedBy(
             () ->
                 post("bootstrap", _ -> {})
-                    .refused(409, "wrong-member", "this node is " + cluster().blank().id())
+                    .refused(409, "wrong-member", "this member is " + cluster().blank().id())
                     .checkAt(cluster().blank().adminUri()));
   }
 

@@ -104,7 +104,7 @@ class FullVolumeTest {
       assertThat(putPage(node, 1).statusCode()).isEqualTo(507);
       var deletions = new CompletableFuture<Integer>();
       Thread.ofVirtual().start(() -> deletions.complete(deleteMany(node, DELETIONS)));
-      await().atMost(PATIENCE).until(() -> says(log, "the log waits for"));
+      await().atMost(PATIENCE).until(() -> says(log, "is full: the log needs"));
       assertThat(Http.get(node.api().resolve("/health/live")).statusCode()).isEqualTo(200);
 
       disk.setUsableBytes(VOLUME_BYTES);
@@ -133,7 +133,7 @@ class FullVolumeTest {
       for (int i = 0; i < 60; i++) {
         assertThat(putPage(leader, i).statusCode()).isEqualTo(200);
       }
-      await().atMost(PATIENCE).until(() -> says(log, "the log waits for"));
+      await().atMost(PATIENCE).until(() -> says(log, "is full: the log needs"));
     }
     assertThat(Http.get(learner.api().resolve("/health/live")).statusCode()).isEqualTo(200);
 

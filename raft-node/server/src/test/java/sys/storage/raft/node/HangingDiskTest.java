@@ -43,7 +43,7 @@ class HangingDiskTest {
 
       await()
           .atMost(PATIENCE)
-          .until(() -> readiness(first).body().contains("the disk does not finish a write"));
+          .until(() -> readiness(first).body().contains("a disk write is stalled"));
       assertThat(readiness(first).statusCode()).isEqualTo(503);
       await().atMost(PATIENCE).until(() -> cluster.leader() != first);
       TestNode second = cluster.leader();

@@ -142,7 +142,7 @@ class KeyValueBadInputTest {
         put(WRITE)
             .with("X-Raft-Client-Id", UUID)
             .with("X-Raft-Sequence", "0")
-            .refused(400, "bad-request", "X-Raft-Sequence is 0", "from 1"),
+            .refused(400, "bad-request", "X-Raft-Sequence is 0", "start at 1"),
         put(WRITE)
             .with("X-Raft-Client-Id", UUID)
             .with("X-Raft-Sequence", "9223372036854775808")
@@ -302,7 +302,10 @@ class KeyValueBadInputTest {
             get("/state"),
             get("/get_all_data"),
             change("{\"key\":\"k\",\"value\":\"v\",\"action\":\"add\"}"))
-        .map(call -> call.refused(503, "blank-node", "blank", "belongs to no cluster", "ask"));
+        .map(
+            call ->
+                call.refused(
+                    503, "blank-node", "blank", "belongs to no cluster", "send the request to"));
   }
 
   @ParameterizedTest

@@ -163,7 +163,7 @@ class NewClusterTest {
       cluster.addLearner("n1");
       await().atMost(PATIENCE).until(() -> status(learner).role().equals("learner"));
       cluster.stop("n0");
-      assertThat(problem(force(learner, ID, NEW))).contains("no voter");
+      assertThat(problem(force(learner, ID, NEW))).contains("not a voter");
     }
   }
 }

@@ -126,7 +126,9 @@ class ProcessTest {
   void aDirectoryThatCannotBeUsedIsNamed() throws Exception {
     Files.writeString(root.resolve("1"), "a file");
     assertEnds(
-        start(1, "", Map.of()), CANNOT_START, root.resolve("1") + " is a file; name a directory");
+        start(1, "", Map.of()),
+        CANNOT_START,
+        root.resolve("1") + " is a file; specify a directory");
 
     start(2);
     assertEnds(start(2, "", Map.of()), CANNOT_START, "another process");
@@ -139,7 +141,7 @@ class ProcessTest {
   void tooFewOpenFilesAreToldBeforeTheyRunOut() throws Exception {
     RealNode node = start(1, "ulimit -n 600;", Map.of()).awaitListening();
     assertThat(node.output())
-        .contains("this process may open 600 files, and a node needs 1024")
+        .contains("this process may open 600 files, but a member needs 1024")
         .doesNotContain("NOTE: Picked up");
   }
 
@@ -194,7 +196,10 @@ class ProcessTest {
         leader.admin().addLearner(new AdminRequest.AddLearner(TestCluster.ID, 1, index, member));
 
     assertEnds(
-        leader, STORAGE_FAILED, "storage failed, the node stops", segment + " is corrupt at byte");
+        leader,
+        STORAGE_FAILED,
+        "storage failed, the member is stopping",
+        segment + " is corrupt at byte");
   }
 
   /** The shell's limit of file sizes makes every log segment fail. */
@@ -209,9 +214,9 @@ class ProcessTest {
     assertEnds(
         joining,
         STORAGE_FAILED,
-        "storage failed, the node stops",
+        "storage failed, the member is stopping",
         "cannot write " + root.resolve("2").resolve("log"),
-        "Look at the volume");
+        "Check the volume");
     write(leader, 1);
   }
 
@@ -226,7 +231,7 @@ class ProcessTest {
             Answer.Refused.class,
             refused -> {
               assertThat(refused.problem().type()).isEqualTo("disk-full");
-              assertThat(refused.problem().detail()).contains("formatted", "volume");
+              assertThat(refused.problem().detail()).contains("initialized", "volume");
             });
     assertThat(status(node).state()).isEqualTo(NodeStatus.BLANK);
     assertThat(node.output()).doesNotContain("\tat ");
@@ -283,7 +288,7 @@ class ProcessTest {
     node.interrupt();
 
     assertEnds(node, IN_ORDER, "stopped");
-    assertThat(node.output()).doesNotContain("answers go on");
+    assertThat(node.output()).doesNotContain("serving requests until");
   }
 
   @Test
@@ -299,7 +304,7 @@ class ProcessTest {
         .atMost(PATIENCE)
         .until(() -> Http.get(leader.api().resolve("/health/ready")).statusCode() == 503);
     write(leader, 5);
-    assertEnds(leader, IN_ORDER, "answers go on", "leadership handed over", "stopped");
+    assertEnds(leader, IN_ORDER, "serving requests until", "leadership handed over", "stopped");
 
     // It was handed over before the end: the two others need no timeout to elect.
     NodeStatus now = status(three.get(1));

@@ -88,7 +88,8 @@ class ThreadDeathTest {
       ask(node);
 
       assertThat(node.awaitEnd(END)).as(node.output()).isEqualTo(THREAD_DIED);
-      assertThat(node.output()).containsPattern("thread " + thread + ".* died, the node stops");
+      assertThat(node.output())
+          .containsPattern("thread " + thread + ".* died, the member is stopping");
     }
   }
 

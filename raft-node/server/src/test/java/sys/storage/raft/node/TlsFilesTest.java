@@ -111,12 +111,12 @@ class TlsFilesTest {
       try (var log = new LogWatch()) {
         Path certificate = directory.resolve(TlsFiles.CERTIFICATE);
         Files.writeString(certificate, pem.substring(0, pem.length() / 2));
-        awaitComplaint(log, "tls.crt holds no whole certificate");
+        awaitComplaint(log, "tls.crt contains no complete certificate");
         Files.writeString(certificate, pem);
-        awaitComplaint(log, "tls.key is not the key of the first certificate in tls.crt");
+        awaitComplaint(log, "tls.key does not match the first certificate in tls.crt");
         var old = tls.authority.issueUntil(Instant.now().minus(Duration.ofHours(1)), "x");
         tls.authority.write(directory, old, "required");
-        awaitComplaint(log, "tls.crt ran out at");
+        awaitComplaint(log, "tls.crt expired at");
         Files.delete(directory.resolve(TlsFiles.KEY));
         awaitComplaint(log, "tls.key cannot be read");
         tls.authority.write(directory, tls.authority.issue(TlsFixture.HOST), "sometimes");
@@ -139,7 +139,7 @@ class TlsFilesTest {
                 log.messages().stream()
                     .anyMatch(
                         line ->
-                            line.startsWith("new files for TLS are not taken: ")
+                            line.startsWith("the new TLS files were rejected: ")
                                 && line.contains(says)));
   }
 }

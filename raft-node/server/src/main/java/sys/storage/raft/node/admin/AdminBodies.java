@@ -20,7 +20,8 @@ final class AdminBodies {
     T request = Bodies.json(ctx, MAX_BYTES, type);
     if (request.operatorEpoch() < 0) {
       throw ProblemException.badRequest(
-          "operatorEpoch %d is outside 0..%d: give the number of your lease's transitions"
+          ("operatorEpoch %d is outside 0..%d: use the number of transitions of the operator's"
+                  + " Lease")
               .formatted(request.operatorEpoch(), Long.MAX_VALUE));
     }
     return request;

@@ -32,10 +32,10 @@ public final class AdminCalls {
       return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw ProblemException.outcomeUnknown(
-          "no outcome within %s: look at /admin/status and repeat the call".formatted(timeout));
+          "no result within %s: check /admin/status and repeat the call".formatted(timeout));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw ProblemException.outcomeUnknown("the node is going down: repeat the call");
+      throw ProblemException.outcomeUnknown("the member is shutting down: repeat the call");
     } catch (ExecutionException e) {
       throw problem(e);
     }
@@ -56,7 +56,7 @@ public final class AdminCalls {
       case ProblemException problem -> problem;
       case NodeBusyException busy ->
           ProblemException.retryLater(
-              Problem.OVERLOADED, "Not taken", String.valueOf(busy.getMessage()));
+              Problem.OVERLOADED, "Not accepted", String.valueOf(busy.getMessage()));
       case IOException e -> diskFailed("the snapshot could not be written", e);
       default -> throw new IllegalStateException("a request failed in the member", cause);
     };
@@ -66,7 +66,7 @@ public final class AdminCalls {
   static ProblemException diskFailed(String what, IOException e) {
     log.error("{}: {}", what, e.toString());
     return ProblemException.diskFull(
-        "%s: %s. Look at the volume of this node".formatted(what, DiskTrouble.of(e)));
+        "%s: %s. Check the volume of this member".formatted(what, DiskTrouble.of(e)));
   }
 
   /** A number from 0 in the path. */
@@ -83,6 +83,7 @@ public final class AdminCalls {
     } catch (NumberFormatException _) {
       // Named below.
     }
-    throw ProblemException.badRequest("%s '%s' is not a number from 0".formatted(name, text));
+    throw ProblemException.badRequest(
+        "%s '%s' is not a non-negative integer".formatted(name, text));
   }
 }

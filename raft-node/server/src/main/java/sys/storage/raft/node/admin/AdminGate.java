@@ -28,12 +28,12 @@ public final class AdminGate {
     this.file = file;
     if (file.isEmpty()) {
       log.warn(
-          "the admin API is open: whoever reaches its port can change and end the cluster. Close it"
-              + " with --admin-secrets");
+          "the admin API is open: anyone who can reach its port can reconfigure or destroy the"
+              + " cluster. Protect it with --admin-secrets");
     } else if (secrets().values().isEmpty()) {
       log.warn(
-          "the admin API is closed until {} holds a secret: one a line, of 16 to 512 letters,"
-              + " digits and characters of -._~+/",
+          "the admin API is closed until {} contains a secret: one per line, each with 16 to 512"
+              + " letters, digits or characters from -._~+/",
           file.get());
     }
   }
@@ -47,7 +47,7 @@ public final class AdminGate {
           known = found;
         }
       } catch (IOException | IllegalArgumentException e) {
-        log.debug("no new secrets from {}: {}", file.get(), e.toString());
+        log.debug("cannot reload the secrets from {}: {}", file.get(), e.toString());
       }
     }
     return known;
@@ -65,7 +65,8 @@ public final class AdminGate {
     AdminSecrets secrets = secrets();
     if (secrets.values().isEmpty()) {
       throw ProblemException.unauthorized(
-          "the admin API of this node is closed: %s holds no secret yet".formatted(file.get()));
+          "the admin API of this member is closed: %s contains no secret yet"
+              .formatted(file.get()));
     }
     String[] words =
         Optional.ofNullable(request.header(AdminSecrets.HEADER)).orElse("").split(" ", 2);
@@ -73,7 +74,7 @@ public final class AdminGate {
         || !words[0].equalsIgnoreCase(AdminSecrets.SCHEME)
         || !secrets.contain(words[1].strip())) {
       throw ProblemException.unauthorized(
-          "the admin API asks for its secret, in a header '%s: %s SECRET'"
+          "the admin API requires a secret: send the header '%s: %s SECRET'"
               .formatted(AdminSecrets.HEADER, AdminSecrets.SCHEME));
     }
   }

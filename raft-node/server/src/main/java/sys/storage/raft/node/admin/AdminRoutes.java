@@ -112,7 +112,7 @@ final class AdminRoutes {
     for (String name : ctx.queryParamMap().keySet()) {
       if (!name.equals("linearizable")) {
         throw ProblemException.badRequest(
-            "parameter '%s' is not known here; known is linearizable".formatted(name));
+            "unknown parameter '%s': the only supported parameter is linearizable".formatted(name));
       }
     }
     boolean linearizable =
@@ -121,7 +121,7 @@ final class AdminRoutes {
           case "false" -> false;
           case String other ->
               throw ProblemException.badRequest(
-                  "linearizable is '%s', it can be true or false".formatted(other));
+                  "linearizable is '%s', but must be true or false".formatted(other));
         };
     AdminBodies.write(ctx, AdminCalls.await(administration.upkeep().status(linearizable), TIMEOUT));
   }

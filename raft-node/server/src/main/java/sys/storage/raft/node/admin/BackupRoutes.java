@@ -83,7 +83,8 @@ public final class BackupRoutes {
             .orElseThrow(
                 () ->
                     ProblemException.notFound(
-                        "snapshot %d is not held any more: POST /admin/backup takes a new one"
+                        ("snapshot %d is no longer available: take a new one with POST"
+                                + " /admin/backup")
                             .formatted(index)));
     ctx.contentType(Bodies.BYTES).result(part);
   }
@@ -100,7 +101,8 @@ public final class BackupRoutes {
       if (offset > file.size()) {
         throw ProblemException.conflict(
             Problem.NOT_YET,
-            "%d bytes of the backup are here: go on from there".formatted(file.size()));
+            "%d bytes of the backup have been received: resume from that offset"
+                .formatted(file.size()));
       }
       file.truncate(offset);
       for (ByteBuffer bytes = ByteBuffer.wrap(part); bytes.hasRemaining(); ) {
@@ -126,7 +128,7 @@ public final class BackupRoutes {
       case OTHER_MEMBER ->
           throw ProblemException.conflict(
               Problem.WRONG_MEMBER,
-              "member is %s, but this node is %s: look at /admin/status"
+              "the request names member %s, but this member is %s: check /admin/status"
                   .formatted(request.member().id(), node.self()));
     };
   }
@@ -143,7 +145,7 @@ public final class BackupRoutes {
   private ProblemException notBlank(UUID clusterId) {
     return ProblemException.conflict(
         Problem.WRONG_CLUSTER,
-        "%s belongs to cluster %s: a backup is restored to a blank node alone"
+        "%s belongs to cluster %s: a backup can be restored only to a blank member"
             .formatted(node.self().name(), clusterId));
   }
 }

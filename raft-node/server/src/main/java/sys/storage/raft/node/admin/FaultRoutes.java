@@ -71,7 +71,7 @@ public final class FaultRoutes {
     return ctx -> {
       if (!ctx.queryParamMap().isEmpty()) {
         throw ProblemException.badRequest(
-            "%s takes no parameters, but there is '%s'"
+            "%s takes no parameters, but the request has '%s'"
                 .formatted(ctx.path(), ctx.queryParamMap().keySet().iterator().next()));
       }
       call.handle(
@@ -80,8 +80,8 @@ public final class FaultRoutes {
               () ->
                   ProblemException.forbidden(
                       Problem.FORBIDDEN,
-                      "faults are not injected into this node: start it with"
-                          + " RAFT_FAULT_INJECTION=true, in the resource under spec.env")));
+                      "fault injection is disabled on this member: start it with"
+                          + " RAFT_FAULT_INJECTION=true (in a RaftCluster, under spec.env)")));
     };
   }
 
@@ -118,7 +118,7 @@ public final class FaultRoutes {
     MemberId peer = MemberAccess.id(request.peer());
     if (peer.name().equals(injection.self().name())) {
       throw ProblemException.badRequest(
-          "peer '%s' is this node itself: name another".formatted(peer.name()));
+          "peer '%s' is this member itself: specify another member".formatted(peer.name()));
     }
     UUID clusterId = request.clusterId();
     injection.send().accept(List.of(Faults.probe(clusterId, injection.self(), peer)));

@@ -108,7 +108,7 @@ public final class FeatureLevels implements AutoCloseable {
       }
       next = Math.min(next, known);
     }
-    log.info("all members know feature level {}: it holds from now on", next);
+    log.info("all members support feature level {}: it is now enabled", next);
     // Lost with the leadership: the next one sees it.
     var unused = member.changeRules(new Rules(next, limits));
   }
@@ -117,7 +117,7 @@ public final class FeatureLevels implements AutoCloseable {
   private void keepLimits(RaftMember member) {
     if (!state.historyLimits().equals(limits)) {
       log.info(
-          "all members keep {} revisions from now on, as this leader is set",
+          "all members now keep {} revisions, as configured on this leader",
           limits.historyRevisions());
       var unused = member.changeRules(new Rules(state.featureLevel(), limits));
     }

@@ -52,7 +52,7 @@ public final class LogRoutes {
             .orElseThrow(
                 () ->
                     ProblemException.compacted(
-                        "the entry behind %d was compacted: continue from a new backup"
+                        "the entry after %d was compacted: continue from a new backup"
                             .formatted(after)));
     ctx.contentType(Bodies.BYTES).result(page.encode());
   }

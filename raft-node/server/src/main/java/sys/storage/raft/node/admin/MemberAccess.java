@@ -53,12 +53,13 @@ final class MemberAccess {
                         Problem.BLANK_NODE,
                         whyNoMember(
                             name
-                                + " is blank: bootstrap it, or add it as a learner at the leader")));
+                                + " is blank: bootstrap it, or ask the leader to add it as a"
+                                + " learner")));
     checkCluster(member.clusterId(), clusterId);
     if (member.status().role() == Role.RETIRED) {
       throw ProblemException.conflict(
           Problem.REMOVED_NODE,
-          name + " was removed from the cluster; it can only come back with an empty disk");
+          name + " was removed from the cluster; it can rejoin only with an empty disk");
     }
     return member;
   }

@@ -52,7 +52,7 @@ public final class Membership {
             core -> {
               if (!alreadyDone && !lives(core)) {
                 throw ProblemException.outcomeUnknown(
-                    "the node is formatted, but does not lead its cluster yet: look at"
+                    "the member is initialized but is not the leader of its cluster yet: check"
                         + " /admin/status");
               }
               access.checkEpoch(core, request.operatorEpoch());
@@ -84,7 +84,7 @@ public final class Membership {
       case OTHER_MEMBER ->
           throw ProblemException.conflict(
               Problem.WRONG_MEMBER,
-              "member is %s, but this node is %s: look at /admin/status"
+              "the request names member %s, but this member is %s: check /admin/status"
                   .formatted(request.member().id(), node.self()));
     };
   }
@@ -95,7 +95,7 @@ public final class Membership {
           .node()
           .bootstrap(request.clusterId(), request.operatorEpoch(), request.member().id());
     } catch (IOException e) {
-      throw AdminCalls.diskFailed("the data directory could not be formatted", e);
+      throw AdminCalls.diskFailed("the data directory could not be initialized", e);
     }
   }
 
@@ -174,7 +174,7 @@ public final class Membership {
     try {
       access.node().joinUncalled(request.clusterId());
     } catch (IOException e) {
-      throw AdminCalls.diskFailed("the blank node could not be formatted", e);
+      throw AdminCalls.diskFailed("the blank member could not be initialized", e);
     }
     RaftMember member = access.member(request.clusterId());
     return member
@@ -215,7 +215,7 @@ public final class Membership {
     if (mode != required) {
       throw ProblemException.forbidden(
           Problem.FORBIDDEN,
-          "/admin/unsafe/%s is for safetyMode %s, this node was started with %s"
+          "/admin/unsafe/%s requires safetyMode %s, but this member was started with %s"
               .formatted(call, required.text(), mode.text()));
     }
   }

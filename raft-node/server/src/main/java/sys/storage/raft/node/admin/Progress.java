@@ -118,14 +118,14 @@ public final class Progress {
     if (core.configurationIndex() != request.expectedConfigurationIndex()) {
       throw ProblemException.conflict(
           Problem.CONFIGURATION_CONFLICT,
-          "expectedConfigurationIndex is %d, but the configuration in force has index %d"
+          "expectedConfigurationIndex is %d, but the current configuration has index %d"
               .formatted(request.expectedConfigurationIndex(), core.configurationIndex()),
           StatusView.configuration(core));
     }
     if (configuration.isJoint()) {
       throw ProblemException.conflict(
           Problem.CONFIGURATION_CONFLICT,
-          "configuration %d is still joint: commit-new comes first"
+          "configuration %d is still joint: call commit-new first"
               .formatted(core.configurationIndex()),
           StatusView.configuration(core));
     }
@@ -138,7 +138,7 @@ public final class Progress {
     for (MemberId member : removed) {
       if (configuration.contains(member)) {
         throw ProblemException.badRequest(
-            "removed names %s, which is a member of configuration %d"
+            "'removed' lists %s, which is still a member of configuration %d"
                 .formatted(member, core.configurationIndex()));
       }
     }

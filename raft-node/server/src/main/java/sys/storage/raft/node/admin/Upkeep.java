@@ -44,7 +44,8 @@ public final class Upkeep {
       if (linearizable) {
         throw ProblemException.conflict(
             Problem.BLANK_NODE,
-            access.whyNoMember(node.self().name() + " is blank: it leads nothing"));
+            access.whyNoMember(
+                node.self().name() + " is blank: it is not the leader of any cluster"));
       }
       return CompletableFuture.completedFuture(view.status());
     }
@@ -123,12 +124,14 @@ public final class Upkeep {
     if (mode != SafetyMode.SAFE) {
       throw ProblemException.forbidden(
           Problem.FORBIDDEN,
-          "/admin/force-new-cluster is for safetyMode safe, this node was started with %s"
+          ("/admin/force-new-cluster requires safetyMode safe, but this member was started with"
+                  + " %s")
               .formatted(mode.text()));
     }
     if (request.newClusterId().equals(request.clusterId())) {
       throw ProblemException.badRequest(
-          "newClusterId is clusterId %s: draw another one".formatted(request.clusterId()));
+          "newClusterId equals clusterId %s: generate a different ID"
+              .formatted(request.clusterId()));
     }
     if (access.node().copy().isPresent()) {
       return CompletableFuture.completedFuture(foundFromCopy(access.node().copy().get(), request));
@@ -178,7 +181,7 @@ public final class Upkeep {
               new NewClusterDecision(
                   request.clusterId(), request.newClusterId(), request.operatorEpoch()));
     } catch (IOException e) {
-      throw AdminCalls.diskFailed("the decision could not be written", e);
+      throw AdminCalls.diskFailed("the decision to force a new cluster could not be written", e);
     }
   }
 
@@ -195,10 +198,11 @@ public final class Upkeep {
       throw ProblemException.conflict(
           Problem.NOT_YET,
           core.leader().isPresent()
-              ? "%s has a leader, %s: nothing needs to be forced"
+              ? "%s has a leader, %s: there is no need to force a new cluster"
                   .formatted(self.name(), core.leader().get().name())
               : self.name()
-                  + " has not been without a leader for an election timeout yet: repeat the call");
+                  + " has been without a leader for less than an election timeout: repeat the"
+                  + " call");
     }
   }
 
@@ -206,7 +210,7 @@ public final class Upkeep {
     MemberId self = access.node().self();
     if (!core.configuration().isVoter(self)) {
       throw ProblemException.conflict(
-          Problem.NOT_YET, self.name() + " is no voter: choose a member that is");
+          Problem.NOT_YET, self.name() + " is not a voter: choose a member that is");
     }
   }
 }

@@ -147,7 +147,8 @@ final class Forwarder {
   private static boolean lost(boolean changesState, URI leader) {
     if (changesState) {
       throw ProblemException.outcomeUnknown(
-          "the leader %s did not answer: the write may have happened".formatted(leader));
+          "the leader %s did not answer: the write may or may not have been applied"
+              .formatted(leader));
     }
     return false;
   }

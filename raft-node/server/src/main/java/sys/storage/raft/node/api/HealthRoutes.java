@@ -70,14 +70,14 @@ final class HealthRoutes {
         .filter(silence -> silence > STUCK_NANOS)
         .map(
             silence ->
-                "the loop has not turned for %d ms"
+                "the event loop has made no progress for %d ms"
                     .formatted(TimeUnit.NANOSECONDS.toMillis(silence)));
   }
 
   /** Ready is who serves reads: a voter or read replica that knows a leader and has caught up. */
   private Optional<String> problemOfService() {
     if (departure.hasBegun()) {
-      return Optional.of("going down");
+      return Optional.of("shutting down");
     }
     Optional<RaftMember> member = node.member();
     if (member.isEmpty()) {
@@ -94,10 +94,10 @@ final class HealthRoutes {
       return Optional.of("learner: not a voter yet");
     }
     if (core.diskStalled()) {
-      return Optional.of("the disk does not finish a write: look at the volume");
+      return Optional.of("a disk write is stalled: check the volume");
     }
     if (core.leader().isEmpty()) {
-      return Optional.of("knows of no leader");
+      return Optional.of("no known leader");
     }
     long lag = core.commitIndex() - core.appliedIndex();
     return lag > READY_LAG_ENTRIES

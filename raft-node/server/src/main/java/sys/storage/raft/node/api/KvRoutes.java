@@ -84,7 +84,7 @@ final class KvRoutes {
       }
       default ->
           throw ProblemException.unsupportedMediaType(
-              "Content-Type is '%s', a value comes as %s {\"value\":\"…\"} or as %s"
+              "Content-Type is '%s', but a value must be sent as %s {\"value\":\"…\"} or as %s"
                   .formatted(Bodies.mediaType(ctx), Bodies.JSON, Bodies.BYTES));
     };
   }
@@ -108,7 +108,7 @@ final class KvRoutes {
   private static Value checked(byte[] bytes) {
     if (bytes.length > Value.MAX_BYTES_FOR_ALL) {
       throw ProblemException.tooLarge(
-          "the value has %d bytes, the limit is %d: divide it among several keys"
+          "the value has %d bytes, the limit is %d: split it across several keys"
               .formatted(bytes.length, Value.MAX_BYTES_FOR_ALL));
     }
     return Value.of(bytes);

@@ -122,7 +122,7 @@ final class LeaderRouter {
       throw ProblemException.retryLater(
           Problem.OVERLOADED,
           "Overloaded",
-          "%d operations wait at %s, the limit: retry later"
+          "%d operations are pending at %s, which is the limit: retry later"
               .formatted(MAX_OPERATIONS, node.self().name()));
     }
     try {
@@ -194,7 +194,8 @@ final class LeaderRouter {
       throw ProblemException.retryLater(
           Problem.REMOVED_NODE,
           "Removed node",
-          node.self().name() + " was removed from the cluster: ask a member");
+          node.self().name()
+              + " was removed from the cluster: send the request to a current member");
     }
     return member;
   }
@@ -218,7 +219,10 @@ final class LeaderRouter {
                     "Blank node",
                     node.copy()
                         .map(copy -> copy.text(node.self()))
-                        .orElse(node.self().name() + " belongs to no cluster yet: ask a member")));
+                        .orElse(
+                            node.self().name()
+                                + " belongs to no cluster yet: send the request to a current"
+                                + " member")));
   }
 
   private ProblemException elsewhere(Optional<URI> leader) {
@@ -226,7 +230,9 @@ final class LeaderRouter {
     return leader
         .map(uri -> ProblemException.notLeader(name + " is not the leader: ask " + uri, "" + uri))
         .orElseGet(
-            () -> ProblemException.noLeader(name + " knows of no leader: an election may be on"));
+            () ->
+                ProblemException.noLeader(
+                    name + " has no known leader: an election may be in progress"));
   }
 
   private static boolean pause() {

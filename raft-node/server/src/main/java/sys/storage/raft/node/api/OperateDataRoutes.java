@@ -153,7 +153,7 @@ final class OperateDataRoutes {
           new Plan(List.of(new Condition.Exists(key)), new Operation.Delete(key));
       default ->
           throw ProblemException.badRequest(
-              "action '%s' is not known: it can be add, insert, update, del or delete"
+              "unknown action '%s': use add, insert, update, del or delete"
                   .formatted(change.action()));
     };
   }
@@ -180,7 +180,8 @@ final class OperateDataRoutes {
         instanceof Read.Found<Page>(Page page, long revision, long index)) {
       if (page.more()) {
         throw ProblemException.tooLarge(
-            "this answer holds at most %d keys and %d bytes of keys and values: page through them with GET /kv"
+            ("this response is limited to %d keys and %d bytes of keys and values: page through"
+                    + " the keys with GET /kv")
                 .formatted(MAX_KEYS, Page.MAX_BYTES));
       }
       Replies.position(ctx, index, revision);

@@ -95,7 +95,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
 
   private static ProblemException malformed(String header, String text) {
     return ProblemException.badRequest(
-        "%s is '%s', * or a list of entity tags is expected, for example \"7\" for revision 7"
+        "%s is '%s', but must be * or a list of entity tags, for example \"7\" for revision 7"
             .formatted(header, text));
   }
 
@@ -155,7 +155,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
     long revision = found.modRevision();
     if (match.isPresent() && !match.get().any() && !match.get().strong().contains(revision)) {
       throw ProblemException.preconditionFailed(
-          "key '%s' has revision %d, which %s does not name"
+          "key '%s' has revision %d, which does not match %s"
               .formatted(found.key(), revision, IF_MATCH));
     }
     return noneMatch.isEmpty()
@@ -165,7 +165,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
   /** What a write expected of the key, for people. */
   static String describe(Condition.ModRevisionIs condition) {
     return condition.modRevision() == NO_REVISION
-        ? "to match a strong entity tag of " + IF_MATCH + ", which names no revision"
+        ? "to match a strong entity tag in " + IF_MATCH + " (the header contains no valid revision)"
         : "to have revision " + condition.modRevision();
   }
 }

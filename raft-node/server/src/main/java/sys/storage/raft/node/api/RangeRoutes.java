@@ -76,7 +76,7 @@ final class RangeRoutes {
       }
       case Read.Compacted<Page>(long requested, long oldest) ->
           throw ProblemException.compacted(
-              "revision %d is compacted: read at a newer one, the oldest kept is %d"
+              "revision %d is compacted: read at a newer revision; the oldest available is %d"
                   .formatted(requested, oldest));
       case Read.Future<Page>(long requested, long newest) ->
           throw ProblemException.badRequest(
@@ -94,7 +94,7 @@ final class RangeRoutes {
     for (String header : List.of("If-Match", "If-None-Match")) {
       if (RequestText.header(ctx, header).isPresent()) {
         throw ProblemException.badRequest(
-            header + " says nothing about a batch: use 'ifRevision' or 'ifAbsent' in an operation");
+            header + " does not apply to a batch: use 'ifRevision' or 'ifAbsent' in an operation");
       }
     }
     Bodies.requireJson(ctx);
@@ -102,7 +102,7 @@ final class RangeRoutes {
     List<BatchOperation> parts = Bodies.parse(body, BatchOperation.Batch.class).operations();
     if (parts.isEmpty() || parts.size() > MAX_BATCH_OPERATIONS) {
       throw ProblemException.badRequest(
-          "operations has %d elements, 1 to %d are possible"
+          "operations has %d elements, but must have 1 to %d"
               .formatted(parts.size(), MAX_BATCH_OPERATIONS));
     }
     var conditions = new ArrayList<Condition>();
@@ -118,7 +118,8 @@ final class RangeRoutes {
       condition(part, key).ifPresent(conditions::add);
       if (!part.action().equals(BatchOperation.CHECK) && !written.add(key)) {
         throw ProblemException.badRequest(
-            "operations[%d] writes key '%s' twice: a batch writes each key once".formatted(i, key));
+            "operations[%d] writes key '%s' twice: a batch can write each key only once"
+                .formatted(i, key));
       }
       operations.add(operation(part, key));
     }
@@ -139,19 +140,20 @@ final class RangeRoutes {
     boolean absent = part.ifAbsent().orElse(false);
     if (absent && part.ifRevision().isPresent()) {
       throw ProblemException.badRequest(
-          "'ifAbsent' and 'ifRevision' exclude each other (key '%s')".formatted(key));
+          "'ifAbsent' and 'ifRevision' are mutually exclusive (key '%s')".formatted(key));
     }
     part.ifRevision()
         .filter(revision -> revision < 0)
         .ifPresent(
             revision -> {
               throw ProblemException.badRequest(
-                  "'ifRevision' is %d, it counts from 0, no revision (key '%s')"
+                  ("'ifRevision' is %d, but must be 0 or greater; 0 means that the key does not"
+                          + " exist (key '%s')")
                       .formatted(revision, key));
             });
     if (part.action().equals(BatchOperation.CHECK) && !absent && part.ifRevision().isEmpty()) {
       throw ProblemException.badRequest(
-          "the action check of key '%s' checks nothing: give 'ifRevision' or 'ifAbsent'"
+          "the 'check' action for key '%s' has no condition: set 'ifRevision' or 'ifAbsent'"
               .formatted(key));
     }
     return absent
@@ -168,13 +170,14 @@ final class RangeRoutes {
       case BatchOperation.CHECK -> withoutValue(hasValue, new Operation.Get(key));
       default ->
           throw ProblemException.badRequest(
-              "action '%s' is not known: it can be put, delete or check".formatted(part.action()));
+              "unknown action '%s': use put, delete or check".formatted(part.action()));
     };
   }
 
   private static Operation withoutValue(boolean hasValue, Operation operation) {
     if (hasValue) {
-      throw ProblemException.badRequest("'value' and 'valueBase64' go with the action put alone");
+      throw ProblemException.badRequest(
+          "'value' and 'valueBase64' are allowed only with the 'put' action");
     }
     return operation;
   }

@@ -32,7 +32,7 @@ final class RequestText {
     String encoded = path.substring(path.indexOf(KEY_PATH) + KEY_PATH.length());
     if (encoded.isEmpty()) {
       throw ProblemException.badRequest(
-          "key is empty, it must have 1 to %d bytes. GET /kv?prefix=… lists keys"
+          "key is empty, but must have 1 to %d bytes. To list keys, use GET /kv?prefix=…"
               .formatted(Key.MAX_BYTES));
     }
     return key("key", percentDecode("key", encoded));
@@ -51,7 +51,8 @@ final class RequestText {
     Key key = storedKey(field, bytes);
     if (!isKeyText(bytes)) {
       throw ProblemException.badRequest(
-          "%s holds the character U+0000, which no key may: leave it out".formatted(field));
+          "%s contains the character U+0000, which is not allowed in keys: remove it"
+              .formatted(field));
     }
     return key;
   }
@@ -69,7 +70,7 @@ final class RequestText {
     }
     if (bytes.length == 0) {
       throw ProblemException.badRequest(
-          "%s is empty, it must have 1 to %d bytes".formatted(field, Key.MAX_BYTES));
+          "%s is empty, but must have 1 to %d bytes".formatted(field, Key.MAX_BYTES));
     }
     if (!Utf8.isWellFormed(bytes)) {
       throw ProblemException.badRequest(
@@ -101,7 +102,8 @@ final class RequestText {
       return text.getBytes(StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
       throw ProblemException.badRequest(
-          "%s holds half of a surrogate pair, which is no text: was it cut inside a character?"
+          ("%s contains half of a surrogate pair, which is not valid text: check whether it was"
+                  + " truncated in the middle of a character")
               .formatted(field));
     }
   }
@@ -145,8 +147,9 @@ final class RequestText {
               if (!names.contains(name)) {
                 throw ProblemException.badRequest(
                     names.isEmpty()
-                        ? "parameter '%s' is not known here: this call takes none".formatted(name)
-                        : "parameter '%s' is not known here; known are %s".formatted(name, names));
+                        ? "unknown parameter '%s': this call takes none".formatted(name)
+                        : "unknown parameter '%s': the supported parameters are %s"
+                            .formatted(name, names));
               }
               if (values.size() > 1) {
                 throw ProblemException.badRequest(
@@ -186,7 +189,7 @@ final class RequestText {
       // Said below.
     }
     throw ProblemException.badRequest(
-        "%s is '%s', a whole number from 0 to %d is expected"
+        "%s is '%s', but must be a whole number from 0 to %d"
             .formatted(name, text, Long.MAX_VALUE));
   }
 
@@ -198,7 +201,7 @@ final class RequestText {
       }
     }
     throw ProblemException.badRequest(
-        "consistency is '%s', it can be linearizable, lease or local".formatted(name));
+        "consistency is '%s', but must be linearizable, lease or local".formatted(name));
   }
 
   static Optional<ClientSequence> session(Context ctx) {
@@ -209,12 +212,13 @@ final class RequestText {
     }
     if (client.isEmpty() || sequence.isEmpty()) {
       throw ProblemException.badRequest(
-          "%s and %s go together: give both or none"
+          "%s and %s must be used together: send both or neither"
               .formatted(KvHeaders.CLIENT_ID, KvHeaders.SEQUENCE));
     }
     long number = number(KvHeaders.SEQUENCE, sequence.get());
     if (number < 1) {
-      throw ProblemException.badRequest(KvHeaders.SEQUENCE + " is 0, it counts from 1");
+      throw ProblemException.badRequest(
+          KvHeaders.SEQUENCE + " is 0, but sequence numbers start at 1");
     }
     return Optional.of(new ClientSequence(uuid(KvHeaders.CLIENT_ID, client.get()), number));
   }
@@ -230,7 +234,7 @@ final class RequestText {
       // Said below.
     }
     throw ProblemException.badRequest(
-        "%s is '%s', a UUID of 36 characters is expected".formatted(name, text));
+        "%s is '%s', but must be a UUID of 36 characters".formatted(name, text));
   }
 
   /** Whether a header is {@code true}; it may be {@code false} or absent. */
@@ -246,7 +250,7 @@ final class RequestText {
       case "false" -> false;
       default ->
           throw ProblemException.badRequest(
-              "%s is '%s', it can be true or false".formatted(name, text));
+              "%s is '%s', but must be true or false".formatted(name, text));
     };
   }
 }

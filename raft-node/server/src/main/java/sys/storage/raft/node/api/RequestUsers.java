@@ -205,12 +205,13 @@ final class RequestUsers {
     return switch (refused.reason()) {
       case PERMISSION_DENIED ->
           ProblemException.forbidden(
-              Problem.FORBIDDEN, "the user may not do this: " + ctx.method() + " " + ctx.path());
+              Problem.FORBIDDEN,
+              "the user does not have permission for " + ctx.method() + " " + ctx.path());
       case USER_EMPTY ->
-          ProblemException.loginRequired("this cluster asks for a user with a password");
+          ProblemException.loginRequired("this cluster requires a user name and password");
       default ->
           ProblemException.loginRequired(
-              "no user has this name with this password, or the token is too old");
+              "the user name or password is wrong, or the token has expired");
     };
   }
 

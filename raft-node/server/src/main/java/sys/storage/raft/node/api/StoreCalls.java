@@ -111,7 +111,9 @@ final class StoreCalls {
   private static ProblemException goingDown(boolean changesState) {
     return changesState
         ? ProblemException.outcomeUnknown(
-            "the node went down before the write was committed; it may still be")
-        : ProblemException.noLeader("the node is going down: ask another one");
+            "the member shut down before the write was committed; the write may still be"
+                + " committed")
+        : ProblemException.noLeader(
+            "the member is shutting down: send the request to another member");
   }
 }

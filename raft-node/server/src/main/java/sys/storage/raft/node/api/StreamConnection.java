@@ -143,7 +143,7 @@ final class StreamConnection {
     try {
       Key key = Key.of(request.key());
       if (!RequestText.isKeyText(request.key())) {
-        throw new IllegalArgumentException("the key is not UTF-8, or holds U+0000");
+        throw new IllegalArgumentException("the key is not UTF-8, or contains U+0000");
       }
       switch (request) {
         case StreamRequest.Put(long _, UUID client, long sequence, byte[] _, byte[] value) ->
@@ -174,7 +174,8 @@ final class StreamConnection {
       RaftMember member, Asked asked, UUID clientId, long sequence, Operation operation) {
     if (sequence < 0) {
       throw new IllegalArgumentException(
-          "sequence %d is less than 0, which stands for no session".formatted(sequence));
+          "sequence %d is negative: use a positive number, or 0 for no session"
+              .formatted(sequence));
     }
     Optional<ClientSequence> retry =
         sequence == 0 ? Optional.empty() : Optional.of(new ClientSequence(clientId, sequence));

@@ -61,7 +61,8 @@ final class StreamRoute {
     config.routes.get(
         PATH,
         _ -> {
-          throw ProblemException.badRequest(PATH + " is a WebSocket: ask for an upgrade");
+          throw ProblemException.badRequest(
+              PATH + " is a WebSocket endpoint: send a WebSocket upgrade request");
         });
   }
 

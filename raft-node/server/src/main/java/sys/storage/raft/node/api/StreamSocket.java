@@ -74,7 +74,7 @@ public final class StreamSocket implements Session.Listener {
   private void collect(Open stream, ByteBuffer part, boolean last, Callback callback) {
     if (inbox.bytes() + part.remaining() > StreamCodec.MAX_FRAME_BYTES) {
       callback.succeed();
-      close(TOO_LARGE, "a frame has at most %d bytes".formatted(StreamCodec.MAX_FRAME_BYTES));
+      close(TOO_LARGE, "a frame must not exceed %d bytes".formatted(StreamCodec.MAX_FRAME_BYTES));
       return;
     }
     try {
@@ -157,7 +157,7 @@ public final class StreamSocket implements Session.Listener {
 
   @Override
   public void onWebSocketPartialText(String part, boolean last) {
-    close(WRONG_TYPE, "only binary frames are taken");
+    close(WRONG_TYPE, "only binary frames are accepted");
   }
 
   private void close(int code, String reason) {

@@ -87,7 +87,8 @@ final class WatchRoute {
     taken.giveBack();
     if (first instanceof Changes.Compacted(long oldest)) {
       throw ProblemException.compacted(
-          "changes from revision %d are compacted: read the keys anew, the oldest kept is %d"
+          ("changes from revision %d are compacted: read the keys again; the oldest available"
+                  + " revision is %d")
               .formatted(from, oldest));
     }
     InetAddress client = InetAddress.ofLiteral(ctx.req().getRemoteAddr());

@@ -70,12 +70,14 @@ public final class DataDirectory implements Closeable {
       return openLocked(disk, root, memberName, place, incarnations);
     } catch (FileAlreadyExistsException e) {
       throw new IOException(
-          "the data directory %s cannot be made: %s is a file; name a directory with --data-dir"
+          ("the data directory %s cannot be created: %s is a file; specify a directory with"
+                  + " --data-dir")
               .formatted(root, e.getFile()),
           e);
     } catch (AccessDeniedException e) {
       throw new IOException(
-          "the data directory %s cannot be used: user %s has no access to %s; change its owner, or name another directory with --data-dir"
+          ("the data directory %s cannot be used: user %s has no access to %s; change its owner,"
+                  + " or specify another directory with --data-dir")
               .formatted(root, System.getProperty("user.name"), e.getFile()),
           e);
     }
@@ -130,7 +132,7 @@ public final class DataDirectory implements Closeable {
         .ifPresent(
             present -> {
               throw new IllegalStateException(
-                  "%s belongs to cluster %s already".formatted(root, present));
+                  "%s already belongs to cluster %s".formatted(root, present));
             });
     belongTo(clusterId, metadata.place());
   }

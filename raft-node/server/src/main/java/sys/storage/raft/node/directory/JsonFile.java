@@ -58,12 +58,13 @@ final class JsonFile {
     }
     try {
       if (!(JSON.readTree(content()) instanceof ObjectNode object)) {
-        throw new IllegalArgumentException("it is no object");
+        throw new IllegalArgumentException("it is not a JSON object");
       }
       JsonNode version = object.required("formatVersion");
       if (version.asInt() != FORMAT_VERSION) {
         throw new IOException(
-            "%s has format version %s, this program knows version %d: use the program that wrote it"
+            ("%s has format version %s, but this release supports version %d: use the release"
+                    + " that wrote it")
                 .formatted(path, version, FORMAT_VERSION));
       }
       String checksum = object.required("checksum").asText();
@@ -73,7 +74,8 @@ final class JsonFile {
       }
       return Optional.of(parse.apply(object));
     } catch (JsonProcessingException malformed) {
-      throw new CorruptionException(path, 0, "it is no JSON: " + malformed.getOriginalMessage());
+      throw new CorruptionException(
+          path, 0, "it is not valid JSON: " + malformed.getOriginalMessage());
     } catch (IllegalArgumentException malformed) {
       throw new CorruptionException(path, 0, String.valueOf(malformed.getMessage()));
     }

@@ -20,7 +20,8 @@ public final class MemberName {
   public static void check(String name) {
     if (name.length() > MAX_LENGTH) {
       throw new IllegalArgumentException(
-          "a member name of %d characters is longer than %d".formatted(name.length(), MAX_LENGTH));
+          "the member name has %d characters, the limit is %d"
+              .formatted(name.length(), MAX_LENGTH));
     }
     if (!LABELS.matcher(name).matches()) {
       throw new IllegalArgumentException(

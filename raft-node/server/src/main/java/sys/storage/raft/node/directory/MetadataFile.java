@@ -70,7 +70,9 @@ final class MetadataFile {
       Path directory = root.resolve(part);
       if (disk.exists(directory) && !disk.list(directory).isEmpty()) {
         throw new CorruptionException(
-            root.resolve(NAME), 0, "it is missing, although %s holds files".formatted(directory));
+            root.resolve(NAME),
+            0,
+            "it is missing, although %s contains files".formatted(directory));
       }
     }
   }

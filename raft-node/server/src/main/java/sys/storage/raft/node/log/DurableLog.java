@@ -189,7 +189,7 @@ public final class DurableLog implements LogReader, Closeable {
   private void requireUsable() throws IOException {
     if (poisoned) {
       throw new IOException(
-          "an earlier write to %s failed: nothing more is written".formatted(directory));
+          "an earlier write to %s failed, so no further writes are accepted".formatted(directory));
     }
   }
 

@@ -105,7 +105,7 @@ final class LogRecovery {
     }
     Segment last = segments.getLast();
     if (contents.isEmpty()) {
-      throw new CorruptionException(last.path(), 0, "the log holds no frame");
+      throw new CorruptionException(last.path(), 0, "the log contains no frames");
     }
     if (end.kind() == SegmentEnd.Kind.SEALED) {
       throw missing(last.generation() + 1);
@@ -132,7 +132,8 @@ final class LogRecovery {
       throw new CorruptionException(
           segments.get(number - 1).path(),
           before.position(),
-          "no whole frame is here, and no seal, although a segment with frames follows");
+          "there is neither a complete frame nor a seal at this position, although a later"
+              + " segment contains frames");
     }
   }
 
@@ -141,7 +142,9 @@ final class LogRecovery {
     var scanner = new SegmentScanner(segment);
     if (segment.bytes() < 2 * Sectors.BYTES || segment.bytes() % Sectors.BYTES != 0) {
       throw new CorruptionException(
-          segment.path(), segment.bytes(), "no segment ends here: the file was cut off");
+          segment.path(),
+          segment.bytes(),
+          "the file size is not a valid segment size: the file was truncated");
     }
     long position = 0;
     while (position < segment.bytes()) {
@@ -176,20 +179,20 @@ final class LogRecovery {
     FrameHeader header = FrameHeader.decode(sector);
     if (header.generation() != segment.generation()) {
       throw new CorruptionException(
-          segment.path(), position, "a frame is of segment " + header.generation());
+          segment.path(), position, "a frame belongs to segment " + header.generation());
     }
     if (header.segmentBytes() != segment.bytes()) {
       throw new CorruptionException(
           segment.path(),
           position,
-          "the file has %d bytes, but a frame says %d"
+          "the file has %d bytes, but a frame header records %d"
               .formatted(segment.bytes(), header.segmentBytes()));
     }
     if (contents.isPresent() && header.sequence() != nextSequence) {
       throw new CorruptionException(
           segment.path(),
           position,
-          "frame %d is where frame %d belongs".formatted(header.sequence(), nextSequence));
+          "found frame %d where frame %d was expected".formatted(header.sequence(), nextSequence));
     }
     if (position + header.frameBytes() > segment.bytes()) {
       throw new CorruptionException(
@@ -203,9 +206,7 @@ final class LogRecovery {
       Segment segment, SegmentScanner scanner, long position, ByteBuffer frame) throws IOException {
     if (!Sectors.anyZero(frame)) {
       throw new CorruptionException(
-          segment.path(),
-          position,
-          "the checksum of a frame is wrong, and it was written to its end");
+          segment.path(), position, "the checksum of a completely written frame is wrong");
     }
     long behind = position + frame.limit();
     if (scanner.findEndOfData(behind).isPresent()) {
@@ -219,7 +220,9 @@ final class LogRecovery {
     OptionalLong behind = scanner.findHeader(identity, position);
     if (behind.isPresent()) {
       throw new CorruptionException(
-          segment.path(), position, "zeros lie before a valid frame at byte " + behind.getAsLong());
+          segment.path(),
+          position,
+          "zero bytes precede a valid frame at byte " + behind.getAsLong());
     }
   }
 
@@ -244,7 +247,7 @@ final class LogRecovery {
       lastFrame = position;
     } catch (RuntimeException malformed) {
       throw new CorruptionException(
-          segment.path(), position, "a frame makes no sense: " + malformed.getMessage());
+          segment.path(), position, "a frame is malformed: " + malformed.getMessage());
     }
   }
 }

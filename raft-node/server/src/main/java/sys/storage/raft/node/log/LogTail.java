@@ -75,7 +75,7 @@ public final class LogTail {
         if (!takeFrame(segment, scanner, sector, taker)) {
           if (complete) {
             throw new CorruptionException(
-                segment.path(), position, "a frame is not whole, although a segment follows");
+                segment.path(), position, "a frame is incomplete, although a later segment exists");
           }
           return; // It is being written.
         }

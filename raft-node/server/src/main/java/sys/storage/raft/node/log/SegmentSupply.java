@@ -100,7 +100,7 @@ final class SegmentSupply {
       try {
         zeroFill(path, bytes);
         if (told) {
-          log.warn("the volume of {} has room again: the log goes on", directory);
+          log.warn("the volume of {} has free space again: log writes resume", directory);
         }
         return;
       } catch (IOException failure) {
@@ -110,7 +110,8 @@ final class SegmentSupply {
         }
         if (!told) {
           log.error(
-              "the volume of {} is full: the log waits for {} bytes. Free space or grow the volume",
+              "the volume of {} is full: the log needs {} bytes to continue. Free space or grow"
+                  + " the volume",
               directory,
               bytes);
           told = true;

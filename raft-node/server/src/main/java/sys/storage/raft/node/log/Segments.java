@@ -24,7 +24,7 @@ final class Segments implements Closeable {
       }
     }
     if (generations.isEmpty()) {
-      throw new CorruptionException(directory, 0, "it holds no segment of the log");
+      throw new CorruptionException(directory, 0, "it contains no log segment");
     }
     for (int generation : generations) {
       if (!byGeneration.isEmpty() && byGeneration.lastKey() != generation - 1) {

@@ -91,7 +91,7 @@ public final class NewClusterFounding {
     return new CorruptionException(
         directory.root(),
         0,
-        "it was to move from cluster %s to %s, but belongs to %s"
+        "a forced recovery was moving it from cluster %s to %s, but it belongs to %s"
             .formatted(decision.clusterId(), decision.newClusterId(), owner));
   }
 

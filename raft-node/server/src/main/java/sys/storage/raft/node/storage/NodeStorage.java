@@ -75,7 +75,7 @@ public final class NodeStorage implements Closeable {
         .ifPresent(
             present -> {
               throw new IllegalStateException(
-                  "%s belongs to cluster %s already".formatted(directory.root(), present));
+                  "%s already belongs to cluster %s".formatted(directory.root(), present));
             });
     DurableLog.create(
             directory.disk(),
@@ -240,7 +240,8 @@ public final class NodeStorage implements Closeable {
   public WriteResult write(List<PersistBatch> batches) throws IOException {
     if (failed || snapshots.failed()) {
       throw new IOException(
-          "an earlier write to %s failed: nothing more is written".formatted(directory.root()));
+          "an earlier write to %s failed, so no further writes are accepted"
+              .formatted(directory.root()));
     }
     failed = true; // until all of this has succeeded
     WriteResult result = writeInOrder(batches);

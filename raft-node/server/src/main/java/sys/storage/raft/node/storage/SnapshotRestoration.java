@@ -46,7 +46,8 @@ public final class SnapshotRestoration {
       throws IOException {
     if (directory.clusterId().isPresent()) {
       throw new IOException(
-          "%s belongs to a cluster already: name an empty directory".formatted(directory.root()));
+          "%s already belongs to a cluster: specify an empty directory"
+              .formatted(directory.root()));
     }
     this.directory = directory;
     this.snapshot = new FirstSnapshot(directory.disk(), directory.snapshotDirectory());

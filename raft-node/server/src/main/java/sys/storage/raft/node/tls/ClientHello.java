@@ -35,7 +35,7 @@ final class ClientHello {
       socket.getOutputStream().write(write(engine));
       int first = socket.getInputStream().read();
       if (first < 0) {
-        throw new IOException("%s closes the connection".formatted(port));
+        throw new IOException("%s closed the connection".formatted(port));
       }
       return first != ALERT && first != HANDSHAKE;
     }

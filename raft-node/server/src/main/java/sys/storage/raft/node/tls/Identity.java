@@ -48,7 +48,8 @@ record Identity(
     if (!PrivateKeys.belongTogether(key, chain[0].getPublicKey())) {
       throw new TlsFilesException(
           keyFile,
-          "is not the key of the first certificate in %s: write both again, from one Secret"
+          ("does not match the first certificate in %s: replace both files with those from one"
+                  + " Secret")
               .formatted(TlsFiles.CERTIFICATE));
     }
     checkTime(certificateFile, chain[0]);
@@ -86,10 +87,11 @@ record Identity(
               .toArray(X509Certificate[]::new);
     } catch (CertificateException e) {
       throw new TlsFilesException(
-          file, "holds no whole certificate (%s): write it again".formatted(e.getMessage()));
+          file,
+          "contains no complete certificate (%s): replace the file".formatted(e.getMessage()));
     }
     if (chain.length == 0) {
-      throw new TlsFilesException(file, "holds no certificate: write one in PEM form");
+      throw new TlsFilesException(file, "contains no certificate: provide one in PEM format");
     }
     return chain;
   }
@@ -98,12 +100,12 @@ record Identity(
     Instant now = Instant.now();
     if (now.isAfter(certificate.getNotAfter().toInstant())) {
       throw new TlsFilesException(
-          file, "ran out at %s: renew it".formatted(certificate.getNotAfter().toInstant()));
+          file, "expired at %s: renew it".formatted(certificate.getNotAfter().toInstant()));
     }
     if (now.isBefore(certificate.getNotBefore().toInstant())) {
       throw new TlsFilesException(
           file,
-          "begins to hold at %s: wait, or look at the clock of this host"
+          "is not valid before %s: wait, or check the clock of this host"
               .formatted(certificate.getNotBefore().toInstant()));
     }
   }
@@ -114,8 +116,7 @@ record Identity(
     } catch (IOException e) {
       throw new TlsFilesException(
           file,
-          "cannot be used (%s): write the certificates of the authority there"
-              .formatted(e.getMessage()));
+          "cannot be used (%s): put the CA certificates in this file".formatted(e.getMessage()));
     }
   }
 
@@ -132,7 +133,7 @@ record Identity(
     } catch (CertificateException e) {
       throw new TlsFilesException(
           file,
-          "would be refused by the other members (%s): let an authority in %s sign it, for servers"
+          "would be refused by the other members (%s): have a CA in %s sign it for both servers"
                   .formatted(e.getMessage(), TlsFiles.AUTHORITY)
               + " and clients");
     }
@@ -151,7 +152,7 @@ record Identity(
       context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
       return context;
     } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalStateException("the JVM speaks no TLS", e);
+      throw new IllegalStateException("the JVM does not support TLS", e);
     }
   }
 
@@ -162,7 +163,7 @@ record Identity(
     try {
       return TlsMode.of(text(file));
     } catch (IllegalArgumentException e) {
-      throw new TlsFilesException(file, "is wrong: " + e.getMessage());
+      throw new TlsFilesException(file, "is invalid: " + e.getMessage());
     }
   }
 
@@ -175,18 +176,20 @@ record Identity(
       case TlsFiles.OPTIONAL -> false;
       default ->
           throw new TlsFilesException(
-              file, "is wrong: write '%s' or '%s'".formatted(TlsFiles.REQUIRED, TlsFiles.OPTIONAL));
+              file,
+              "is invalid: it must contain '%s' or '%s'"
+                  .formatted(TlsFiles.REQUIRED, TlsFiles.OPTIONAL));
     };
   }
 
   /** For the log. */
   @Override
   public String toString() {
-    return "certificate of %s, until %s; mode %s%s"
+    return "certificate of %s, valid until %s; mode %s%s"
         .formatted(
             certificate.getSubjectX500Principal(),
             certificate.getNotAfter().toInstant(),
             mode.wireName(),
-            clientCertificates ? ", clients must show certificates" : "");
+            clientCertificates ? ", clients must present certificates" : "");
   }
 }

@@ -61,26 +61,26 @@ public final class NodeTls implements AutoCloseable {
         if (!toldOfEnd && Instant.now().isAfter(notAfter())) {
           toldOfEnd = true;
           log.warn(
-              "the certificate of this node ran out at {}: clients and members refuse it; renew the"
-                  + " files in {}",
+              "the certificate of this member expired at {}, so clients and members refuse it:"
+                  + " renew the files in {}",
               notAfter(),
               directory);
         }
       }
     } catch (InterruptedException e) {
-      log.debug("the files for TLS are not looked at any more");
+      log.debug("the TLS files are no longer checked for changes");
     }
   }
 
   private boolean take() {
     try {
       identity = Identity.read(directory);
-      log.info("TLS: new files taken: {}", identity);
+      log.info("TLS: loaded new files: {}", identity);
       return true;
     } catch (TlsFilesException e) {
       log.warn(
-          "new files for TLS are not taken: {}. The node goes on with the certificate that it has,"
-              + " until {}",
+          "the new TLS files were rejected: {}. The member keeps its current certificate, which"
+              + " is valid until {}",
           e.getMessage(),
           notAfter());
       return false;

@@ -73,7 +73,7 @@ final class PrivateKeys {
           }
           case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
               throw new TlsFilesException(
-                  file, "is protected by a password: write the key without one");
+                  file, "is protected by a password: provide the key without one");
           default -> {} // Parameters of an elliptic curve stand before its key.
         }
       }
@@ -81,10 +81,11 @@ final class PrivateKeys {
       throw e;
     } catch (IOException | IllegalStateException | IllegalArgumentException e) {
       throw new TlsFilesException(
-          file, "holds no whole private key (%s): write it again".formatted(e.getMessage()));
+          file,
+          "contains no complete private key (%s): replace the file".formatted(e.getMessage()));
     }
     throw new TlsFilesException(
-        file, "holds no private key: write one in PEM form, by PKCS#8, PKCS#1 or EC");
+        file, "contains no private key: provide one in PEM format (PKCS#8, PKCS#1 or EC)");
   }
 
   private static PrivateKeyInfo whole(PrivateKeyInfo key, PublicKey open) throws IOException {

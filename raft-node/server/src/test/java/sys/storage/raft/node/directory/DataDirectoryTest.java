@@ -307,7 +307,7 @@ final class DataDirectoryTest {
     Files.writeString(
         parent.resolve("metadata.json"), "{\"formatVersion\":4,\"memberName\":\"demo-0\"}");
     assertThatThrownBy(() -> DataDirectory.open(parent, "demo-0"))
-        .hasMessageContaining("has format version 4, this program knows version 3");
+        .hasMessageContaining("has format version 4, but this release supports version 3");
   }
 
   @Test

@@ -191,7 +191,7 @@ final class LogRecoveryTest {
     Arrays.fill(disk.content(segment(1)), start, start + Sectors.BYTES, (byte) 0);
     assertThatThrownBy(() -> LogDriver.open(disk))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("zeros lie before a valid frame");
+        .hasMessageContaining("zero bytes precede a valid frame");
   }
 
   /** A segment is begun when the frame before it is durable: that one cannot be torn. */
@@ -242,7 +242,7 @@ final class LogRecoveryTest {
     assertThatThrownBy(() -> LogDriver.open(disk))
         .isInstanceOf(CorruptionException.class)
         .hasMessageContaining("is corrupt at byte %d".formatted(2 * Sectors.BYTES))
-        .hasMessageContaining("frame 4 is where frame 3 belongs");
+        .hasMessageContaining("found frame 4 where frame 3 was expected");
   }
 
   @Test
@@ -256,7 +256,7 @@ final class LogRecoveryTest {
     assertThatThrownBy(() -> LogDriver.open(disk))
         .isInstanceOf(CorruptionException.class)
         .hasMessageContaining(
-            "segment-0000000001.log is corrupt at byte 0: a frame is of segment 2");
+            "segment-0000000001.log is corrupt at byte 0: a frame belongs to segment 2");
   }
 
   @Test

@@ -80,6 +80,6 @@ final class LogTailTest {
     flip(disk, segment(1), (Sectors.BYTES + 600) * 8L);
     assertThatThrownBy(() -> tail.poll(seen::add))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("although a segment follows");
+        .hasMessageContaining("although a later segment exists");
   }
 }

@@ -249,7 +249,7 @@ final class DamageTest {
       assertThat(refused.getMessage())
           .as(what)
           .startsWith(METADATA + " has format version ")
-          .contains("use the program that wrote it");
+          .contains("use the release that wrote it");
       return Verdict.REFUSED;
     } catch (RuntimeException | AssertionError silent) {
       throw new AssertionError(what + ": " + silent.getMessage(), silent);

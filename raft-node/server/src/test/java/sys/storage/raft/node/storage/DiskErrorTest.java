@@ -170,7 +170,8 @@ final class DiskErrorTest {
     disk.forgetCalls();
     assertThatThrownBy(() -> process.storage().write(List.of()))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("an earlier write to /data failed: nothing more is written");
+        .hasMessageContaining(
+            "an earlier write to /data failed, so no further writes are accepted");
     assertThat(disk.calls()).as("calls after %d", before).isEmpty();
   }
 

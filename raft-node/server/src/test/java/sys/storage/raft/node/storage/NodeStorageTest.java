@@ -221,7 +221,7 @@ final class NodeStorageTest {
     }
     assertThatThrownBy(() -> reopen(disk))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("holds no segment")
+        .hasMessageContaining("contains no log segment")
         .hasMessageContaining("Delete its volume claim");
   }
 

@@ -63,7 +63,7 @@ class PrivateKeysTest {
         new String[] {"", "a key", pem.substring(0, pem.length() / 2), pem.replace('M', '!')}) {
       assertThatThrownBy(() -> PrivateKeys.parse(FILE, text, keys.getPublic()))
           .isInstanceOf(TlsFilesException.class)
-          .hasMessageStartingWith("tls.key holds no ");
+          .hasMessageStartingWith("tls.key contains no ");
     }
   }
 }
