@@ -13,7 +13,7 @@ E2E_KUBECONFIG ?=
 absolute = $(if $(filter /%,$(firstword $(1))),$(1),$(CURDIR)/$(1))
 
 .PHONY: help
-help: ## this list
+help: ## show this list
 	@awk 'BEGIN { FS = ":.*## " } \
 	  /^##@/ { if (names) print names; names = ""; group = substr($$0, 5); deep = group ~ /^Test deeply/; printf "\n%s\n", group } \
 	  /^[a-z0-9-]+:.*## / && !deep { printf "  %-22s %s\n", $$1, $$2 } \
@@ -23,46 +23,46 @@ help: ## this list
 ##@ Try it
 .PHONY: live demo bug1 bug2 bug3 up down status
 # Without CLUSTER the page shows simulated clusters.
-live: build ## a page in the browser: what joint consensus is for
+live: build ## show in a browser why joint consensus is needed
 	@$(LAB) live $(if $(filter file,$(origin CLUSTER)),,--cluster='$(CLUSTER)') $(LIVE_OPTIONS)
 
-demo: build ## scale 3 -> 5 -> 3 under load, with kills
+demo: build ## scale 3 -> 5 -> 3 under load while killing processes
 	@$(LAB) demo $(lab_options) $(DEMO_OPTIONS)
 
 RUNS ?= 1
 bug1 bug2 bug3: build
 	@$(LAB) bug $(@:bug%=%) --runs '$(RUNS)' $(if $(VARIANT),--variant '$(VARIANT)') $(lab_options)
 bug1: ## new members vote before they have the log; RUNS=n
-bug2: ## no joint consensus: two majorities decide
-bug3: ## an empty disk votes under the name of the lost one
+bug2: ## no joint consensus: two majorities both commit
+bug3: ## a member with a wiped disk votes under its old name
 
 up: build ## start a local test cluster with the operator
 	@$(LAB) up $(lab_options)
 
-down: ## stop it, and remove its state
+down: ## stop the local test cluster and remove its data
 	@if [ -d .lab ] || [ -d .lab-current ] || $(LAB) --version >/dev/null 2>&1; then $(LAB) down $(lab_options); else echo "nothing is running"; fi
 
-status: ## a live table of the members
+status: ## show a live table of the members
 	@$(LAB) status $(lab_options)
 
 .PHONY: monitoring test-monitoring
-monitoring: build ## Prometheus with all alerts for the clusters of make up
+monitoring: build ## run Prometheus with all alerts, after make up
 	@bin/monitoring
 
 .PHONY: bench
-bench: build ## how fast a cluster is here; QUICK=1 takes 5 minutes
+bench: build ## benchmark a cluster; QUICK=1 takes 5 minutes
 	@$(LAB) bench $(if $(QUICK),--quick) $(BENCH_OPTIONS)
 
 ##@ Run it on Kubernetes
 BASE_IMAGE ?=
 IMAGE_TAG ?= latest
 .PHONY: docker-build docker-push
-docker-build: build ## the images, without Docker, in target/images
+docker-build: build ## build the images in target/images, without Docker
 	@BASE_IMAGE='$(BASE_IMAGE)' IMAGE_TAG='$(IMAGE_TAG)' bin/images
 
 REGISTRY ?=
-docker-push: build ## the images to a registry: REGISTRY=HOST/PATH
-	@[ -n "$(REGISTRY)" ] || { echo "docker-push: set REGISTRY to where the images go, for example registry.example.com/team" >&2; exit 2; }
+docker-push: build ## push the images to a registry: REGISTRY=HOST/PATH
+	@[ -n "$(REGISTRY)" ] || { echo "docker-push: set REGISTRY to the registry to push to, for example registry.example.com/team" >&2; exit 2; }
 	@BASE_IMAGE='$(BASE_IMAGE)' REGISTRY='$(REGISTRY)' IMAGE_TAG='$(IMAGE_TAG)' bin/images
 
 .PHONY: setup-kind teardown-kind install-crd deploy-operator deploy deploy-unsafe-early deploy-unsafe-nojoint delete undeploy-operator
@@ -75,105 +75,105 @@ cluster-there:
 	@bin/deploy check
 
 KIND_CLUSTER ?= raftcluster
-setup-kind: docker-build ## a cluster of kind with the images in it
-	@command -v kind >/dev/null || { echo "setup-kind: kind is not installed: https://kind.sigs.k8s.io. Without it: make demo needs no Kubernetes, and any cluster will do for make deploy-operator" >&2; exit 2; }
+setup-kind: docker-build ## create a kind cluster and load the images into it
+	@command -v kind >/dev/null || { echo "setup-kind: kind is not installed: https://kind.sigs.k8s.io. Alternatively, run make demo, which needs no Kubernetes, or make deploy-operator on any other cluster" >&2; exit 2; }
 	kind get clusters | grep -qx '$(KIND_CLUSTER)' || kind create cluster --name '$(KIND_CLUSTER)' --wait 120s
 	for image in raft-node raft-operator; do kind load image-archive target/images/$$image.tar --name '$(KIND_CLUSTER)' || exit 1; done
 
-teardown-kind: ## remove it
+teardown-kind: ## delete the kind cluster
 	@command -v kind >/dev/null || { echo "teardown-kind: kind is not installed" >&2; exit 2; }
 	kind delete cluster --name '$(KIND_CLUSTER)'
 
-install-crd: ## install the definitions of the resources alone
+install-crd: ## install only the CRDs
 	kubectl apply --server-side --force-conflicts -k manifests/crd
 
 deploy-operator: ## install the operator, and wait until it is ready
 	@bin/deploy operator
 
-undeploy-operator: ## remove it; refused while there are RaftClusters
+undeploy-operator: ## remove the operator; fails while RaftClusters exist
 	@clusters=$$(kubectl get raftclusters --all-namespaces -o name) || exit 1; \
-	 if [ -n "$$clusters" ]; then echo "undeploy-operator: delete these first, nobody could afterwards: $$clusters" >&2; exit 1; fi
+	 if [ -n "$$clusters" ]; then echo "undeploy-operator: delete these RaftClusters first, because their deletion needs the operator: $$clusters" >&2; exit 1; fi
 	kubectl annotate --overwrite crd raftclusters.storage.sys storage.sys/may-be-deleted=yes
 	kubectl delete -k manifests --ignore-not-found
 
-deploy: ## create a cluster of three, and wait until it is ready
+deploy: ## create a 3-member cluster and wait until it is ready
 	@bin/deploy examples/raftcluster-safe.yaml
 
-deploy-unsafe-early: ## one that loses writes: new members vote at once
+deploy-unsafe-early: ## create an unsafe cluster: new members vote at once
 	@bin/deploy examples/raftcluster-unsafe-early.yaml
 
-deploy-unsafe-nojoint: ## one that loses writes: no joint consensus
+deploy-unsafe-nojoint: ## create an unsafe cluster: no joint consensus
 	@bin/deploy examples/raftcluster-unsafe-nojoint.yaml
 
-delete: ## delete the clusters of examples/
+delete: ## delete the clusters defined in examples/
 	kubectl delete -f examples/ --ignore-not-found
 
 ##@ Develop
 .PHONY: build test lint conformance bench-checker test-api clean
-build: ## compile and package all, without tests
-	@[ -d test-harness/scenarios/target ] || echo "build: the first build fetches 290 MB of libraries, unless they are there, and takes two to ten minutes"
+build: ## compile and package all modules, without tests
+	@[ -d test-harness/scenarios/target ] || echo "build: the first build fetches 290 MB of libraries, unless they are cached, and takes two to ten minutes"
 	@$(MAVEN) build -T 1C package -Dmaven.test.skip=true
 	@bin/start-cache make
 
-test: build ## the tests, in some ten minutes; ends with the counts
+test: build ## run the tests (about 10 minutes) and print the totals
 	@status=0; $(MAVEN) test -T 2 test -DforkCount=1.5C -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dmaven.test.failure.ignore=true || status=$$?; \
 	 bin/test-counts test || status=1; exit $$status
 
-lint: ## format, compiler warnings, Error Prone, architecture
+lint: ## check format, warnings, Error Prone and architecture
 	@$(MAVEN) lint -T 1C spotless:check test -Dchecks -Dtest='*ArchitectureTest' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false
 	@$(MAVEN) lint-ratis -f test-harness/ratis spotless:check test-compile -Dchecks
 	@echo "lint: clean"
 
 .PHONY: outdated
-outdated: ## the libraries of which there is a newer release
+outdated: ## list the libraries that have a newer release
 	@./mvnw -B -ntp -N org.codehaus.mojo:versions-maven-plugin:2.19.1:display-property-updates \
 	  '-Dmaven.version.ignore=.*[.-](alpha|beta|rc|cr|M|Beta|Alpha|RC|CR)[.-]?[0-9]*' >target/outdated.log || { tail -20 target/outdated.log >&2; exit 1; }
-	@grep -e '->' target/outdated.log | sed 's/^\[INFO\] *//' || echo "outdated: all libraries are the newest"
+	@grep -e '->' target/outdated.log | sed 's/^\[INFO\] *//' || echo "outdated: all libraries are up to date"
 
 .PHONY: dist test-dist
-dist: build ## an archive that runs anywhere with a JDK 25
+dist: build ## build an archive that runs anywhere with a JDK 25
 	@bin/dist
 
-clean: ## remove what was built
+clean: ## remove the build output
 	@$(MAVEN) clean clean
 
-##@ Test deeply: docs/testing.md says what each tries
-conformance: ## the public test data of Raft and of linearizability; CONFORMANCE_DATA=DIR for other data of the same formats
+##@ Test deeply: docs/testing.md describes each target
+conformance: ## run the public test data for Raft and linearizability; CONFORMANCE_DATA=DIR for other data in the same formats
 	@$(MAVEN) conformance test -pl raft-node/core,test-harness/linearizability -am -Dtest='*Conformance*' -Dsurefire.failIfNoSpecifiedTests=false \
 	  $(if $(CONFORMANCE_DATA),-Dconformance.data='$(call absolute,$(CONFORMANCE_DATA))')
 	@bin/test-counts conformance
 
 CHECKER := test-harness/linearizability/target
-bench-checker: ## how fast the linearizability checker decides, on one core with 512 MB
+bench-checker: ## benchmark the linearizability checker on one core with 512 MB
 	@$(MAVEN) bench-checker test-compile -pl test-harness/linearizability -am
 	@"$$(bin/find-jdk)/bin/java" -Xmx512m -XX:ActiveProcessorCount=1 -XX:+UseSerialGC -cp $(CHECKER)/classes:$(CHECKER)/test-classes \
 	  sys.storage.harness.linearizability.benchmark.CheckerBenchmark '$(call absolute,$(if $(CONFORMANCE_DATA),$(CONFORMANCE_DATA),../shared/conformance))'
 
 HISTORIES ?= 1000000
 .PHONY: test-checker
-test-checker: ## the checker against all orders of small random histories: HISTORIES=n
+test-checker: ## compare the checker with a brute-force search on small random histories: HISTORIES=n
 	@status=0; $(MAVEN) test-checker test -pl test-harness/linearizability -am -Dtest='*BruteForceTest,DistinctElementsTest' -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dlinearizability.histories=$(HISTORIES) || status=$$?; \
 	 grep '^brute force: ' target/test-checker.log || status=1; bin/test-counts test-checker || status=1; exit $$status
 
 SEQUENCES ?= 100000
 .PHONY: test-planner
-test-planner: ## the operator's decisions against a model of Raft and of Kubernetes, under every blow: SEQUENCES=n, PLANNER_SEED=x to repeat
+test-planner: ## test the operator's decisions against a model of Raft and Kubernetes, under every kind of fault: SEQUENCES=n, PLANNER_SEED=x to repeat
 	@status=0; seed=$(or $(PLANNER_SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); echo "test-planner: PLANNER_SEED=$$seed"; $(MAVEN) test-planner test -pl operator -am -Dtest=PlannerModelTest -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Djqwik.tries.default=$(SEQUENCES) -Dplanner.seed=$$seed || status=$$?; \
 	 grep -A 40 '^planner: ' target/test-planner.log | grep '^planner: \|^  [a-z].*[0-9]$$' || status=1; exit $$status
 
 EDITS_SEED ?= $(shell od -An -N4 -tu4 /dev/urandom | tr -d ' ')
 .PHONY: test-edits
-test-edits: ## others edit and delete all that the operator has made, its calls fail, and it is installed, removed and upgraded between deletions: SEQUENCES=n, EDITS_SEED=x to repeat
+test-edits: ## test the operator while other writers edit and delete its objects, its calls fail, and it is installed, removed and upgraded between deletions: SEQUENCES=n, EDITS_SEED=x to repeat
 	@status=0; seed=$(EDITS_SEED); echo "test-edits: EDITS_SEED=$$seed"; $(MAVEN) test-edits test -pl operator -am -Dtest='EditsTest,TlsSwitchTest,LifecycleTest' -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dedits.sequences=$(SEQUENCES) -Dedits.seed=$$seed || status=$$?; \
 	 grep '^edits: ' target/test-edits.log || status=1; exit $$status
 
 # The last one alone: it deletes the definition of the resource, and brings it back.
 test-api: STEPS = 20
-test-api: ## the tests of the Kubernetes API against a real one, and then clusters deleted and restored in random order: E2E_KUBECONFIG=FILE, STEPS=n, SEED=x
-	@[ -n "$(E2E_KUBECONFIG)" ] || { echo "test-api: set E2E_KUBECONFIG to the kubeconfig of a cluster that may be changed" >&2; exit 2; }
+test-api: ## run the Kubernetes API tests against a real API server, then delete and restore clusters in random order: E2E_KUBECONFIG=FILE, STEPS=n, SEED=x
+	@[ -n "$(E2E_KUBECONFIG)" ] || { echo "test-api: set E2E_KUBECONFIG to the kubeconfig of a cluster that the tests may modify" >&2; exit 2; }
 	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(MAVEN) test-api test -Dtest='*ContractTest,ResourceApiTest,OperatorApiTest,NodeFailureApiTest' -Dsurefire.failIfNoSpecifiedTests=false \
 	  -pl test-harness/local-kubernetes,test-harness/scenarios -am
 	@bin/test-counts test-api
@@ -182,34 +182,34 @@ test-api: ## the tests of the Kubernetes API against a real one, and then cluste
 	@bin/test-counts test-api-lifecycle
 
 .PHONY: e2e test-crashes
-e2e: build ## every story of a user on the real cluster of KUBECONFIG, which may be changed; E2E_TLS=1 for clusters with TLS; E2E_LOAD, E2E_MACHINE, E2E_TESTS: see bin/e2e
+e2e: build ## run the end-to-end tests on the real cluster in KUBECONFIG, which they modify; E2E_TLS=1 for clusters with TLS; E2E_LOAD, E2E_MACHINE, E2E_TESTS: see bin/e2e
 	@bin/e2e
 
-test-crashes: build ## the operator is killed in each step, and each call and write of a change goes wrong once: on the cluster of the kubeconfig as make e2e, or on the embedded control plane where there is none
+test-crashes: build ## kill the operator in each step of a change, and fail each call and write once; uses the cluster in the kubeconfig like make e2e, or the local test cluster if there is no kubeconfig
 	@if [ -n "$${KUBECONFIG:-}" ] || [ -f "$$HOME/.kube/config" ]; then E2E_TESTS=OperatorKillTest,OperatorCrashTest bin/e2e; else \
 	   status=0; $(MAVEN) test-crashes test -pl test-harness/scenarios -am -Dtest='OperatorKillTest,OperatorCrashTest' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	   bin/test-counts test-crashes || status=1; exit $$status; fi
 
 .PHONY: test-slow
-test-slow: build ## the tests that make test leaves out because each takes a minute: most stories on the embedded control plane, kill -9, interrupted commands
+test-slow: build ## run the tests that make test skips because each takes a minute: most end-to-end tests on the local test cluster, kill -9, interrupted commands
 	@status=0; $(MAVEN) test-slow test -pl test-harness/scenarios -am -Dgroups=slow -Dexcluded.groups='real | crowd | crashes' -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	 bin/test-counts test-slow || status=1; exit $$status
 
 .PHONY: test-crowd
-test-crowd: build ## thousands of connections, slow readers, watches and large values at once, with a member killed in the middle of each
+test-crowd: build ## test thousands of concurrent connections, slow readers, watches and large values, killing a member during each test
 	@status=0; $(MAVEN) test-crowd test -pl test-harness/scenarios -am -Dtest=CrowdTest -Dgroups=crowd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	 bin/test-counts test-crowd || status=1; exit $$status
 
 .PHONY: kubernetes-on-raft
-kubernetes-on-raft: build ## a Kubernetes keeps its objects in a RaftCluster that is scaled and loses its leader: OBJECTS=n, STORIES=MainJobTest,AccessTest for tests of make e2e on it, KUBE_UP=COMMAND KUBE_DOWN=COMMAND
+kubernetes-on-raft: build ## run a Kubernetes control plane that stores its objects in a RaftCluster, while that cluster is scaled and loses its leader: OBJECTS=n, STORIES=MainJobTest,AccessTest to run end-to-end tests on it, KUBE_UP=COMMAND KUBE_DOWN=COMMAND
 	@bin/kubernetes-on-raft
 
 .PHONY: test-clients
-test-clients: build ## the tests of etcd's clients, against etcd and against this project: ETCD_BIN=FILE with etcdctl beside it, CLIENTS='patroni jetcd' for some of them
+test-clients: build ## run the test suites of etcd clients against etcd and against RaftCluster: ETCD_BIN=FILE with etcdctl in the same directory, CLIENTS='patroni jetcd' to select clients
 	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' bin/test-clients $(CLIENTS)
 
 .PHONY: lint-clients
-lint-clients: ## style and types of the Python, Go and JavaScript files of make test-clients
+lint-clients: ## check style and types of the Python, Go and JavaScript files of make test-clients
 	@python3 -m venv target/lint-clients
 	@target/lint-clients/bin/python -m pip -q --disable-pip-version-check install ruff==0.14.0 mypy==1.18.2
 	@target/lint-clients/bin/python -m ruff check --no-cache test-harness/clients
@@ -219,58 +219,58 @@ lint-clients: ## style and types of the Python, Go and JavaScript files of make 
 
 .PHONY: test-etcd
 test-etcd: SEQUENCES = 1000
-test-etcd: build ## the same commands and random requests to a real etcd and to a cluster, which must answer the same: ETCD_BIN=FILE with etcdctl beside it, SEQUENCES=n, ETCD_SEED=x to repeat
-	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the program etcd, 3.6 or later" >&2; exit 2; }
+test-etcd: build ## send the same commands and random requests to etcd and to a RaftCluster, and compare the responses: ETCD_BIN=FILE with etcdctl in the same directory, SEQUENCES=n, ETCD_SEED=x to repeat
+	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
 	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),1) || status=$$?; \
 	 grep '^etcd: ' target/test-etcd.log || status=1; exit $$status
 
 FROM ?= 28b8301
 .PHONY: test-upgrade
-test-upgrade: build ## a cluster of an earlier release is taken over by this one under load: FROM=REVISION
+test-upgrade: build ## upgrade a cluster from an earlier release to this one under load: FROM=REVISION
 	@rm -rf target/earlier; git worktree prune; git worktree add -q --detach target/earlier '$(FROM)'
 	@cd target/earlier && make build
 	@status=0; $(MAVEN) test-upgrade test -pl test-harness/scenarios -am -Dtest=UpgradeTest -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dearlier.release='$(CURDIR)/target/earlier' || status=$$?; bin/test-counts test-upgrade || status=1; git worktree remove --force target/earlier; exit $$status
 
-test-monitoring: build ## each alert fires when it should, and a Prometheus has data for each panel: needs the programs prometheus and promtool
+test-monitoring: build ## check that each alert fires when it should and that Prometheus has data for each panel; needs prometheus and promtool
 	@bin/monitoring check
 	@status=0; $(MAVEN) test-monitoring test -pl test-harness/scenarios -am -Dtest=MonitoringTest -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	 bin/test-counts test-monitoring || status=1; exit $$status
 
 SEEDS ?= 200
 .PHONY: simulate
-simulate: build ## clusters in virtual time under every fault: SEEDS=n, SEED=x for one of them again, SCRIPT=file for a scenario
+simulate: build ## simulate clusters in virtual time under every kind of fault: SEEDS=n, SEED=x to replay one run, SCRIPT=file for a scenario
 	@bin/simulate $(if $(SCRIPT),scenario '$(SCRIPT)',$(if $(SEED),--first $(SEED) --seeds 1,--first $(or $(FIRST),1) --seeds $(SEEDS)))
 
 .PHONY: mutants
-mutants: build ## the protocol broken on purpose, in many ways: the simulator must notice each; MUTANTS_OPTIONS=--explain says how
+mutants: build ## break the protocol on purpose in many ways, and check that the simulator detects each; MUTANTS_OPTIONS=--explain shows how
 	@bin/simulate mutants $(MUTANTS_OPTIONS)
 	@$(MAVEN) mutants test -pl operator -am -Dtest=PlannerMutantsTest -Dgroups=mutants -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false
 	@grep '^| ' target/mutants.log; bin/test-counts mutants
 
 COVERAGE_SEEDS ?= 2000
 .PHONY: simulate-coverage
-simulate-coverage: build ## which branches of the protocol core the simulation takes
+simulate-coverage: build ## measure the simulation's branch coverage of the protocol core
 	@bin/simulate --coverage --seeds $(COVERAGE_SEEDS)
 
 ROUNDS ?= 200
 .PHONY: torture
-torture: build ## kill -9 of three nodes under load, one, two or all at once: ROUNDS=n, TORTURE_SEED=x
+torture: build ## kill -9 one, two or all three members at once under load: ROUNDS=n, TORTURE_SEED=x
 	@status=0; $(MAVEN) torture test -pl test-harness/scenarios -am -Dtest=TortureTest -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dexcluded.groups=real -Dtorture.rounds=$(ROUNDS) $(if $(TORTURE_SEED),-Dtorture.seed=$(TORTURE_SEED)) || status=$$?; \
 	 grep '^kill -9: ' target/torture.log || status=1; exit $$status
 
 DURATION ?= 5m
 .PHONY: soak
-soak: build ## mixed load with random faults of all kinds and scaling, then the checker: DURATION=1m, SEED=x for a plan again, SOAK_OPTIONS
+soak: build ## run mixed load with random faults and scaling, then check linearizability: DURATION=1m, SEED=x to repeat a plan, SOAK_OPTIONS
 	@$(LAB) soak --duration '$(DURATION)' $(if $(SEED),--seed '$(SEED)',) $(SOAK_OPTIONS)
 
-test-dist: dist ## that archive in an empty folder, and a Maven project outside that uses client and checker
+test-dist: dist ## test the archive in an empty directory, and an external Maven project that uses the client and the checker
 	@bin/test-dist
 
 .PHONY: bench-ratis
-bench-ratis: build ## writes and reads beside etcd and beside Apache Ratis, a library for the JVM (50 MB to download)
+bench-ratis: build ## compare write and read performance with etcd and Apache Ratis, a library for the JVM (50 MB to download)
 	@$(MAVEN) bench-ratis -f test-harness/ratis package -Dmaven.test.skip=true
 	@RATIS_CLASS_PATH="$$(ls '$(CURDIR)'/test-harness/ratis/target/ratis-peer-*.jar):$$(cat test-harness/ratis/target/classpath)" \
 	  $(LAB) bench compare $(if $(QUICK),--quick) $(BENCH_OPTIONS)

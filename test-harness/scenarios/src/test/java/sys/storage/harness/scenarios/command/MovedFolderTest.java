@@ -95,7 +95,7 @@ class MovedFolderTest {
     write("bin/lab", "#!/bin/sh\necho the training failed\nexit 3\n");
     Said said = run("bin/start-cache", "make");
     assertThat(said.exitCode()).isZero();
-    assertThat(said.text()).containsOnlyOnce("warning").contains("nodes start more slowly");
+    assertThat(said.text()).containsOnlyOnce("warning").contains("members start more slowly");
     assertThat(folder.resolve("target/start-cache.log")).hasContent("the training failed");
     assertThat(run("bin/start-cache", "make")).as("not again").isEqualTo(new Said(0, ""));
     assertThat(run("bin/start-cache")).isEqualTo(new Said(0, ""));
@@ -114,7 +114,7 @@ class MovedFolderTest {
       write("target/build.lock/owner", self.pid() + " " + ticks + "\n");
       Said said = run("bin/build-step", "build", "--version");
       assertThat(said.exitCode()).isEqualTo(1);
-      assertThat(said.text()).contains("another build, process " + self.pid());
+      assertThat(said.text()).contains("another build (process " + self.pid() + ")");
     }
   }
 }

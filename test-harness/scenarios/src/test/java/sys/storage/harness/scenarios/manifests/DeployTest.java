@@ -37,7 +37,7 @@ class DeployTest {
     assertThat(deploy(folder.resolve("tools").toString(), "operator"))
         .isEqualTo(
             "2 deploy: kubectl is not installed (https://kubernetes.io/docs/tasks/tools)."
-                + " Without it and without a cluster: make demo\n");
+                + " make demo needs neither kubectl nor a cluster\n");
   }
 
   @Test
