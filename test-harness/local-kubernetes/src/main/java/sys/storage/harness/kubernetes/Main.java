@@ -30,14 +30,14 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--port",
       defaultValue = "0",
-      description = "Port of the API server on 127.0.0.1; 0 takes any free one (default).")
+      description = "Port of the API server on 127.0.0.1; 0 picks a free port (default).")
   private int port;
 
   @Option(
       names = "--data",
       required = true,
       paramLabel = "DIRECTORY",
-      description = "For volumes, logs, kubeconfig and hosts file; made if absent.")
+      description = "Directory for volumes, logs, kubeconfig and hosts file; created if absent.")
   private Path data = Path.of("");
 
   @Option(

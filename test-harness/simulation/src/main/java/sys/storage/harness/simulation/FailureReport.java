@@ -37,7 +37,8 @@ public record FailureReport(long seed, Shrunk shrunk) {
             .orElseThrow(
                 () ->
                     new IllegalStateException(
-                        "seed %d fails, and its scenario does not: the run is not repeatable"
+                        ("seed %d fails, but replaying its scenario does not: the run is not"
+                                + " repeatable")
                             .formatted(failing.seed()),
                         failing));
     return new FailureReport(

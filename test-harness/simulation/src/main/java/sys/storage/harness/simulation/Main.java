@@ -21,7 +21,7 @@ import sys.storage.harness.simulation.watch.WatchRun;
 @Command(
     name = "simulate",
     mixinStandardHelpOptions = true,
-    description = "Runs clusters in virtual time under everything that can go wrong.")
+    description = "Simulates clusters in virtual time under all kinds of faults.")
 public final class Main implements Callable<Integer> {
 
   private static final int PROGRESS_MILLIS = 5_000;
@@ -33,7 +33,7 @@ public final class Main implements Callable<Integer> {
 
   private static final int SEEDS_PER_WATCH_RUN = 3;
 
-  @Option(names = "--seeds", description = "how many seeds (default: ${DEFAULT-VALUE})")
+  @Option(names = "--seeds", description = "number of seeds (default: ${DEFAULT-VALUE})")
   private long seeds = 100;
 
   @Option(names = "--first", description = "the first seed (default: ${DEFAULT-VALUE})")
@@ -42,16 +42,16 @@ public final class Main implements Callable<Integer> {
   @Option(names = "--hashes", description = "print the hash of each run")
   private boolean hashes;
 
-  @Option(names = "--coverage", description = "measure which branches of the core are taken")
+  @Option(names = "--coverage", description = "measure the branch coverage of the protocol core")
   private boolean coverage;
 
-  @Option(names = "--no-shrink", description = "do not make the first failing run small")
+  @Option(names = "--no-shrink", description = "do not shrink the first failing run")
   private boolean asItIs;
 
-  @Option(names = "--json", description = "where the summary goes (default: ${DEFAULT-VALUE})")
+  @Option(names = "--json", description = "file for the summary (default: ${DEFAULT-VALUE})")
   private Path json = Path.of("target", "simulation.json");
 
-  @Option(names = "--threads", description = "runs at a time (default: one for each core)")
+  @Option(names = "--threads", description = "number of parallel runs (default: one per core)")
   private int threads = Runtime.getRuntime().availableProcessors();
 
   private final PrintStream out = System.out;
@@ -98,15 +98,15 @@ public final class Main implements Callable<Integer> {
 
   /** The first failure is enough to begin with; the others have a command each. */
   private void shrink(SimulationFailure failure) throws IOException {
-    out.printf("%nMaking seed %d small, for at most %s:%n", failure.seed(), Budget.USUAL.time());
+    out.printf("%nShrinking seed %d, for at most %s:%n", failure.seed(), Budget.USUAL.time());
     FailureReport report =
         FailureReport.of(failure, Budget.USUAL, line -> out.printf("  %s%n", line));
     Path file = report.write(json.resolveSibling("simulation"));
     out.printf(
-        "%n%s%n%d runs%s. Again: make simulate SCRIPT=%s%nPicture: %s%n",
+        "%n%s%n%d runs%s. Replay: make simulate SCRIPT=%s%nPicture: %s%n",
         report.text(),
         report.shrunk().runs(),
-        report.shrunk().complete() ? "" : ", and the time was over",
+        report.shrunk().complete() ? "" : ", stopped at the time limit",
         file,
         file.toString().replace(".scenario", ".svg"));
   }

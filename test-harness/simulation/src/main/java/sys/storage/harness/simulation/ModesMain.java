@@ -21,24 +21,27 @@ import sys.storage.raft.core.SafetyMode;
 @Command(
     name = "modes",
     mixinStandardHelpOptions = true,
-    description = "Runs the same seeds in each safety mode, and counts the broken promises.")
+    description =
+        "Runs the same seeds in each safety mode, and counts the runs that violate a guarantee.")
 public final class ModesMain implements Callable<Integer> {
 
   private static final double Z = 1.96;
 
-  @Option(names = "--schedules", description = "seeds of each mode (default: ${DEFAULT-VALUE})")
+  @Option(
+      names = "--schedules",
+      description = "number of seeds per mode (default: ${DEFAULT-VALUE})")
   private long schedules = 100;
 
   @Option(names = "--first", description = "the first seed (default: ${DEFAULT-VALUE})")
   private long first = 1;
 
-  @Option(names = "--threads", description = "runs at a time (default: one for each core)")
+  @Option(names = "--threads", description = "number of parallel runs (default: one per core)")
   private int threads = Runtime.getRuntime().availableProcessors();
 
   @Option(
       names = "--mode",
       converter = ModeConverter.class,
-      description = "only this one; may be given several times (default: all)")
+      description = "run only this mode; can be repeated (default: all)")
   private List<SafetyMode> modes = List.of(SafetyMode.values());
 
   private final PrintStream out = System.out;

@@ -97,7 +97,7 @@ final class Summary {
     }
     out.printf("%d of %d seeds failed%n", failures.size(), seeds);
     if (!missed().isEmpty()) {
-      out.printf("so many seeds should have seen: %s%n", missed());
+      out.printf("expected with this many seeds, but never seen: %s%n", missed());
     }
   }
 

@@ -16,26 +16,26 @@ final class CheckArguments {
       usage: check [--model kv|register|queue|set|lock|list] [--format jepsen|jepsen-edn|porcupine|jsonl] [--failed-cas unequal|no-effect]
                    [--initial VALUE] [--read-nil nothing|anything] [--html OUT] [--svg OUT] [--millis N] [--workers N]
                    [--unpartitioned] [--quiet] FILE...
-        FILE             text in UTF-8 or UTF-16; - is the standard input
-        --model          what the operations are of. jsonl holds those of any model, of kv when left out; porcupine has kv,
-                         jepsen and jepsen-edn have registers with compare-and-set
+        FILE             a history in UTF-8 or UTF-16; - reads the standard input
+        --model          the data type that the operations act on. jsonl supports every model (default: kv); porcupine
+                         supports kv; jepsen and jepsen-edn support registers with compare-and-set
         --format         jepsen: jepsen.log or history.txt; jepsen-edn: history.edn; porcupine: EDN maps; jsonl: docs/history-format.md
-        --failed-cas     what :fail of a :cas says. unequal: the values differed, and a history where they cannot have is a violation;
-                         no-effect: nothing happened, for whatever reason, as always where an error is given. When left out:
-                         unequal in logs with "jepsen.util - ", such as the public ones of etcd; no-effect in today's with
-                         "jepsen.util: ", in history.edn and in history.txt
-        --initial VALUE  what each register or key holds at first: the registers of Jepsen often begin with 0. Nothing when left out;
-                         "" in porcupine
-        --read-nil       what ":ok :read nil" says. nothing: the register holds nothing; anything: it fits every state, as in
-                         Jepsen's own checker. When left out: nothing
-        --html OUT       a picture of the last violation, or of the last history when there is none
-        --svg OUT        a drawing of the last violation alone, for a document
-        --millis N       time for each file, 60000 when left out
-        --workers N      partitions checked at once; all processors when left out
-        --unpartitioned  all keys as one
-        --quiet          verdicts alone, without the story of a violation
-      prints FILE linearizable|violation|unknown, and the story on the error output; exit 0: all linearizable, 1: a violation,
-      2: unknown, not readable, or without a single operation
+        --failed-cas     what :fail means for a :cas. unequal: the values differed, so a history in which they must have been equal
+                         is a violation. no-effect: the operation had no effect, for any reason; this always applies if an error
+                         is given. Default: unequal for logs with "jepsen.util - ", such as the public etcd logs; no-effect for
+                         current logs with "jepsen.util: ", for history.edn and for history.txt
+        --initial VALUE  the initial value of each register or key; Jepsen's registers often start at 0. Default: no value,
+                         or "" for porcupine
+        --read-nil       what ":ok :read nil" means. nothing: the register is empty. anything: the read matches every state, as in
+                         Jepsen's own checker. Default: nothing
+        --html OUT       write a page that shows the last violation, or the last history if there is no violation
+        --svg OUT        write a drawing of only the last violation, for use in a document
+        --millis N       time limit for each file. Default: 60000
+        --workers N      number of partitions checked in parallel. Default: the number of CPUs
+        --unpartitioned  check all keys together as one partition
+        --quiet          print only the verdicts, without the explanation of a violation
+      Prints FILE linearizable|violation|unknown, and explains violations on the standard error. Exit codes: 0: all files are
+      linearizable; 1: a violation; 2: a result is unknown, or a file is unreadable or contains no operations
       """;
 
   private static final int MOST_WORKERS = 1024;
@@ -92,7 +92,7 @@ final class CheckArguments {
       }
     }
     if (files.isEmpty()) {
-      throw new IllegalArgumentException("no file");
+      throw new IllegalArgumentException("no history file given");
     }
     boolean registers = format.equals("jepsen") || format.equals("jepsen-edn");
     if (!registers && !format.equals("porcupine") && !format.equals("jsonl")) {
@@ -113,7 +113,8 @@ final class CheckArguments {
     }
     if (DataType.named(model).isEmpty()) {
       throw new IllegalArgumentException(
-          "unknown model %s; there are %s".formatted(model, String.join(", ", DataType.names())));
+          "unknown model %s; the models are %s"
+              .formatted(model, String.join(", ", DataType.names())));
     }
     if (initial.isPresent() && DataType.startingWith(model, initial.get()).isEmpty()) {
       throw new IllegalArgumentException(
@@ -121,7 +122,8 @@ final class CheckArguments {
     }
     if (!model.equals(usual) && !format.equals("jsonl")) {
       throw new IllegalArgumentException(
-          "format %s holds operations of the model %s, not of %s".formatted(format, usual, model));
+          "format %s contains operations of the model %s, not of %s"
+              .formatted(format, usual, model));
     }
   }
 
@@ -131,7 +133,7 @@ final class CheckArguments {
       case "nothing" -> false;
       default ->
           throw new IllegalArgumentException(
-              "--read-nil %s is neither nothing nor anything".formatted(name));
+              "--read-nil is %s, but must be 'nothing' or 'anything'".formatted(name));
     };
   }
 
@@ -141,7 +143,7 @@ final class CheckArguments {
       case "no-effect" -> FailedCas.NO_EFFECT;
       default ->
           throw new IllegalArgumentException(
-              "--failed-cas %s is neither unequal nor no-effect".formatted(name));
+              "--failed-cas is %s, but must be 'unequal' or 'no-effect'".formatted(name));
     };
   }
 
@@ -163,6 +165,6 @@ final class CheckArguments {
       // Said below, together with the range.
     }
     throw new IllegalArgumentException(
-        "%s %s is no whole number in 1..%d".formatted(arguments.get(at - 1), text, most));
+        "%s %s is not a whole number in 1..%d".formatted(arguments.get(at - 1), text, most));
   }
 }

@@ -91,7 +91,7 @@ public final class CheckCommand {
                     .formatted(Runtime.getRuntime().maxMemory() >> 20));
       } catch (RuntimeException e) {
         // Java would end with 1, which is the code of a violation.
-        code = unread(file, "this is a fault of the checker, please report it");
+        code = unread(file, "this is a bug in the checker, please report it");
         e.printStackTrace(errors);
       }
       // A violation weighs more than what is not known.
@@ -175,12 +175,12 @@ public final class CheckCommand {
       throws IOException {
     if (history.size() == 0) {
       throw new FormatException(
-          "it holds no operation of the format %s, so there is nothing to judge"
+          "it contains no operation in the format %s, so there is nothing to check"
               .formatted(arguments.format));
     }
     if (history.operations().stream().noneMatch(Operation::isOk)) {
       errors.println(
-          "check: %s: none of its %d operations was answered, so it shows nothing"
+          "check: %s: none of its %d operations was answered, so the history proves nothing"
               .formatted(Printable.text(file), history.size()));
     }
     Verdict<I, O> verdict =
@@ -215,7 +215,7 @@ public final class CheckCommand {
         };
     for (Verdict.Finding finding : verdict.findings()) {
       errors.println(
-          "check: %s, partition %s: the order of the revisions is no linearization: %s"
+          "check: %s, partition %s: the order of the revisions is not a linearization: %s"
               .formatted(
                   Printable.text(file),
                   Printable.text(finding.partition()),

@@ -60,12 +60,14 @@ final class Hints {
       return arguments.initial.isPresent()
           ? Optional.empty()
           : Optional.of(
-              "%s was seen, and no operation writes it. If it is there at first, say --initial %s"
+              ("%s was read, but no operation writes it. If it is the initial value, pass"
+                      + " --initial %s")
                   .formatted(text, text));
     }
     return arguments.format.startsWith("jepsen")
         ? Optional.of(
-            "a read found nil. Jepsen's own checker takes that for no answer: --read-nil anything")
+            "a read returned nil. Jepsen's own checker treats that as an unknown result; to do"
+                + " the same, pass --read-nil anything")
         : Optional.empty();
   }
 }

@@ -61,7 +61,7 @@ class CheckCommandTest {
         "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t0\n0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n";
     String file = Files.writeString(directory.resolve("zero.txt"), text).toString();
     assertThat(run("--format", "jepsen", file)).isEqualTo(1);
-    assertThat(errors.toString(StandardCharsets.UTF_8)).contains("say --initial 0");
+    assertThat(errors.toString(StandardCharsets.UTF_8)).contains("pass --initial 0");
     assertThat(run("--format", "jepsen", "--initial", "0", file)).isZero();
     assertThat(run("--model", "queue", "--initial", "0", file)).isEqualTo(2);
   }
@@ -115,7 +115,7 @@ class CheckCommandTest {
     }
     assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("linearizable");
     assertThat(errors.toString(StandardCharsets.UTF_8))
-        .contains("it holds no operation of the format " + format)
+        .contains("it contains no operation in the format " + format)
         .contains("line 1: ");
   }
 
@@ -221,10 +221,10 @@ class CheckCommandTest {
     assertThat(run("--surprise")).isEqualTo(2);
     assertThat(errors.toString(StandardCharsets.UTF_8))
         .contains(
-            "no file",
+            "no history file given",
             "model register, not of kv",
             "--format needs a value",
-            "--millis soon is no whole number in 1..",
+            "--millis soon is not a whole number in 1..",
             "usage: check");
     assertThat(run("--help")).isZero();
   }

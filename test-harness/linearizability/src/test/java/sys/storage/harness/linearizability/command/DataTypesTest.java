@@ -86,8 +86,8 @@ class DataTypesTest {
     assertThat(errors.toString(StandardCharsets.UTF_8))
         .contains(
             "line 1: unknown operation enqueue; there are [read, add, remove]",
-            "unknown model stack; there are kv, register, queue, set, lock, list",
-            "format porcupine holds operations of the model kv, not of queue");
+            "unknown model stack; the models are kv, register, queue, set, lock, list",
+            "format porcupine contains operations of the model kv, not of queue");
   }
 
   /** Two lines for each operation of one client. */

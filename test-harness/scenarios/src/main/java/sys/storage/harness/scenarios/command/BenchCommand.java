@@ -27,15 +27,16 @@ import sys.storage.harness.scenarios.terminal.Terminal;
     name = "bench",
     mixinStandardHelpOptions = true,
     description = {
-      "Starts a laboratory of its own and measures a cluster of three: throughput and latency, how"
-          + " long writes stop when the leader is killed, what scaling costs the clients, and"
-          + " snapshots. Members and clients share this machine.",
-      "scale measures values of up to 1 MiB, up to 5,000 connections and up to nine members.",
-      "backup measures the latency of writes with and without a backup.",
-      "ordinary measures new clusters and few requests beside etcd: what users meet first. compare"
-          + " measures as many writes and reads as there can be. They need etcd (or ETCD_BIN), and"
-          + " compare needs h2load.",
-      "Each result is written as soon as it is there; Ctrl-C keeps what there is."
+      "Starts a separate local test cluster and benchmarks a cluster of three members. Measures"
+          + " throughput, latency, the write pause after the leader is killed, the effect of"
+          + " scaling on clients, and snapshots. Members and clients share this machine.",
+      "'scale' measures with values of up to 1 MiB, up to 5,000 connections and up to nine"
+          + " members.",
+      "'backup' measures write latency with and without a backup in progress.",
+      "'ordinary' compares with etcd on new clusters under light load, which is what users see"
+          + " first. 'compare' compares peak write and read throughput with etcd. Both need etcd"
+          + " (or ETCD_BIN); 'compare' also needs h2load.",
+      "Each result is saved as soon as it is measured, so Ctrl-C keeps the results so far."
     })
 final class BenchCommand implements Callable<Integer> {
 
@@ -49,17 +50,20 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "PART",
       arity = "0..*",
       description =
-          "${COMPLETION-CANDIDATES}. Default: all but scale and backup; ordinary and compare only where their"
-              + " programs are, and not with --quick.")
+          "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except scale and backup. By"
+              + " default, ordinary and compare run only if their programs are installed and"
+              + " --quick is not set.")
   private List<Part> parts = List.of();
 
-  @Option(names = "--quick", description = "One short run of each measurement: some minutes.")
+  @Option(
+      names = "--quick",
+      description = "Run each measurement once and briefly. Takes a few minutes.")
   private boolean quick;
 
   @Option(
       names = "--runs",
       paramLabel = "N",
-      description = "How often each thing is measured (default: 3, and 1 with --quick).")
+      description = "Number of runs of each measurement (default: 3, or 1 with --quick).")
   private Optional<Integer> runs = Optional.empty();
 
   @Option(
@@ -67,29 +71,31 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "N",
       split = ",",
       description =
-          "Numbers of keys for snapshot and backup, from small to large (default: 10000,50000, and 10000"
-              + " with --quick). The resource must leave room for them.")
+          "Key counts for the snapshot and backup benchmarks, in ascending order (default:"
+              + " 10000,50000, or 10000 with --quick). The RaftCluster must have enough capacity"
+              + " for them.")
   private List<Integer> keys = List.of();
 
   @Option(
       names = "--value-bytes",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "Length of each value for snapshot and backup (default: ${DEFAULT-VALUE}).")
+      description =
+          "Size of each value in the snapshot and backup benchmarks (default: ${DEFAULT-VALUE}).")
   private int valueBytes;
 
   @Option(
       names = "--output",
       paramLabel = "DIR",
-      description = "Where the results go (default: bench-results).")
+      description = "Directory for the results (default: bench-results).")
   private Optional<Path> output = Optional.empty();
 
   @Option(
       names = "--resource",
       paramLabel = "FILE",
       description =
-          "The RaftCluster that is measured, with three replicas: one with spec.tls, say (default:"
-              + " examples/raftcluster-safe.yaml).")
+          "Manifest of the RaftCluster to measure, for example one with spec.tls. It must have"
+              + " three replicas (default: examples/raftcluster-safe.yaml).")
   private Path resource = Place.EXAMPLE;
 
   @Override
@@ -150,7 +156,7 @@ final class BenchCommand implements Callable<Integer> {
     }
     boolean compares = !quick && Rivals.areInstalled();
     if (!quick && !compares) {
-      terminal.line("ordinary and compare are left out: etcd or h2load is not installed");
+      terminal.line("skipping ordinary and compare: etcd or h2load is not installed");
     }
     return Stream.of(Part.values())
         .filter(part -> part != Part.SCALE && part != Part.BACKUP)

@@ -25,12 +25,15 @@ import sys.storage.harness.scenarios.terminal.Terminal;
     name = "bug",
     mixinStandardHelpOptions = true,
     description = {
-      "Plays a schedule on a cluster in an unsafe mode, and then on one in safe mode, each on a"
-          + " cluster of its own: the first loses an acknowledged write, the second must not.",
-      "1: new members vote before they have the log. 2: from three to five voters without a joint"
-          + " configuration. 3: an empty disk is taken for the voter that lost its own.",
-      "Succeeds only if every unsafe run was violated and every control was clean. A run in which a"
-          + " precondition does not hold is played again, twice at most, and then counts as neither."
+      "Runs a fault schedule on a cluster in an unsafe mode, then on a separate cluster in safe"
+          + " mode as a control. The unsafe cluster loses an acknowledged write; the safe"
+          + " cluster must not.",
+      "Bug 1: new members vote before they have the log. Bug 2: the cluster grows from three to"
+          + " five voters without a joint configuration. Bug 3: a voter that lost its disk keeps"
+          + " its identity with an empty disk.",
+      "Succeeds only if every unsafe run shows a violation and no control run does. If a"
+          + " precondition of a run is not met, the run is repeated at most twice and then"
+          + " counts as inconclusive."
     })
 final class BugCommand implements Callable<Integer> {
 
@@ -43,35 +46,36 @@ final class BugCommand implements Callable<Integer> {
 
   @Mixin private NamespaceOption namespace = new NamespaceOption();
 
-  @Parameters(index = "0", paramLabel = "1|2|3", description = "Which one.")
+  @Parameters(index = "0", paramLabel = "1|2|3", description = "The bug to reproduce: 1, 2 or 3.")
   private int number;
 
   @Option(
       names = "--runs",
       paramLabel = "COUNT",
       defaultValue = "1",
-      description = "How often, 1 to 1000. Default: ${DEFAULT-VALUE}.")
+      description = "Number of runs, 1 to 1000. Default: ${DEFAULT-VALUE}.")
   private int runs = 1;
 
   @Option(
       names = "--variant",
       paramLabel = SAME_TERM,
       description =
-          "Of 2: both leaders in one term, so that logs match and states differ for ever.")
+          "Variant of bug 2: both leaders are elected in the same term, so the logs appear to"
+              + " match while the states differ permanently.")
   private Optional<String> variant = Optional.empty();
 
   @Option(
       names = "--without",
       paramLabel = "STEP",
       description =
-          "Leave the deed of a step out, to see that the run then shows nothing: leader, lag,"
-              + " write, scale, learners, drop, wipe or cut.")
+          "Skip the action of one step, to show that the bug does not occur without it: leader,"
+              + " lag, write, scale, learners, drop, wipe or cut.")
   private Optional<String> without = Optional.empty();
 
   @Option(
       names = "--output",
       paramLabel = "DIR",
-      description = "Where histories and the report go (default: target/reproductions).")
+      description = "Directory for the histories and the report (default: target/reproductions).")
   private Optional<Path> output = Optional.empty();
 
   @Override
@@ -81,7 +85,7 @@ final class BugCommand implements Callable<Integer> {
       throw wrong("--runs %d is outside 1..%d".formatted(runs, MOST_RUNS));
     }
     if (without.isPresent() && !bug.steps().contains(without.get())) {
-      throw wrong("--without '%s' is none of %s".formatted(without.get(), bug.steps()));
+      throw wrong("--without '%s' is not one of %s".formatted(without.get(), bug.steps()));
     }
     var terminal = Terminal.standardOutput();
     try (Laboratory laboratory = place.laboratory(".lab-bug");
@@ -137,7 +141,7 @@ final class BugCommand implements Callable<Integer> {
   private Bug bug() {
     if (variant.isPresent() && (number != 2 || !variant.get().equals(SAME_TERM))) {
       throw wrong(
-          "--variant '%s' of %d is not known: there is %s, of 2"
+          "unknown --variant '%s' for bug %d: the only variant is %s, for bug 2"
               .formatted(variant.get(), number, SAME_TERM));
     }
     return switch (number) {

@@ -9,11 +9,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     description =
-        "Decides whether recorded histories are linearizable; bin/lab check --help lists the"
+        "Checks whether recorded histories are linearizable; bin/lab check --help lists the"
             + " options.")
 final class CheckCommand implements Callable<Integer> {
 
-  @Parameters(paramLabel = "OPTION|FILE", description = "what the checker is told")
+  @Parameters(paramLabel = "OPTION|FILE", description = "Arguments for the checker.")
   private List<String> arguments = List.of();
 
   @Override

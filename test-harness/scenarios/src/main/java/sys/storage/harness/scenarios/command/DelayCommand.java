@@ -11,22 +11,25 @@ import picocli.CommandLine.Parameters;
     name = "delay",
     mixinStandardHelpOptions = true,
     description =
-        "Holds every message to and from a member back, and returns when messages each way are"
-            + " measured to come so much later: bin/lab delay demo-2 200ms.")
+        "Delays every message to and from a member. Returns once the delay is measured in both"
+            + " directions. Example: bin/lab delay demo-2 200ms.")
 final class DelayCommand implements Callable<Integer> {
 
   private static final Duration LONGEST = Duration.ofSeconds(4);
 
   @Mixin private FaultOptions options = new FaultOptions();
 
-  @Parameters(index = "0", paramLabel = "MEMBER", description = "Whose ways.")
+  @Parameters(
+      index = "0",
+      paramLabel = "MEMBER",
+      description = "The member whose messages are delayed.")
   private String member = "";
 
   @Parameters(
       index = "1",
       paramLabel = "DURATION",
       converter = FaultOptions.DurationConverter.class,
-      description = "For example 200ms; at most 4s.")
+      description = "The delay, for example 200ms; at most 4s.")
   private Duration delay = Duration.ZERO;
 
   @Override

@@ -25,11 +25,11 @@ import sys.storage.harness.scenarios.terminal.Terminal;
     name = "demo",
     mixinStandardHelpOptions = true,
     description = {
-      "Starts a laboratory of its own and creates a cluster of three. 64 clients write as fast as"
-          + " they are answered, while it is scaled 3 -> 5 -> 3 -> 5, its leader killed and, in the"
-          + " middle of a joint change, the operator. Then it checks that nothing acknowledged was"
-          + " lost. Everything is stopped and removed at the end.",
-      "Fails when something was lost or went backwards, or a step did not complete."
+      "Starts a separate local test cluster and creates a cluster of three members. 64 clients"
+          + " write at full speed while the cluster is scaled 3 -> 5 -> 3 -> 5. The demo kills"
+          + " the leader, and kills the operator in the middle of a joint change. It then checks"
+          + " that no acknowledged write was lost. Everything is stopped and removed at the end.",
+      "Fails if a write was lost, a read went backwards, or a step did not complete."
     })
 final class DemoCommand implements Callable<Integer> {
 
@@ -38,20 +38,20 @@ final class DemoCommand implements Callable<Integer> {
 
   @Mixin private Place place = new Place();
 
-  @Option(names = "--strict-figures", description = "Fail also when a figure misses its target.")
+  @Option(names = "--strict-figures", description = "Also fail if a measurement misses its target.")
   private boolean strictFigures;
 
   @Option(
       names = "--history",
       paramLabel = "FILE",
       description =
-          "Where to record every operation, as JSON lines (default: target/demo-history.jsonl).")
+          "File that records every operation, as JSON lines (default: target/demo-history.jsonl).")
   private Optional<Path> history = Optional.empty();
 
   @Option(
       names = "--picture",
       paramLabel = "FILE",
-      description = "Where to draw the run, as SVG (default: target/demo.svg).")
+      description = "SVG file for the chart of the run (default: target/demo.svg).")
   private Optional<Path> picture = Optional.empty();
 
   @Mixin private NamespaceOption namespace = new NamespaceOption();

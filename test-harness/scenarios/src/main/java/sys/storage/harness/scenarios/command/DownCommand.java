@@ -13,8 +13,9 @@ import sys.storage.harness.scenarios.terminal.Terminal;
     name = "down",
     mixinStandardHelpOptions = true,
     description =
-        "Stops what up started, with all pods of the embedded control plane, and removes its data."
-            + " On --cluster=current only the operator is stopped; clusters stay.")
+        "Stops everything that bin/lab up started, including all pods of the local test cluster,"
+            + " and removes its data. With --cluster=current, stops only the operator; the"
+            + " RaftClusters keep running.")
 final class DownCommand implements Callable<Integer> {
 
   @Mixin private Place place = new Place();
@@ -31,7 +32,7 @@ final class DownCommand implements Callable<Integer> {
         terminal.line(
             ended == 0
                 ? "nothing is running in " + laboratory.home().directory()
-                : "stopped %d processes; %s was removed before"
+                : "stopped %d processes; %s had already been removed"
                     .formatted(ended, laboratory.home().directory()));
         return 0;
       }
@@ -40,7 +41,7 @@ final class DownCommand implements Callable<Integer> {
         laboratory.stop();
         laboratory.home().remove();
       }
-      terminal.line("stopped; " + laboratory.home().directory() + " is removed");
+      terminal.line("stopped; " + laboratory.home().directory() + " was removed");
     }
     return 0;
   }

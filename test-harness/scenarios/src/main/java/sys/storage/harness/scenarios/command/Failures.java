@@ -29,12 +29,12 @@ final class Failures implements IExecutionExceptionHandler {
   /** The innermost cause says why: the outer ones only that a request failed. */
   private static String kubernetes(KubernetesClientException e) {
     if (e.getCause() == null) {
-      return "the Kubernetes API refuses: %s".formatted(e.getMessage());
+      return "the Kubernetes API refused the request: %s".formatted(e.getMessage());
     }
     Throwable root = e;
     while (root.getCause() != null) {
       root = root.getCause();
     }
-    return "the Kubernetes API cannot be asked (%s): %s".formatted(root, e.getMessage());
+    return "the request to the Kubernetes API failed (%s): %s".formatted(root, e.getMessage());
   }
 }

@@ -31,21 +31,22 @@ final class FaultOptions {
       defaultValue = "5m",
       converter = DurationConverter.class,
       description =
-          "The fault ends by itself after this, for example 30s; at most 1h. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "How long the fault lasts, for example 30s; at most 1h. Default: ${DEFAULT-VALUE}.")
   Duration ttl = Duration.ofMinutes(5);
 
   @Option(
       names = "--hold",
-      description = "Stay until Ctrl-C or the end of --ttl, then heal. Else return at once.")
+      description =
+          "Wait until Ctrl-C or until --ttl expires, then remove the fault. Without this option,"
+              + " the command returns immediately.")
   boolean hold;
 
   @Option(
       names = "--history",
       paramLabel = "FILE",
       description =
-          "Where the fault is recorded, as JSON lines (default: faults.jsonl in the place of the"
-              + " laboratory).")
+          "File that records the fault, as JSON lines (default: faults.jsonl in the --home"
+              + " directory).")
   private Optional<Path> history = Optional.empty();
 
   Path journal(Laboratory laboratory) {

@@ -44,12 +44,12 @@ final class FaultWork {
             }
             tools.journal().begun(text);
             if (options.hold) {
-              terminal.line(effect + "; Ctrl-C heals");
+              terminal.line(effect + "; press Ctrl-C to remove the fault");
               hold();
               heal(tools);
               return "healed after " + options.ttl;
             }
-            return "%s; bin/lab heal ends it, else it ends in %d s"
+            return "%s; bin/lab heal removes the fault, or it expires in %d s"
                 .formatted(effect, options.ttl.toSeconds());
           }
         });
@@ -79,7 +79,8 @@ final class FaultWork {
       var cluster = new Cluster(laboratory.kubernetes(), options.namespace.value(), options.name);
       if (cluster.resource().isEmpty()) {
         throw new LaboratoryException(
-            "there is no RaftCluster %s in namespace %s: name another with --name and --namespace"
+            ("there is no RaftCluster %s in namespace %s: select another with --name and"
+                    + " --namespace")
                 .formatted(options.name, options.namespace.value()));
       }
       try (var members = new Members(cluster, laboratory.reach(), laboratory.processes())) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
     name = "fsync-slow",
     mixinStandardHelpOptions = true,
     description =
-        "Makes each fsync of a member longer, and returns when one is measured to be:"
+        "Slows down every fsync of a member. Returns once a slower fsync is measured. Example:"
             + " bin/lab fsync-slow demo-1 50ms.")
 final class FsyncSlowCommand implements Callable<Integer> {
 
@@ -19,14 +19,17 @@ final class FsyncSlowCommand implements Callable<Integer> {
 
   @Mixin private FaultOptions options = new FaultOptions();
 
-  @Parameters(index = "0", paramLabel = "MEMBER", description = "Whose disk.")
+  @Parameters(
+      index = "0",
+      paramLabel = "MEMBER",
+      description = "The member whose disk is slowed down.")
   private String member = "";
 
   @Parameters(
       index = "1",
       paramLabel = "DURATION",
       converter = FaultOptions.DurationConverter.class,
-      description = "For example 50ms; at most 60s.")
+      description = "The time added to each fsync, for example 50ms; at most 60s.")
   private Duration delay = Duration.ZERO;
 
   @Override

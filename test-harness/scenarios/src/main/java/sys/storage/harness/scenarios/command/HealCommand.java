@@ -9,7 +9,8 @@ import picocli.CommandLine.Mixin;
     name = "heal",
     mixinStandardHelpOptions = true,
     description =
-        "Ends all injected faults of a cluster, and returns when every member hears every other.")
+        "Removes all injected faults from a cluster. Returns once all members can reach each"
+            + " other.")
 final class HealCommand implements Callable<Integer> {
 
   @Mixin private FaultOptions options = new FaultOptions();
@@ -22,8 +23,9 @@ final class HealCommand implements Callable<Integer> {
               int ended = tools.network().heal();
               tools.journal().allEnded();
               return ended == 0
-                  ? "there was nothing to heal: every member hears every other"
-                  : "healed, %d rules ended: every member hears every other".formatted(ended);
+                  ? "there was nothing to heal: all members can reach each other"
+                  : "healed, %d fault rules removed: all members can reach each other"
+                      .formatted(ended);
             });
   }
 }

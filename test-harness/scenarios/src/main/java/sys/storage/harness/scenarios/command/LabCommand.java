@@ -6,8 +6,7 @@ import picocli.CommandLine.Command;
 /** {@code bin/lab}. */
 @Command(
     name = "bin/lab",
-    description =
-        "The RaftCluster laboratory: a Kubernetes on this machine, and what to try on it.",
+    description = "The RaftCluster laboratory: a local test cluster, and experiments to run on it.",
     mixinStandardHelpOptions = true,
     version = "raftcluster 0.1.0",
     synopsisSubcommandLabel = "COMMAND",
@@ -31,12 +30,12 @@ import picocli.CommandLine.Command;
     footer = {
       "",
       "Exit codes:",
-      "  0    as expected",
-      "  1    the demo lost something, or a step failed; a bug was not reproduced; a history is not"
-          + " linearizable; the soak failed; a step of the bench did",
-      "  2    wrong usage; a history that cannot be read, or is not decided",
-      "  3    something that is needed is missing or did not come up",
-      "  130  Ctrl-C; 143 SIGTERM: everything that was started is stopped"
+      "  0    success",
+      "  1    the demo lost data or one of its steps failed; a bug was not reproduced; a history"
+          + " is not linearizable; the soak test or a benchmark step failed",
+      "  2    invalid usage; a history cannot be read, or its check is inconclusive",
+      "  3    a prerequisite is missing or did not start",
+      "  130  Ctrl-C (143 for SIGTERM); everything that was started is stopped"
     })
 public final class LabCommand {
 

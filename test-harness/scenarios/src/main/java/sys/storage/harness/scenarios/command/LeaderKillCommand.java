@@ -15,8 +15,8 @@ import sys.storage.harness.scenarios.laboratory.LaboratoryException;
     name = "leader-kill",
     mixinStandardHelpOptions = true,
     description =
-        "Kills the leader's process without warning (on a real cluster: deletes its pod without"
-            + " grace), and returns when another member leads in a later term.")
+        "Kills the leader's process without warning. On a real cluster, deletes its pod with no"
+            + " grace period. Returns once another member is the leader in a later term.")
 final class LeaderKillCommand implements Callable<Integer> {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -34,7 +34,7 @@ final class LeaderKillCommand implements Callable<Integer> {
         tools
             .members()
             .leader()
-            .orElseThrow(() -> new LaboratoryException("no member leads: there is none to kill"));
+            .orElseThrow(() -> new LaboratoryException("the cluster has no leader to kill"));
     long startNanos = System.nanoTime();
     tools.laboratory().kill(leader.pod());
     tools.journal().begun("kill -9 of the leader " + leader.name());
@@ -44,7 +44,7 @@ final class LeaderKillCommand implements Callable<Integer> {
           tools.members().leader().filter(now -> now.term() > leader.term());
       if (next.isPresent()) {
         tools.journal().allEnded();
-        return "killed %s, leader of term %d; %s leads in term %d after %d ms"
+        return "killed %s, leader of term %d; %s became leader in term %d after %d ms"
             .formatted(
                 leader.name(),
                 leader.term(),
@@ -55,7 +55,7 @@ final class LeaderKillCommand implements Callable<Integer> {
       pause();
     }
     throw new FaultFailed(
-        "killed %s, and no member leads in a later term than %d after %s"
+        "killed %s, but no leader of a term later than %d was elected within %s"
             .formatted(leader.name(), leader.term(), patience));
   }
 

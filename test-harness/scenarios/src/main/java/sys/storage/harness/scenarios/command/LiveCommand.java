@@ -33,9 +33,10 @@ import sys.storage.raftcluster.api.RaftCluster;
     name = "live",
     mixinStandardHelpOptions = true,
     description = {
-      "Opens the page \"What does joint consensus buy you?\" in the browser: two simulated clusters"
-          + " side by side, with and without it, which you scale, cut and heal. With --cluster a"
-          + " real one, which stays when the page ends.",
+      "Opens the page \"What does joint consensus buy you?\" in the browser. The page shows two"
+          + " simulated clusters side by side, one with joint consensus and one without. You can"
+          + " scale, partition and heal them. With --cluster, the page shows a real cluster,"
+          + " which keeps running after this command exits.",
       "Runs until Ctrl-C. Only this machine can open the page."
     })
 final class LiveCommand implements Callable<Integer> {
@@ -48,18 +49,18 @@ final class LiveCommand implements Callable<Integer> {
   @Option(
       names = "--port",
       paramLabel = "PORT",
-      description = "Port on 127.0.0.1. Default: any free one.")
+      description = "Port on 127.0.0.1. Default: any free port.")
   private int port;
 
-  @Option(names = "--no-browser", description = "Print the address alone.")
+  @Option(names = "--no-browser", description = "Only print the address; do not open a browser.")
   private boolean noBrowser;
 
   @Option(
       names = "--cluster",
       paramLabel = "embedded|current",
       description =
-          "Show a real cluster. embedded: on the local test cluster of bin/lab up, which is started if"
-              + " it does not run. current: in the current context of your kubeconfig.")
+          "Show a real cluster. embedded: use the local test cluster of bin/lab up, and start it"
+              + " if necessary. current: use the current context of your kubeconfig.")
   private Optional<Ground> ground = Optional.empty();
 
   @Option(
@@ -114,9 +115,10 @@ final class LiveCommand implements Callable<Integer> {
   private void create(Cluster cluster, Laboratory laboratory, Ground where, Terminal terminal) {
     if (where == Ground.CURRENT) {
       throw new LaboratoryException(
-          "there is no RaftCluster %s in namespace %s: name another with --name and --namespace, or"
+          ("there is no RaftCluster %s in namespace %s: select another with --name and"
+                      + " --namespace, or")
                   .formatted(name, namespace.value())
-              + " make one: kubectl apply -f "
+              + " create one: kubectl apply -f "
               + Place.EXAMPLE);
     }
     terminal.progress("creating a cluster of three …");
@@ -133,7 +135,7 @@ final class LiveCommand implements Callable<Integer> {
       if (!noBrowser) {
         open(server.address());
       }
-      terminal.line("Ctrl-C ends it");
+      terminal.line("press Ctrl-C to stop");
       new CountDownLatch(1).await();
     }
   }

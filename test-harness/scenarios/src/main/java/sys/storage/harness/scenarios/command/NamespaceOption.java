@@ -26,7 +26,8 @@ final class NamespaceOption {
     if (!NAME.matcher(name).matches()) {
       throw new ParameterException(
           spec.commandLine(),
-          "namespace '%s' is not 1 to 63 lower-case letters, digits and '-'".formatted(name));
+          "namespace '%s' must consist of 1 to 63 lower-case letters, digits and '-'"
+              .formatted(name));
     }
     value = name;
   }

@@ -11,19 +11,28 @@ import picocli.CommandLine.Parameters;
     name = "partition",
     mixinStandardHelpOptions = true,
     description = {
-      "Cuts all ways between two sides in both directions, and returns when a message sent each way"
-          + " is proved to be lost: bin/lab partition demo-0,demo-1 demo-2,demo-3.",
-      "Members on neither side keep all their ways. A second partition takes the place of the first"
-          + " at the members that it names."
+      "Blocks all traffic between two groups of members. Returns once a test message in each"
+          + " direction is confirmed lost. Example: bin/lab partition demo-0,demo-1"
+          + " demo-2,demo-3.",
+      "Members in neither group keep all their connections. A second partition replaces the first"
+          + " on the members that it names."
     })
 final class PartitionCommand implements Callable<Integer> {
 
   @Mixin private FaultOptions options = new FaultOptions();
 
-  @Parameters(index = "0", split = ",", paramLabel = "MEMBER", description = "One side.")
+  @Parameters(
+      index = "0",
+      split = ",",
+      paramLabel = "MEMBER",
+      description = "The members of one group, separated by commas.")
   private List<String> left = List.of();
 
-  @Parameters(index = "1", split = ",", paramLabel = "MEMBER", description = "The other side.")
+  @Parameters(
+      index = "1",
+      split = ",",
+      paramLabel = "MEMBER",
+      description = "The members of the other group.")
   private List<String> right = List.of();
 
   @Override

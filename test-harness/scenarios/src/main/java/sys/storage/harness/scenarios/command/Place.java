@@ -20,8 +20,9 @@ final class Place {
       names = "--home",
       paramLabel = "DIR",
       description =
-          "Where logs, pid files and data are kept (default, in the project: .lab, with"
-              + " --cluster=current .lab-current, for demo, bug and soak .lab-demo and so on).")
+          "Directory for logs, pid files and data. Default, in the project directory: .lab, or"
+              + " .lab-current with --cluster=current; demo, bug and soak use .lab-demo and so"
+              + " on.")
   Optional<Path> home = Optional.empty();
 
   @Option(
@@ -29,8 +30,8 @@ final class Place {
       paramLabel = "embedded|current",
       defaultValue = "embedded",
       description =
-          "embedded: the control plane of this project, as a process of this machine."
-              + " current: the current context of your kubeconfig. Default: ${DEFAULT-VALUE}.")
+          "embedded: the local test cluster, which runs as a process on this machine. current:"
+              + " the current context of your kubeconfig. Default: ${DEFAULT-VALUE}.")
   Ground ground = Ground.EMBEDDED;
 
   Laboratory laboratory() {
@@ -55,7 +56,8 @@ final class Place {
   void clear(Laboratory laboratory, Terminal terminal) throws IOException {
     if (home.isPresent() && laboratory.anythingRuns()) {
       throw new LaboratoryException(
-          "a laboratory runs in %s: stop it with bin/lab down --home, or choose another place"
+          ("a laboratory is already running in %s: stop it with bin/lab down --home, or choose"
+                  + " another directory")
               .formatted(laboratory.home().directory()));
     }
     laboratory.clear().ifPresent(terminal::line);

@@ -26,11 +26,13 @@ import sys.storage.harness.scenarios.terminal.Terminal;
     name = "soak",
     mixinStandardHelpOptions = true,
     description = {
-      "Creates a cluster in safe mode, lets clients put, get, delete and write on conditions, makes"
-          + " random faults of all kinds, and scales 3 -> 5 -> 3 all the while. Then everything is"
-          + " healed, and the linearizability checker says what the clients were told.",
-      "Succeeds when the history is linearizable, all members hold the same, watches have shown"
-          + " every change as etcd promises, and the run did what it has to: enough operations, and in five minutes every kind of fault."
+      "Creates a cluster in safe mode and runs clients that put, get, delete and write"
+          + " conditionally. Meanwhile it injects random faults of all kinds and keeps scaling 3"
+          + " -> 5 -> 3. At the end it removes all faults and checks the client history for"
+          + " linearizability.",
+      "Succeeds if the history is linearizable, all members have the same data, and watches"
+          + " delivered every change as etcd guarantees. The run must also complete enough"
+          + " operations and, if it lasts five minutes, inject every kind of fault."
     })
 final class SoakCommand implements Callable<Integer> {
 
@@ -46,28 +48,29 @@ final class SoakCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "5m",
       converter = FaultOptions.DurationConverter.class,
-      description = "How long, 10s to 1h. Default: ${DEFAULT-VALUE}.")
+      description = "Duration of the run, 10s to 1h. Default: ${DEFAULT-VALUE}.")
   private Duration duration = SoakOptions.FULL;
 
   @Option(
       names = "--seed",
       paramLabel = "NUMBER",
       description =
-          "Draws the same plan again: faults, their order, their length, and what is scaled when."
-              + " Without it any.")
+          "Seed of the plan. The same seed repeats the faults, their order and duration, and the"
+              + " scaling steps. Default: random.")
   private Optional<Long> seed = Optional.empty();
 
   @Option(
       names = "--clients",
       paramLabel = "COUNT",
       defaultValue = "16",
-      description = "1 to 256. Default: ${DEFAULT-VALUE}.")
+      description = "Number of clients, 1 to 256. Default: ${DEFAULT-VALUE}.")
   private int clients = 16;
 
   @Option(
       names = "--output",
       paramLabel = "DIR",
-      description = "Where the history and the page of a violation go (default: target/soak).")
+      description =
+          "Directory for the history and the report of a violation (default: target/soak).")
   private Optional<Path> output = Optional.empty();
 
   @Override
@@ -104,7 +107,8 @@ final class SoakCommand implements Callable<Integer> {
   private SoakOptions options() {
     if (place.ground == Ground.CURRENT) {
       throw wrong(
-          "--cluster=current: soak kills and stops processes of this machine, embedded only");
+          "--cluster=current is not supported: soak kills and pauses local processes, so it needs"
+              + " --cluster=embedded");
     }
     if (duration.compareTo(SHORTEST) < 0) {
       throw wrong("--duration %d ms is outside 10s..1h".formatted(duration.toMillis()));

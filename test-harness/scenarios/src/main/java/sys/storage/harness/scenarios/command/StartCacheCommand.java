@@ -15,17 +15,20 @@ import sys.storage.harness.scenarios.terminal.Terminal;
     hidden = true,
     mixinStandardHelpOptions = true,
     description =
-        "Makes the cache with which nodes start faster. make build and make docker-build call it.")
+        "Creates the cache that lets members start faster. make build and make docker-build run"
+            + " this command.")
 final class StartCacheCommand implements Callable<Integer> {
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "The cache to write.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "The cache file to write.")
   private Path file = Path.of("");
 
   @Parameters(
       index = "1..*",
       arity = "0..*",
       paramLabel = "WORD",
-      description = "What starts a node that is to use it, behind --. Default: bin/raft-node.")
+      description =
+          "Command that starts a member which will use the cache, given after --. Default:"
+              + " bin/raft-node.")
   private List<String> node = List.of(Place.root().resolve("bin/raft-node").toString());
 
   @Override

@@ -22,8 +22,8 @@ import sys.storage.harness.scenarios.terminal.Terminal;
     name = "status",
     mixinStandardHelpOptions = true,
     description =
-        "A table of the members of a cluster, redrawn until Ctrl-C on a terminal, printed once"
-            + " elsewhere.")
+        "Shows a table of a cluster's members. On a terminal, the table refreshes until Ctrl-C."
+            + " Otherwise it is printed once.")
 final class StatusCommand implements Callable<Integer> {
 
   private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -39,7 +39,7 @@ final class StatusCommand implements Callable<Integer> {
 
   @Mixin private NamespaceOption namespace = new NamespaceOption();
 
-  @Option(names = "--once", description = "Print once, also on a terminal.")
+  @Option(names = "--once", description = "Print the table once, even on a terminal.")
   private boolean once;
 
   @Override
@@ -69,11 +69,14 @@ final class StatusCommand implements Callable<Integer> {
 
   private static String nothingRuns(Laboratory laboratory) {
     if (laboratory.lostKubeconfig()) {
-      return "the control plane in %s runs, and its kubeconfig is not there: wait if it is just starting, or else bin/lab up starts a new one, without the old clusters"
+      return ("the control plane in %s is running, but its kubeconfig is missing: wait if it is"
+              + " still starting; otherwise bin/lab up starts a new one, without the old"
+              + " clusters")
           .formatted(laboratory.home().directory());
     }
     return laboratory.wasKilled()
-        ? "the control plane in %s has ended, and its clusters with it: bin/lab up starts a new one"
+        ? ("the control plane in %s has exited, and its clusters have stopped: bin/lab up starts"
+                + " a new one")
             .formatted(laboratory.home().directory())
         : "nothing is running in %s: start it with bin/lab up"
             .formatted(laboratory.home().directory());
@@ -101,7 +104,8 @@ final class StatusCommand implements Callable<Integer> {
       lines.add(
           terminal.paint(
               Ink.BAD,
-              "the operator has ended, nothing is scaled or repaired (%s): bin/lab up starts it again"
+              ("the operator has exited, so nothing is scaled or repaired (%s): bin/lab up starts"
+                      + " it again")
                   .formatted(laboratory.operatorLog())));
     }
     return lines;

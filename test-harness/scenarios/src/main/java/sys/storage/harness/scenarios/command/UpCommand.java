@@ -15,10 +15,10 @@ import sys.storage.harness.scenarios.terminal.Terminal;
     name = "up",
     mixinStandardHelpOptions = true,
     description = {
-      "Starts the embedded control plane and the operator in the background, installs the"
-          + " RaftCluster resource, and prints the KUBECONFIG to use. Its nodes take the faults of"
-          + " bin/lab partition and the like.",
-      "The operator is not started again when it ends: run up once more."
+      "Starts the local test cluster and the operator in the background, installs the RaftCluster"
+          + " CRD, and prints the KUBECONFIG to use. Members on this cluster accept injected"
+          + " faults, such as bin/lab partition.",
+      "The operator is not restarted automatically: if it exits, run bin/lab up again."
     })
 final class UpCommand implements Callable<Integer> {
 
@@ -44,7 +44,7 @@ final class UpCommand implements Callable<Integer> {
     laboratory.clearKilled().ifPresent(terminal::line);
     if (laboratory.lostOperator()) {
       terminal.line(
-          "the operator had ended (%s): starting it again".formatted(laboratory.operatorLog()));
+          "the operator had exited (%s): starting it again".formatted(laboratory.operatorLog()));
     }
     // A control plane that runs already, with somebody's clusters, stays whatever happens here.
     try (Interruption _ = Interruption.during(terminal, laboratory::abandon)) {
@@ -62,7 +62,7 @@ final class UpCommand implements Callable<Integer> {
   private void nextSteps(Laboratory laboratory, Terminal terminal) {
     laboratory
         .missingImage(laboratory.read(Place.EXAMPLE).getSpec().image())
-        .ifPresent(why -> terminal.line(terminal.paint(Ink.WARN, "but: " + why)));
+        .ifPresent(why -> terminal.line(terminal.paint(Ink.WARN, "warning: " + why)));
     terminal.line();
     String there =
         switch (place.ground) {
@@ -73,14 +73,14 @@ final class UpCommand implements Callable<Integer> {
       command(
           terminal, "export KUBECONFIG=" + quoted(laboratory.home().kubeconfig().toString()), "");
     }
-    command(terminal, "kubectl apply -f " + Place.EXAMPLE, "a cluster of three");
+    command(terminal, "kubectl apply -f " + Place.EXAMPLE, "create a cluster of three");
     command(terminal, "kubectl wait --for=condition=Ready raftcluster/demo --timeout=5m", "");
     command(
         terminal,
         "kubectl patch raftcluster demo --type=merge -p '{\"spec\":{\"replicas\":5}}'",
         "scale it");
     command(terminal, "kubectl get raftcluster demo -w", "watch the steps");
-    command(terminal, "bin/lab status" + there, "the members, live");
+    command(terminal, "bin/lab status" + there, "watch the members");
     command(terminal, "bin/lab down" + there, "stop and remove everything");
   }
 

@@ -110,7 +110,7 @@ final class InterruptionTest {
     LabProcess.signal(pid("control-plane"), "KILL");
     Said status = LabProcess.run(home, "status");
     assertThat(status.exitCode()).isEqualTo(3);
-    assertThat(status.output()).contains("has ended").contains("bin/lab up");
+    assertThat(status.output()).contains("has exited").contains("bin/lab up");
     assertThat(nodeRuns()).isTrue();
 
     Said up = LabProcess.run(home, "up");
@@ -132,7 +132,7 @@ final class InterruptionTest {
     LabProcess.signal(pid("operator"), "KILL");
     Said up = LabProcess.run(home, "up");
     assertThat(up.exitCode()).as(up.output()).isZero();
-    assertThat(up.output()).contains("the operator had ended");
+    assertThat(up.output()).contains("the operator had exited");
     assertThat(pid("control-plane")).isEqualTo(controlPlane);
     assertThat(LabProcess.run(home, "up").output()).contains("already running");
   }
@@ -145,7 +145,7 @@ final class InterruptionTest {
     Files.delete(home.resolve("operator.pid"));
     assertThat(LabProcess.run(home, "up").output()).contains("already running");
     Files.delete(home.resolve("kubernetes/kubeconfig"));
-    assertThat(LabProcess.run(home, "status").output()).contains("its kubeconfig is not there");
+    assertThat(LabProcess.run(home, "status").output()).contains("its kubeconfig is missing");
     assertThat(LabProcess.run(home, "down").exitCode()).isZero();
     assertThat(LabProcess.mentioning(home)).isEmpty();
   }
@@ -158,7 +158,7 @@ final class InterruptionTest {
     FileTree.delete(home);
     Said down = LabProcess.run(home, "down");
     assertThat(down.exitCode()).as(down.output()).isZero();
-    assertThat(down.output()).contains("was removed before");
+    assertThat(down.output()).contains("had already been removed");
     assertThat(LabProcess.mentioning(home)).isEmpty();
   }
 
@@ -168,7 +168,7 @@ final class InterruptionTest {
     assertThat(LabProcess.run(home, "up").exitCode()).isZero();
     Said demo = LabProcess.run(home, "demo");
     assertThat(demo.exitCode()).as(demo.output()).isEqualTo(3);
-    assertThat(demo.output()).contains("a laboratory runs in " + home);
+    assertThat(demo.output()).contains("a laboratory is already running in " + home);
     assertThat(LabProcess.run(home, "up").output()).contains("already running");
   }
 

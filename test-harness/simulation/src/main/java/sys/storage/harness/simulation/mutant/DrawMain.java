@@ -15,16 +15,16 @@ import sys.storage.harness.mutation.Mutant;
 @Command(
     name = "draw-mutant",
     mixinStandardHelpOptions = true,
-    description = "Breaks the protocol in one way, and draws the smallest run that notices it.")
+    description = "Breaks the protocol in one way, and draws the smallest run that detects it.")
 public final class DrawMain implements Callable<Integer> {
 
   @Parameters(description = "the mutant's name, or a part of it")
   private String name = "";
 
-  @Option(names = "--seeds", description = "at most (default: ${DEFAULT-VALUE})")
+  @Option(names = "--seeds", description = "maximum number of seeds (default: ${DEFAULT-VALUE})")
   private long seeds = 300;
 
-  @Option(names = "--svg", description = "where the picture goes (default: ${DEFAULT-VALUE})")
+  @Option(names = "--svg", description = "file for the picture (default: ${DEFAULT-VALUE})")
   private Path svg = Path.of("target", "simulation", "mutant.svg");
 
   public static void main(String[] arguments) {

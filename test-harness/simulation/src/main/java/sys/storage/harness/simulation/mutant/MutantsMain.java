@@ -24,29 +24,36 @@ import sys.storage.harness.mutation.Mutant;
     name = "mutants",
     mixinStandardHelpOptions = true,
     description =
-        "Breaks the protocol in many ways, one at a time; the simulator must notice each.")
+        "Breaks the protocol in many ways, one at a time; the simulator must detect each.")
 public final class MutantsMain implements Callable<Integer> {
 
   private static final double SECOND = 1e9;
 
   private final PrintStream out = System.out;
 
-  @Option(names = "--seeds", description = "for each mutant (default: ${DEFAULT-VALUE})")
+  @Option(names = "--seeds", description = "number of seeds per mutant (default: ${DEFAULT-VALUE})")
   private long seeds = 300;
 
-  @Option(names = "--only", split = ",", description = "mutants whose name contains one of these")
+  @Option(
+      names = "--only",
+      split = ",",
+      description = "run only the mutants whose name contains one of these strings")
   private List<String> only = List.of("");
 
-  @Option(names = "--open", description = "those that survive the seeds, instead of the others")
+  @Option(
+      names = "--open",
+      description = "run only the mutants that are known to survive the seeds")
   private boolean open;
 
-  @Option(names = "--explain", description = "say what was noticed, and why the rule exists")
+  @Option(names = "--explain", description = "show what was detected, and why the rule exists")
   private boolean explain;
 
-  @Option(names = "--json", description = "where the table goes (default: ${DEFAULT-VALUE})")
+  @Option(names = "--json", description = "file for the result table (default: ${DEFAULT-VALUE})")
   private Path json = Path.of("target", "mutants.json");
 
-  @Option(names = "--threads", description = "mutants at a time (default: one for each core)")
+  @Option(
+      names = "--threads",
+      description = "number of mutants run in parallel (default: one per core)")
   private int threads = Runtime.getRuntime().availableProcessors();
 
   public static void main(String[] arguments) {

@@ -21,7 +21,7 @@ public final class ScenarioMain implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final int UNREADABLE = 2;
 
-  @Parameters(paramLabel = "FILE", description = "the scenario")
+  @Parameters(paramLabel = "FILE", description = "the scenario file")
   private Path file = Path.of("");
 
   private final PrintStream out = System.out;
