@@ -82,9 +82,9 @@ class DrillsTest {
   @Test
   void aDamagedBackupIsToldAndTheNextOneTriedAtOnce() throws IOException {
     begin("first");
-    world.podFinds(DEMO, false, "part 1 has another checksum");
+    world.podFinds(DEMO, false, "the checksum of part 1 has changed");
     world.pass(DEMO);
-    assertCondition("False", "BackupDamaged", "part 1 has another checksum");
+    assertCondition("False", "BackupDamaged", "the checksum of part 1 has changed");
     assertThat(world.verifiedBackup("first").map(Condition::getStatus)).contains("False");
     assertThat(world.events).extracting(Notice::severity).contains(Notice.Severity.WARNING);
     world.pass(DEMO);
@@ -134,7 +134,7 @@ class DrillsTest {
 
     world.later(Duration.ofDays(1));
     world.pass(DEMO);
-    world.podFinds(DEMO, false, "part 1 has another checksum");
+    world.podFinds(DEMO, false, "the checksum of part 1 has changed");
     world.pass(DEMO);
     world.pass(DEMO);
     assertThat(world.figures).containsEntry("demo VERIFIED", 0L);

@@ -119,7 +119,7 @@ class BackupTest {
       try (TestNode blank =
           TestNode.start(
               "n9", directory.resolve("new"), TestNode.options(), new TestNode.Addresses())) {
-        assertThat(send(1, blank, name)).contains("is damaged: part 1 has another checksum");
+        assertThat(send(1, blank, name)).contains("is damaged: the checksum of part 1 has changed");
         assertThat(send(1, blank, "demo-11111111/tuesday"))
             .contains("there is no backup demo-11111111/tuesday");
         assertThat(status(blank).clusterId()).isEqualTo(Optional.empty());

@@ -54,19 +54,19 @@ class TryBackupTest {
       JsonNode good = tried(0, second);
       assertThat(good.path("good").asBoolean()).isTrue();
       assertThat(good.path("text").asText())
-          .contains("with 2 keys, all as it was recorded when the backup was made");
+          .contains("with 2 keys, matching what was recorded when the backup was taken");
 
       ObjectNode other = manifest(second);
       other.set("stateHash", manifest(first).path("stateHash"));
       Files.write(file(second, ".json"), Json.MAPPER.writeValueAsBytes(other));
       JsonNode mixed = tried(1, second);
       assertThat(mixed.path("good").asBoolean(true)).isFalse();
-      assertThat(mixed.path("text").asText()).contains("holds other keys, leases or users");
+      assertThat(mixed.path("text").asText()).contains("does not match the keys, leases or users");
 
       other.remove("stateHash"); // As earlier releases wrote it.
       Files.write(file(second, ".json"), Json.MAPPER.writeValueAsBytes(other));
       assertThat(tried(0, second).path("text").asText())
-          .contains("the checksums are right, and nothing more was recorded");
+          .contains("the checksums are correct, and the backup has no other recorded data");
     }
   }
 
@@ -78,7 +78,8 @@ class TryBackupTest {
       byte[] bytes = Files.readAllBytes(state);
       bytes[bytes.length / 3] ^= 1;
       Files.write(state, bytes);
-      assertThat(tried(1, name).path("text").asText()).contains("part 1 has another checksum");
+      assertThat(tried(1, name).path("text").asText())
+          .contains("the checksum of part 1 has changed");
 
       Files.delete(state);
       assertThat(tried(1, name).path("text").asText()).contains("there is no backup " + name);

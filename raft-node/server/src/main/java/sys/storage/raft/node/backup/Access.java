@@ -15,7 +15,8 @@ final class Access {
       names = "--admin-secrets",
       paramLabel = "FILE",
       defaultValue = "${env:RAFT_ADMIN_SECRETS:-}",
-      description = "Secrets of the members' admin API, one a line. RAFT_ADMIN_SECRETS.")
+      description =
+          "Secrets for the members' admin API, one per line. Environment variable: RAFT_ADMIN_SECRETS.")
   private String secrets = "";
 
   @Option(
@@ -23,7 +24,7 @@ final class Access {
       paramLabel = "DIR",
       defaultValue = "${env:RAFT_TLS_DIR:-}",
       description =
-          "tls.crt, tls.key and ca.crt of the members, where they speak TLS. RAFT_TLS_DIR.")
+          "Directory with the members' tls.crt, tls.key and ca.crt, if they use TLS. Environment variable: RAFT_TLS_DIR.")
   private String tls = "";
 
   MemberCalls open() throws IOException {

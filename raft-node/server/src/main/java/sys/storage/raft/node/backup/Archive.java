@@ -148,7 +148,7 @@ final class Archive {
       return true;
     }
     if (!page.confirmed()) {
-      throw new IOException(source.member() + " reaches no leader, or lags behind the leader");
+      throw new IOException(source.member() + " cannot reach a leader, or lags behind the leader");
     }
     sources.succeeded();
     readUntil = asked;
@@ -164,7 +164,7 @@ final class Archive {
     position =
         backup.isPresent()
             ? archived.orElse(backup.getAsLong())
-            : makeBackup(id, "the store has none");
+            : makeBackup(id, "the backup store has no backup yet");
     clusterId = Optional.of(id);
     log.info("archiving the log from entry {}", position + 1);
   }
@@ -180,7 +180,7 @@ final class Archive {
 
   /** Returns the index of the last entry in the new backup. */
   private long makeBackup(UUID id, String why) throws IOException, InterruptedException {
-    log.info("a backup is made: {}", why);
+    log.info("taking a backup because {}", why);
     Manifest made =
         new Backup(calls, store, clock)
             .make(

@@ -23,10 +23,10 @@ import sys.storage.raft.node.backup.store.BackupStore;
     name = "archive",
     mixinStandardHelpOptions = true,
     description = {
-      "Writes the committed log of a running cluster into a directory or a bucket, some seconds"
-          + " behind the cluster, until it is stopped.",
-      "With a backup and this log, raft-node send-backup --time and read-backup --time go back to any"
-          + " moment. The operator calls this for spec.backup.archive."
+      "Continuously copies the committed log of a running cluster to a directory or a bucket."
+          + " The archive lags a few seconds behind the cluster. The command runs until it is stopped.",
+      "With a backup and this log, raft-node send-backup --time and read-backup --time can recover any"
+          + " point in time. The operator runs this command for spec.backup.archive."
     },
     sortOptions = false)
 final class ArchiveCommand implements Callable<Integer> {
@@ -53,21 +53,21 @@ final class ArchiveCommand implements Callable<Integer> {
       names = "--member",
       paramLabel = "URL",
       required = true,
-      description = "Admin API of a member, http://host:9090; once for each member.")
+      description = "Admin API URL of a member, such as http://host:9090. Repeat for each member.")
   private List<URI> members;
 
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
       required = true,
-      description = "Name of the cluster: its folders begin with it.")
+      description = "Name of the cluster, used as the prefix of its folder names.")
   private String cluster;
 
   @Option(
       names = "--interval",
       paramLabel = "SECONDS",
       defaultValue = "3",
-      description = "Time between two files of the log. Default: ${DEFAULT-VALUE}")
+      description = "Interval between archived log files. Default: ${DEFAULT-VALUE}")
   private int interval;
 
   private final CountDownLatch asked = new CountDownLatch(1);
@@ -104,7 +104,7 @@ final class ArchiveCommand implements Callable<Integer> {
           pauseMillis = archive.work() ? 0 : LOOK_AGAIN_MILLIS;
           workedNanos = System.nanoTime();
         } catch (IOException e) {
-          log.warn("the archive ends at entry {} for now: {}", archive.position(), e.getMessage());
+          log.warn("archiving is stalled after entry {}: {}", archive.position(), e.getMessage());
           if (System.nanoTime() - workedNanos > LONGEST_TROUBLE_NANOS) {
             throw e;
           }

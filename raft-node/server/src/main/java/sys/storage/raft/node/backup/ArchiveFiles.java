@@ -71,7 +71,7 @@ final class ArchiveFiles {
       }
       deleteSurplus();
     } catch (IOException e) {
-      log.warn("old files of the archive stay for now: {}", e.getMessage());
+      log.warn("cannot delete old archive files yet: {}", e.getMessage());
     } finally {
       small.clear();
     }

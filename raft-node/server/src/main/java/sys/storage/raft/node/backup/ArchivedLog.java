@@ -100,23 +100,24 @@ record ArchivedLog(String name, long first, long last) {
   }
 
   private byte[] bytes(BackupStore store) throws IOException {
-    long size = store.size(name).orElseThrow(() -> new IOException(name + " is gone"));
+    long size = store.size(name).orElseThrow(() -> new IOException(name + " no longer exists"));
     byte[] bytes = store.read(name, 0, Math.toIntExact(size));
     int covered = bytes.length - HASH_BYTES;
     if (covered < HEADER_BYTES || ByteBuffer.wrap(bytes).getLong() != MAGIC) {
-      throw new UnusableBackupException(name + " is no part of an archived log");
+      throw new UnusableBackupException(name + " is not an archived log file");
     }
     int version = ByteBuffer.wrap(bytes).getInt(Long.BYTES);
     if (version > VERSION) {
       throw new IOException(
-          "%s has version %d, this program reads up to %d: use a newer one"
+          "%s has version %d, but this program reads only up to %d: use a newer release"
               .formatted(name, version, VERSION));
     }
     MessageDigest hash = SavedSnapshot.newHash();
     hash.update(bytes, 0, covered);
     if (!Arrays.equals(hash.digest(), Arrays.copyOfRange(bytes, covered, bytes.length))) {
       throw new UnusableBackupException(
-          "%s is damaged: its checksum is wrong. Restore to a moment before it".formatted(name));
+          "%s is damaged: its checksum is wrong. Restore to a point in time before this file"
+              .formatted(name));
     }
     return bytes;
   }

@@ -52,7 +52,7 @@ final class Backup {
   /**
    * @param members {@code http://host:port} of their admin APIs
    * @return what stands beside the backup
-   * @throws IOException when no member gives its state, or the store does not take it
+   * @throws IOException when no member provides a snapshot, or the store does not take it
    */
   Manifest make(Order order, List<URI> members, Pace pace)
       throws IOException, InterruptedException {
@@ -64,7 +64,7 @@ final class Backup {
         return before.get();
       }
       throw new IOException(
-          "%s is in %s already, taken at %s: choose another name"
+          "%s already exists in %s, taken at %s: choose another name"
               .formatted(name, store.describe(), before.get().takenAt()));
     }
     Manifest made = copy(order, name, source, pace);
@@ -144,13 +144,13 @@ final class Backup {
       } catch (MemberCalls.Refused e) {
         problems.add(
             e.isUnknownCall()
-                ? candidate.member + " is of a release without backups"
+                ? candidate.member + " runs a release that does not support backups"
                 : String.valueOf(e.getMessage()));
       } catch (IOException e) {
         problems.add(String.valueOf(e.getMessage()));
       }
-      log.info("another member is asked: {}", problems.getLast());
+      log.info("trying another member: {}", problems.getLast());
     }
-    throw new IOException("no member gives its state: " + String.join("; ", problems));
+    throw new IOException("no member provided a snapshot: " + String.join("; ", problems));
   }
 }

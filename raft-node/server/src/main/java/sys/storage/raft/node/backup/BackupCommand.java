@@ -20,9 +20,9 @@ import sys.storage.raft.node.backup.store.BackupStore;
     name = "backup",
     mixinStandardHelpOptions = true,
     description = {
-      "Takes a backup of a running cluster and puts it into a directory or a bucket.",
-      "A follower gives it, and clients notice nothing. Its file is what etcdctl snapshot save would"
-          + " have written; raft-node restore takes it as well."
+      "Takes a backup of a running cluster and stores it in a directory or a bucket.",
+      "The backup is read from a follower, so clients are not affected. The file is the same as etcdctl snapshot save would"
+          + " write. raft-node restore also accepts it."
     },
     sortOptions = false)
 final class BackupCommand implements Callable<Integer> {
@@ -42,46 +42,48 @@ final class BackupCommand implements Callable<Integer> {
       names = "--member",
       paramLabel = "URL",
       required = true,
-      description = "Admin API of a member, http://host:9090; once for each member.")
+      description = "Admin API URL of a member, such as http://host:9090. Repeat for each member.")
   private List<URI> members;
 
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
       required = true,
-      description = "Name of the cluster: its folder begins with it.")
+      description = "Name of the cluster, used as the prefix of its folder name.")
   private String cluster;
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
       required = true,
-      description = "Name of the backup, which must be new.")
+      description = "Name of the backup. It must not exist yet.")
   private String name;
 
   @Option(
       names = "--order",
       paramLabel = "ID",
-      description = "Identity of this order: repeated, it makes no second backup.")
+      description =
+          "Idempotency key. Repeating the command with the same ID does not take a second backup.")
   private String order;
 
   @Option(
       names = "--scheduled",
-      description = "The backup may be deleted when neither of the next two keeps it.")
+      description =
+          "Marks the backup as scheduled. It may be deleted once neither --keep-last nor --keep-days retains it.")
   private boolean scheduled;
 
   @Option(
       names = "--keep-last",
       paramLabel = "NUMBER",
       defaultValue = "0",
-      description = "Keeps so many scheduled backups of this cluster.")
+      description = "Number of scheduled backups of this cluster to keep.")
   private int keepLast;
 
   @Option(
       names = "--keep-days",
       paramLabel = "NUMBER",
       defaultValue = "0",
-      description = "Keeps scheduled backups for so long. The newest one is always kept.")
+      description = "Number of days to keep scheduled backups. The newest one is always kept.")
   private int keepDays;
 
   @Option(
@@ -89,7 +91,7 @@ final class BackupCommand implements Callable<Integer> {
       paramLabel = "MIB",
       defaultValue = "64",
       description =
-          "Mebibytes a second that are read at most; 0: no limit. Default: ${DEFAULT-VALUE}")
+          "Maximum read rate in MiB per second, or 0 for no limit. Default: ${DEFAULT-VALUE}")
   private int rate;
 
   /** Made by picocli, which sets the fields. */
@@ -151,7 +153,7 @@ final class BackupCommand implements Callable<Integer> {
     try {
       return scheduled ? new Retention(keepLast, keepDays).apply(store, made) : List.of();
     } catch (IOException e) {
-      log.warn("older backups are kept: {}", e.getMessage());
+      log.warn("cannot delete older backups: {}", e.getMessage());
       return List.of();
     }
   }

@@ -20,13 +20,13 @@ final class Destination {
       required = true,
       description =
           "Where backups are kept: a directory, or s3://BUCKET/PREFIX. Credentials for a bucket are"
-              + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the identity of the pod.")
+              + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the pod's workload identity.")
   private String store = "";
 
   @Option(
       names = "--s3-endpoint",
       paramLabel = "URL",
-      description = "Address of an S3-compatible store that is not AWS's own.")
+      description = "URL of an S3-compatible store other than AWS S3.")
   private Optional<URI> endpoint = Optional.empty();
 
   @Option(

@@ -83,7 +83,8 @@ record Manifest(
     }
     if (size.getAsLong() > MAX_BYTES) {
       throw new IOException(
-          "%s has %d bytes: it is none of ours".formatted(file, size.getAsLong()));
+          "%s has %d bytes, which is too large for a backup manifest"
+              .formatted(file, size.getAsLong()));
     }
     Manifest found;
     try {
@@ -94,7 +95,7 @@ record Manifest(
     }
     if (found.format > FORMAT) {
       throw new IOException(
-          "%s has format %d, this program reads up to %d: use a newer one"
+          "%s has format %d, but this program reads only up to %d: use a newer release"
               .formatted(file, found.format, FORMAT));
     }
     return Optional.of(found);

@@ -182,7 +182,8 @@ final class MemberCalls implements AutoCloseable {
       why = new String(answer.getContent(), UTF_8);
     }
     return new Refused(
-        answer.getStatus(), "%s says %d: %s".formatted(member, answer.getStatus(), why.strip()));
+        answer.getStatus(),
+        "%s responded with %d: %s".formatted(member, answer.getStatus(), why.strip()));
   }
 
   @Override

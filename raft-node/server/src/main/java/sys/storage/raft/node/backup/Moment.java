@@ -13,7 +13,7 @@ final class Moment {
   @Option(
       names = "--revision",
       paramLabel = "NUMBER",
-      description = "The state as this revision left it, by the archived log.")
+      description = "Recovers the state as of this revision from the archived log.")
   private Optional<Long> revision = Optional.empty();
 
   @Option(
@@ -21,8 +21,8 @@ final class Moment {
       paramLabel = "TIME",
       converter = TimeConverter.class,
       description =
-          "The state at this time, such as 2026-12-23T10:15:00Z, by the archived log. A time behind"
-              + " its end stands for the end.")
+          "Recovers the state at this time, such as 2026-12-23T10:15:00Z, from the archived log. A time after"
+              + " the end of the log selects the end of the log.")
   private Optional<Instant> time = Optional.empty();
 
   /** Made by picocli, which sets the fields. */

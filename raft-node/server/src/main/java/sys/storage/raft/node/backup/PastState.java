@@ -74,7 +74,7 @@ final class PastState implements AutoCloseable {
         .orElseThrow(
             () ->
                 new UnusableBackupException(
-                    "no backup in %s of %s is as old as %s"
+                    "no backup in %s of %s was taken at or before %s"
                         .formatted(folder, store.describe(), moment)));
   }
 
@@ -124,7 +124,7 @@ final class PastState implements AutoCloseable {
   }
 
   private String when() {
-    return reached.map(time -> ", of " + time).orElse("");
+    return reached.map(time -> " at " + time).orElse("");
   }
 
   private boolean execute(Entry entry, Instant committed, Moment moment) throws IOException {

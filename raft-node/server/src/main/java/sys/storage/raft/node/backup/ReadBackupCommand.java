@@ -20,10 +20,10 @@ import sys.storage.raft.node.state.command.KeyValue;
     name = "read-backup",
     mixinStandardHelpOptions = true,
     description = {
-      "Prints the value that a key had at a moment of the past: that of a backup, or with --time or"
-          + " --revision any other that the archived log reaches.",
-      "It needs as much memory as a member of the cluster, and ends with 3 when there was no such"
-          + " key."
+      "Prints the value that a key had when a backup was taken. With --time or"
+          + " --revision, prints its value at any other point that the archived log covers.",
+      "The command needs as much memory as a member of the cluster. It exits with 3 if the key did not"
+          + " exist."
     },
     sortOptions = false)
 final class ReadBackupCommand implements Callable<Integer> {
@@ -40,17 +40,18 @@ final class ReadBackupCommand implements Callable<Integer> {
       paramLabel = "NAME",
       required = true,
       description =
-          "Name of a backup, with its folder. With --time or --revision the folder is enough.")
+          "Name of a backup, including its folder. With --time or --revision, the folder is enough.")
   private String backup;
 
   @Option(
       names = "--work-dir",
       paramLabel = "DIR",
       defaultValue = "${sys:java.io.tmpdir}",
-      description = "Has room for a backup. Default: ${DEFAULT-VALUE}")
+      description =
+          "Working directory with enough free space for a backup. Default: ${DEFAULT-VALUE}")
   private Path directory;
 
-  @Parameters(paramLabel = "KEY", description = "The key.")
+  @Parameters(paramLabel = "KEY", description = "The key to read.")
   private String key;
 
   /** Made by picocli, which sets the fields. */

@@ -23,7 +23,7 @@ final class Report {
       names = "--report",
       paramLabel = "FILE",
       description =
-          "Writes what came of it there as well: JSON, or one line that says what failed.")
+          "Also writes the result to this file: JSON on success, or a one-line error message.")
   private Optional<Path> file = Optional.empty();
 
   void done(PrintWriter out, Object result, String text) throws IOException {
@@ -40,7 +40,7 @@ final class Report {
     try {
       write(text.getBytes(UTF_8));
     } catch (IOException e) {
-      err.println("nor can this be reported: " + DiskTrouble.of(e));
+      err.println("cannot write the error to the report file: " + DiskTrouble.of(e));
     }
   }
 

@@ -86,7 +86,8 @@ final class SavedStream extends InputStream {
     try {
       byte[] next = calls.get(member, "/admin/backup/%d/%d".formatted(offer.index(), fetched));
       if (next.length == 0) {
-        throw new IOException("%s ended before its snapshot did".formatted(member));
+        throw new IOException(
+            "%s closed the stream before the snapshot was complete".formatted(member));
       }
       pace.passed(next.length);
       return next;

@@ -20,9 +20,9 @@ import sys.storage.raft.node.backup.store.BackupStore;
     name = "send-backup",
     mixinStandardHelpOptions = true,
     description = {
-      "Brings a backup to a running node that is blank. The node starts again, as the only voter of a"
+      "Sends a backup to a running blank member. The member restarts as the only voter of a"
           + " new cluster with all keys of the backup.",
-      "The operator calls this for spec.restoreFrom. By hand, raft-node restore is simpler."
+      "The operator runs this command for spec.restoreFrom. For a manual restore, raft-node restore is simpler."
     },
     sortOptions = false)
 final class SendBackupCommand implements Callable<Integer> {
@@ -39,42 +39,43 @@ final class SendBackupCommand implements Callable<Integer> {
       names = "--backup",
       paramLabel = "NAME",
       required = true,
-      description = "Name of the backup in the store, with its folder.")
+      description = "Name of the backup in the store, including its folder.")
   private String backup;
 
   @Option(
       names = "--member",
       paramLabel = "URL",
       required = true,
-      description = "Admin API of the node, http://host:9090.")
+      description = "Admin API URL of the member, such as http://host:9090.")
   private URI member;
 
   @Option(
       names = "--member-name",
       paramLabel = "NAME",
       required = true,
-      description = "Name of the node.")
+      description = "Name of the member.")
   private String name;
 
   @Option(
       names = "--incarnation",
       paramLabel = "UUID",
       required = true,
-      description = "Identity of its disk: /admin/status tells it. Another disk is left alone.")
+      description =
+          "Incarnation of the member, as shown by /admin/status. A member with another incarnation is not changed.")
   private UUID incarnation;
 
   @Option(
       names = "--cluster-id",
       paramLabel = "UUID",
       required = true,
-      description = "Identity of the new cluster, which no other has had.")
+      description = "ID of the new cluster. It must never have been used before.")
   private UUID clusterId;
 
   @Option(
       names = "--operator-epoch",
       paramLabel = "NUMBER",
       defaultValue = "0",
-      description = "Of the operator that asks for it.")
+      description = "Epoch of the operator that requests the restore.")
   private long operatorEpoch;
 
   @Option(
@@ -82,7 +83,7 @@ final class SendBackupCommand implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "${sys:java.io.tmpdir}",
       description =
-          "Has room for the state twice, where --time or --revision is given. Default:"
+          "Working directory for --time and --revision. It needs free space for twice the size of the state. Default:"
               + " ${DEFAULT-VALUE}")
   private Path directory;
 

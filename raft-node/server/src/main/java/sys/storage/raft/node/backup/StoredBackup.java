@@ -37,12 +37,13 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
     }
     if (manifest.isPresent() && manifest.get().sizeBytes() != size.getAsLong()) {
       throw new UnusableBackupException(
-          "%s has %d bytes, and had %d when it was made: it is damaged"
+          "%s has %d bytes, but had %d when it was created: it is damaged"
               .formatted(file, size.getAsLong(), manifest.get().sizeBytes()));
     }
     if (manifest.isPresent() && !manifest.get().hasAllParts()) {
       throw new UnusableBackupException(
-          "%s is damaged: it tells of other parts than there are".formatted(Manifest.file(name)));
+          "%s is damaged: its list of parts does not match the backup"
+              .formatted(Manifest.file(name)));
     }
     return new StoredBackup(store, file, size.getAsLong(), manifest);
   }
@@ -58,7 +59,7 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
     for (long at = 0; at < sizeBytes; number++) {
       byte[] part = store.read(file, at, (int) Math.min(partBytes, sizeBytes - at));
       if (part.length == 0) {
-        throw new IOException(file + " became shorter while it was read");
+        throw new IOException(file + " was truncated while it was being read");
       }
       if (manifest.isPresent()) {
         check(manifest.get(), number, part);
@@ -71,7 +72,7 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
   private static void check(Manifest manifest, int number, byte[] part) throws IOException {
     if (!manifest.parts().get(number).equals(Backup.sha256(part))) {
       throw new UnusableBackupException(
-          "%s is damaged: part %d has another checksum than when it was made; restore another backup"
+          "%s is damaged: the checksum of part %d has changed since the backup was taken; restore another backup"
               .formatted(manifest.name(), number + 1));
     }
   }

@@ -68,7 +68,7 @@ final class Trial {
       try {
         clear();
       } catch (IOException e) {
-        log.warn("{} stays: {}", directory, e.toString());
+        log.warn("cannot delete {}: {}", directory, e.toString());
       }
     }
   }
@@ -83,7 +83,7 @@ final class Trial {
     Optional<String> found = member.restoredHash(manifest.get().index()).map(StateHash::text);
     if (!found.equals(expected)) {
       throw new UnusableBackupException(
-          "%s holds other keys, leases or users than its cluster had: restore another backup"
+          "%s does not match the keys, leases or users that its cluster had: restore another backup"
               .formatted(backup));
     }
     return true;

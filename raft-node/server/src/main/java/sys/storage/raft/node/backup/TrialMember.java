@@ -96,7 +96,8 @@ final class TrialMember implements AutoCloseable {
   /** Waits until it answers linearizable reads, as clients of a restored cluster would ask them. */
   void awaitLeadership() throws IOException, InterruptedException {
     RaftMember member =
-        node.member().orElseThrow(() -> new IOException("the backup has founded no cluster"));
+        node.member()
+            .orElseThrow(() -> new IOException("restoring the backup did not create a cluster"));
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (System.nanoTime() - deadline < 0 && !failures.first.isDone()) {
       try {
@@ -110,8 +111,8 @@ final class TrialMember implements AutoCloseable {
       Thread.sleep(LOOK_AGAIN_MILLIS);
     }
     throw new IOException(
-        "the member that was made of the backup does not lead: "
-            + failures.first.getNow("it had %d s for it".formatted(PATIENCE.toSeconds())));
+        "the member restored from the backup did not become leader: "
+            + failures.first.getNow("timed out after %d s".formatted(PATIENCE.toSeconds())));
   }
 
   long revision() {

@@ -15,9 +15,9 @@ import sys.storage.raft.node.backup.store.BackupStore;
     name = "try-backup",
     mixinStandardHelpOptions = true,
     description = {
-      "Restores a backup into a member that is gone afterwards, and compares keys, revisions,"
+      "Restores a backup into a temporary member, and compares keys, revisions,"
           + " leases and users with what was recorded when the backup was made.",
-      "It needs as much memory as a member of the cluster. The operator calls this for"
+      "The command needs as much memory as a member of the cluster. The operator runs it for"
           + " spec.backup.drill."
     },
     sortOptions = false)
@@ -33,7 +33,7 @@ final class TryBackupCommand implements Callable<Integer> {
       names = "--backup",
       paramLabel = "NAME",
       required = true,
-      description = "Name of the backup in the store, with its folder.")
+      description = "Name of the backup in the store, including its folder.")
   private String backup;
 
   @Option(
@@ -41,7 +41,7 @@ final class TryBackupCommand implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "${sys:java.io.tmpdir}",
       description =
-          "Has room for the backup twice. The directory trial-member is made in it, and deleted."
+          "Working directory with free space for twice the size of the backup. The command creates the subdirectory trial-member in it and deletes it afterwards."
               + " Default: ${DEFAULT-VALUE}")
   private Path directory;
 
@@ -82,9 +82,9 @@ final class TryBackupCommand implements Callable<Integer> {
 
   private static String text(Trial.Found found) {
     return found.compared()
-        ? "revision %d with %d keys, all as it was recorded when the backup was made"
+        ? "revision %d with %d keys, matching what was recorded when the backup was taken"
             .formatted(found.revision(), found.keys())
-        : "revision %d with %d keys; the checksums are right, and nothing more was recorded when the backup was made"
+        : "revision %d with %d keys; the checksums are correct, and the backup has no other recorded data to compare"
             .formatted(found.revision(), found.keys());
   }
 

@@ -71,7 +71,8 @@ final class BoltFile implements Closeable {
   private BoltPage page(long number) throws IOException {
     if (number < 2 || number >= meta.pages()) {
       throw file.damaged(
-          0, "it refers to page %d, and has pages 2 to %d".formatted(number, meta.pages() - 1));
+          0,
+          "it refers to page %d, but has only pages 2 to %d".formatted(number, meta.pages() - 1));
     }
     pagesRead++;
     return BoltPage.of(file, meta, number);
@@ -88,7 +89,7 @@ final class BoltFile implements Closeable {
       return;
     }
     if (entry.valueBytes() < BUCKET_BYTES) {
-      throw file.damaged(entry.valueAt(), "the bucket %s is cut short".formatted(bucket));
+      throw file.damaged(entry.valueAt(), "the bucket %s is truncated".formatted(bucket));
     }
     long root = file.signed64(entry.valueAt());
     // A small bucket stands in the place of its number.

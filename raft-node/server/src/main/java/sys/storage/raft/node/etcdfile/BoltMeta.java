@@ -66,11 +66,11 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
             .max(Comparator.comparingLong(BoltMeta::transaction));
     BoltMeta found =
         newest.orElseThrow(
-            () -> file.damaged(0, "neither of its first two pages has a right checksum"));
+            () -> file.damaged(0, "neither of its first two pages has a valid checksum"));
     if (found.pages > file.size() / found.pageBytes) {
       throw file.damaged(
           file.size(),
-          "the file ends there, and should have %d pages of %d bytes"
+          "the file ends there, but should have %d pages of %d bytes"
               .formatted(found.pages, found.pageBytes));
     }
     return found;

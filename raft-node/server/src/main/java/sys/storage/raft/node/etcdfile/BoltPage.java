@@ -35,7 +35,7 @@ record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count
     if (pages > meta.pages() - number) {
       throw file.damaged(
           at + OVERFLOW_AT,
-          "page %d has %d pages, and the file %d".formatted(number, pages, meta.pages()));
+          "page %d spans %d pages, but the file has %d".formatted(number, pages, meta.pages()));
     }
     if (pages > 1) {
       file.load(at, pages * meta.pageBytes());

@@ -58,7 +58,7 @@ public final class EtcdFile implements Closeable {
     BoltFile file = BoltFile.open(path);
     try {
       if (!file.has(NewestKeys.BUCKET)) {
-        throw new IOException(path + " is a file of bbolt, but not of an etcd: it has no keys");
+        throw new IOException(path + " is a bbolt file, but not an etcd database: it has no keys");
       }
       Accounts accounts = StoredAccounts.read(file);
       var opened = new EtcdFile(file, NewestKeys.read(file, progress), accounts);
@@ -82,11 +82,12 @@ public final class EtcdFile implements Closeable {
       Lease lease = Lease.parseFrom(file.value(entry));
       if (lease.getID() == 0 || lease.getTTL() <= 0) {
         throw file.damaged(
-            entry.valueAt(), "lease %x has %d seconds".formatted(lease.getID(), lease.getTTL()));
+            entry.valueAt(),
+            "lease %x has an invalid TTL of %d seconds".formatted(lease.getID(), lease.getTTL()));
       }
       leases.put(lease.getID(), lease.getTTL());
     } catch (InvalidProtocolBufferException malformed) {
-      throw file.damaged(entry.valueAt(), "what should be a lease is none");
+      throw file.damaged(entry.valueAt(), "a lease record cannot be decoded");
     }
   }
 
@@ -105,7 +106,7 @@ public final class EtcdFile implements Closeable {
     try {
       foundCorrupt |= AlarmMember.parseFrom(file.key(entry)).getAlarm() == AlarmType.CORRUPT;
     } catch (InvalidProtocolBufferException malformed) {
-      throw file.damaged(entry.keyAt(), "what should be an alarm is none");
+      throw file.damaged(entry.keyAt(), "an alarm record cannot be decoded");
     }
   }
 

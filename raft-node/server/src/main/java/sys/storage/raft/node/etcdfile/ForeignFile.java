@@ -71,7 +71,7 @@ final class ForeignFile implements Closeable {
     while (target.hasRemaining()) {
       int read = channel.read(target, at);
       if (read < 0) {
-        throw new IOException(path + " became shorter while it was read: copy it first");
+        throw new IOException(path + " was truncated while it was being read: copy it first");
       }
       at += read;
     }
@@ -85,7 +85,7 @@ final class ForeignFile implements Closeable {
 
   private void read(long at, byte[] target, int offset, int length) throws IOException {
     if (at < 0 || length > size - at) {
-      throw damaged(at, "%d bytes should stand there, but the file ends".formatted(length));
+      throw damaged(at, "%d bytes are expected there, but the file ends".formatted(length));
     }
     if (at >= bufferAt && at + length <= bufferAt + buffer.limit()) {
       buffer.get((int) (at - bufferAt), target, offset, length);

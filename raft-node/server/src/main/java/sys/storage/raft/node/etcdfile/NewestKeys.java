@@ -91,7 +91,7 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
     byte[] name = file.key(entry);
     boolean deletes = name.length == DELETION_BYTES && name[WRITE_BYTES] == 't';
     if ((name.length != WRITE_BYTES && !deletes) || name[Long.BYTES] != '_') {
-      throw file.damaged(entry.keyAt(), "a key that names no revision");
+      throw file.damaged(entry.keyAt(), "a key that is not a valid revision");
     }
     revision = ByteBuffer.wrap(name).getLong();
     if (revision < EtcdRange.FIRST_REVISION || revision > MOST_REVISION) {
@@ -133,7 +133,7 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
   }
 
   private IOException malformed(BoltEntry entry) {
-    return file.damaged(entry.valueAt(), "what should be a key and its value is neither");
+    return file.damaged(entry.valueAt(), "a key-value record cannot be decoded");
   }
 
   private int number(byte[] key) {
@@ -186,7 +186,7 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
   private KeyValue keyValue(BoltEntry entry, byte[] key) throws IOException {
     var found = sys.storage.raft.etcd.api.KeyValue.parseFrom(file.value(entry));
     if (!found.getKey().equals(ByteString.copyFrom(key))) {
-      throw file.damaged(entry.valueAt(), "another key stands there than a moment ago");
+      throw file.damaged(entry.valueAt(), "the key there changed while the file was being read");
     }
     return new KeyValue(
         Key.of(key),

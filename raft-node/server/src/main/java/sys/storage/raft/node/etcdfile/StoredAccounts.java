@@ -52,7 +52,7 @@ final class StoredAccounts {
     int bytes = accounts.encode().length;
     if (bytes > Accounts.MAX_BYTES) {
       throw new IOException(
-          "the %d users and %d roles of that etcd take %d bytes, and all together may take %d here: delete some there, and save another snapshot"
+          "the %d users and %d roles of that etcd take %d bytes, but this store allows %d in total: delete some in etcd, and save another snapshot"
               .formatted(users.size(), roles.size(), bytes, Accounts.MAX_BYTES));
     }
     return accounts;
@@ -82,7 +82,7 @@ final class StoredAccounts {
               : Optional.of(user.getPassword().toStringUtf8());
       users.put(file.text(entry), new User(hash, new TreeSet<>(user.getRolesList()), revision));
     } catch (InvalidProtocolBufferException malformed) {
-      throw file.damaged(entry.valueAt(), "what should be a user is none");
+      throw file.damaged(entry.valueAt(), "a user record cannot be decoded");
     }
   }
 
@@ -96,7 +96,7 @@ final class StoredAccounts {
                       .thenComparing(Permission::getRangeEnd, ORDER))
               .toList());
     } catch (InvalidProtocolBufferException malformed) {
-      throw file.damaged(entry.valueAt(), "what should be a role is none");
+      throw file.damaged(entry.valueAt(), "a role record cannot be decoded");
     }
   }
 }

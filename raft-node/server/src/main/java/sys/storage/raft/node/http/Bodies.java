@@ -41,7 +41,7 @@ public final class Bodies {
     String encoding = Optional.ofNullable(ctx.header("Content-Encoding")).orElse(PLAIN);
     if (!encoding.strip().equalsIgnoreCase(PLAIN)) {
       throw ProblemException.unsupportedMediaType(
-          "Content-Encoding is '%s', bodies are taken as they are: send it uncompressed"
+          "Content-Encoding is '%s', which is not supported: send the body uncompressed"
               .formatted(encoding));
     }
     long declared = ctx.req().getContentLengthLong();
@@ -67,13 +67,13 @@ public final class Bodies {
       return body;
     } catch (IOException e) {
       // The client's doing: it hung up, was silent for too long, or broke off a chunk.
-      throw ProblemException.badRequest("the body broke off: send it whole");
+      throw ProblemException.badRequest("the body is incomplete: send the whole body");
     }
   }
 
   private static ProblemException tooLarge(int maxBytes) {
     return ProblemException.tooLarge(
-        "the body is longer than %d bytes, the limit of this call: divide it among several"
+        "the body is longer than %d bytes, the limit of this call: split it into several calls"
             .formatted(maxBytes));
   }
 
@@ -93,7 +93,7 @@ public final class Bodies {
     String mediaType = mediaType(ctx);
     if (!mediaType.equals(JSON)) {
       throw ProblemException.unsupportedMediaType(
-          "Content-Type is '%s', this call takes %s".formatted(mediaType, JSON));
+          "Content-Type is '%s', but this call requires %s".formatted(mediaType, JSON));
     }
   }
 
@@ -111,7 +111,7 @@ public final class Bodies {
     } catch (JsonProcessingException e) {
       throw ProblemException.badRequest(JsonFaults.describe(e));
     } catch (IOException e) {
-      throw ProblemException.badRequest("the body is not text in UTF-8: " + e.getMessage());
+      throw ProblemException.badRequest("the body is not valid UTF-8 text: " + e.getMessage());
     }
   }
 }

@@ -29,10 +29,10 @@ final class JsonFaults {
   static String describe(JsonProcessingException e) {
     return switch (e) {
       case UnrecognizedPropertyException unknown ->
-          "field '%s' is not known here; known are %s"
+          "field '%s' is unknown; the valid fields are %s"
               .formatted(path(unknown), unknown.getKnownPropertyIds());
       case MismatchedInputException mismatch when mismatch.getPath().isEmpty() ->
-          "the body is empty or not a JSON object, which is expected";
+          "the body is empty or not a JSON object: send a JSON object";
       case InvalidFormatException wrong ->
           "field '%s' is %s, but %s is expected"
               .formatted(path(wrong), shown(wrong.getValue()), expected(wrong.getTargetType()));
@@ -64,7 +64,7 @@ final class JsonFaults {
 
   private static String expected(Class<?> type) {
     if (type == String.class) {
-      return "a text";
+      return "a string";
     }
     if (type == UUID.class) {
       return "a UUID of 36 characters";
@@ -78,7 +78,7 @@ final class JsonFaults {
     if (type.isEnum()) {
       return "one of " + Arrays.toString(type.getEnumConstants());
     }
-    return Collection.class.isAssignableFrom(type) ? "a list" : "a value of its kind";
+    return Collection.class.isAssignableFrom(type) ? "a list" : "a value of the field's type";
   }
 
   private static String path(MismatchedInputException e) {

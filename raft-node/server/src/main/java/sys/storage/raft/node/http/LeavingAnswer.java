@@ -289,7 +289,7 @@ public final class LeavingAnswer extends Response.Wrapper implements Callback {
         lock.wait();
       }
       if (failure.isPresent()) {
-        throw new IOException("the client has gone", failure.get());
+        throw new IOException("the client has disconnected", failure.get());
       }
     }
   }

@@ -61,7 +61,7 @@ public final class NodeCalls implements AutoCloseable {
       // Answers are passed on as they come.
       http.getContentDecoderFactories().clear();
     } catch (Exception e) { // Jetty declares no narrower type.
-      throw new IOException("cannot start the client of other nodes", e);
+      throw new IOException("cannot start the HTTP client for calls to other members", e);
     }
   }
 
@@ -122,7 +122,7 @@ public final class NodeCalls implements AutoCloseable {
     try {
       http.stop();
     } catch (Exception e) { // Jetty declares no narrower type.
-      throw new IOException("cannot stop the client of other nodes", e);
+      throw new IOException("cannot stop the HTTP client for calls to other members", e);
     }
   }
 }

@@ -102,9 +102,10 @@ public final class Places {
   /** Says in words what was reached. */
   public String text(Limit reached) {
     return switch (reached) {
-      case PORT -> "%d %s are open, the limit".formatted(most, kind);
+      case PORT -> "%d %s are open, which is the limit".formatted(most, kind);
       case CLIENT ->
-          "%d %s are open from one address, the limit for a client".formatted(mostOfOne, kind);
+          "%d %s are open from one address, which is the limit per client"
+              .formatted(mostOfOne, kind);
     };
   }
 
@@ -113,7 +114,7 @@ public final class Places {
     long now = System.nanoTime();
     if (now - last >= COMPLAINT_NANOS && lastComplaint.compareAndSet(last, now)) {
       log.warn(
-          "port {}: {}; new ones are refused, the last from {}. {}",
+          "port {}: {}; new ones are refused, most recently from {}. {}",
           port,
           text(reached),
           client.getHostAddress(),
@@ -123,12 +124,12 @@ public final class Places {
 
   private String advice(Limit reached) {
     if (!kind.equals(CONNECTIONS)) {
-      return "Let clients end those that they do not read, or watch at other members";
+      return "Make clients close the ones they do not read, or watch on other members";
     }
-    return "Let clients use connections again, or "
+    return "Make clients reuse connections, or "
         + switch (reached) {
-          case PORT -> "give the node more memory";
-          case CLIENT -> "allow each more with --connections-per-client";
+          case PORT -> "give the member more memory";
+          case CLIENT -> "raise the limit with --connections-per-client";
         };
   }
 

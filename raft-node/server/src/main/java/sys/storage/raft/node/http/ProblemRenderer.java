@@ -96,7 +96,7 @@ public final class ProblemRenderer {
                               ctx.method(),
                               path,
                               path.startsWith("//")
-                                  ? ": it begins with two slashes. Does the base address end in one?"
+                                  ? ": it begins with two slashes. Does the base URL end with a slash?"
                                   : ""))
                   .problem());
       case 405 -> {
@@ -110,7 +110,7 @@ public final class ProblemRenderer {
               problem(
                   Problem.METHOD_NOT_ALLOWED,
                   405,
-                  "%s does not take %s, but %s".formatted(path, ctx.method(), allowed)));
+                  "%s does not allow %s, only %s".formatted(path, ctx.method(), allowed)));
         }
       }
       default ->
@@ -138,7 +138,11 @@ public final class ProblemRenderer {
 
   private static void failed(Exception e, Context ctx) {
     if (e.getCause() instanceof EofException) { // The client went while its WebSocket opened.
-      log.debug("{} {} found no client any more: {}", ctx.method(), ctx.path(), e.toString());
+      log.debug(
+          "{} {} ended because the client disconnected: {}",
+          ctx.method(),
+          ctx.path(),
+          e.toString());
       return;
     }
     Uncaught.report(e);
@@ -148,7 +152,7 @@ public final class ProblemRenderer {
         problem(
             Problem.INTERNAL,
             500,
-            "the node failed to handle the request; its log says more. Whether it took effect is"
+            "the member failed to handle the request; see its log. Whether the request took effect is"
                 + " not known"));
   }
 
@@ -198,7 +202,7 @@ public final class ProblemRenderer {
           switch (status) {
             case HttpStatus.URI_TOO_LONG_414, HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431 ->
                 ProblemException.tooLarge(
-                        "path and headers have more than %d bytes, the limit"
+                        "the path and headers exceed the limit of %d bytes"
                             .formatted(HttpPort.MAX_REQUEST_HEAD_BYTES))
                     .problem();
             default ->

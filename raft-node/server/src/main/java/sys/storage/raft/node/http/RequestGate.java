@@ -120,7 +120,7 @@ final class RequestGate extends Handler.Wrapper {
   private static void refuse(String reason, Response response, Callback callback) {
     ProblemException refusal =
         ProblemException.retryLater(
-            Problem.OVERLOADED, "Overloaded", reason + ": use them again, or retry later");
+            Problem.OVERLOADED, "Overloaded", reason + ": reuse them, or retry later");
     refusal.headers().forEach(response.getHeaders()::put);
     response.setStatus(refusal.problem().status());
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, PROBLEM);

@@ -116,7 +116,8 @@ public final class RequestMemory {
       throw ProblemException.retryLater(
           Problem.OVERLOADED,
           "Overloaded",
-          "requests in hand take the %d bytes that they may: retry later".formatted(limitBytes));
+          "requests in progress have reached their memory limit of %d bytes: retry later"
+              .formatted(limitBytes));
     }
 
     /**

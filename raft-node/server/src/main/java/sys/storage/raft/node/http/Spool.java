@@ -90,7 +90,7 @@ final class Spool implements AutoCloseable {
       part.limit((int) Math.min(part.limit(), written - read));
       int some = file().read(part, read - inMemory);
       if (some < 0) {
-        throw new IOException("a temporary file ends before its end");
+        throw new IOException("a temporary file is truncated");
       }
       into.position(into.position() + some);
       read += some;

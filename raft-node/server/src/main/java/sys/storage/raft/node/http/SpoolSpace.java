@@ -52,7 +52,8 @@ final class SpoolSpace {
    */
   void takeDisk(long bytes) throws IOException {
     if (!take(disk, bytes, diskLimit)) {
-      throw new IOException("temporary files hold the %d bytes that they may".formatted(diskLimit));
+      throw new IOException(
+          "temporary files have reached their limit of %d bytes".formatted(diskLimit));
     }
   }
 
@@ -92,8 +93,8 @@ final class SpoolSpace {
     long now = System.nanoTime();
     if (now - last >= COMPLAINT_NANOS && lastComplaint.compareAndSet(last, now)) {
       log.warn(
-          "slow clients take memory and may cost others 503, as no temporary file can be written in"
-              + " {}: {}. Give the node a folder with room there",
+          "responses to slow clients stay in memory, which may cause 503 for other clients, because no temporary file can be written in"
+              + " {}: {}. Give the member a writable directory with free space there",
           directory,
           e.toString());
     }

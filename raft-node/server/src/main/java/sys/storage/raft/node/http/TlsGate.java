@@ -46,13 +46,13 @@ final class TlsGate extends Handler.Wrapper {
       return tls.refusesPlainText()
           ? Optional.of(
               ProblemException.badRequest(
-                  "this node speaks TLS alone, but for its health: begin the address with https"))
+                  "this member requires TLS for everything except health checks: use an https URL"))
           : Optional.empty();
     }
     return tls.asksClients() && PeerCertificate.of(request).isEmpty()
         ? Optional.of(
             ProblemException.unauthorized(
-                "this node asks clients for a certificate: connect with one that an authority of"
+                "this member requires a client certificate: connect with one that a CA of"
                     + " the cluster has signed"))
         : Optional.empty();
   }

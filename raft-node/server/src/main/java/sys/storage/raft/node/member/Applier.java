@@ -152,7 +152,7 @@ final class Applier implements Work {
     try (SnapshotInput input = storage.openNewestSnapshot()) {
       if (input.metadata().index() < snapshot.index()) {
         throw new IOException(
-            "the newest snapshot has index %d, the one to restore has %d"
+            "the newest snapshot has index %d, but the one to restore has %d"
                 .formatted(input.metadata().index(), snapshot.index()));
       }
       state.restore(input);

@@ -43,7 +43,7 @@ public record CopiedData(String home, String here, UUID clusterId, CoreStatus st
 
   /** What this node is, and what to do. */
   public String text(MemberId self) {
-    return "%1$s has a copy of the data of %1$s of Raft cluster %2$s in '%3$s', and runs in '%4$s': it takes part in nothing. To make a cluster of its own of it, annotate its RaftCluster with storage.sys/force-new-cluster=%1$s/%2$s"
+    return "%1$s has a copy of the data of %1$s of Raft cluster %2$s in '%3$s', but runs in '%4$s', so it stays inactive. To turn it into a separate cluster, annotate its RaftCluster with storage.sys/force-new-cluster=%1$s/%2$s"
         .formatted(self.name(), clusterId, home, here);
   }
 }

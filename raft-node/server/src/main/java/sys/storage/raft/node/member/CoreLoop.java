@@ -171,10 +171,10 @@ final class CoreLoop implements Work {
   private void logStall(boolean stalled) {
     if (stalled && !status.diskStalled()) {
       log.error(
-          "the disk has not finished a write for ten election timeouts: this node does not lead"
-              + " until it does. Look at the volume");
+          "the disk has not finished a write for ten election timeouts. This member will not lead"
+              + " until the write finishes. Check the volume");
     } else if (!stalled && status.diskStalled()) {
-      log.warn("the disk has finished a write: this node goes on");
+      log.warn("the disk has finished a write: this member resumes normal operation");
     }
   }
 

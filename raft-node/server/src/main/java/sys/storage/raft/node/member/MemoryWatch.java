@@ -39,7 +39,9 @@ final class MemoryWatch {
       full = nowFull;
       log.warn(
           "{}",
-          full ? refusal() : "the state of %s has room again: writes go on".formatted(member));
+          full
+              ? refusal()
+              : "the state of %s fits in memory again: writes are accepted".formatted(member));
     }
   }
 

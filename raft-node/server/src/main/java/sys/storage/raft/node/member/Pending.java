@@ -138,7 +138,7 @@ public final class Pending {
                     .outcome()
                     .complete(
                         new Proposal.Unknown(
-                            "this node fell behind and took a snapshot in place of the entry"));
+                            "this member fell behind and received a snapshot instead of the entry"));
               }
               return gone;
             });

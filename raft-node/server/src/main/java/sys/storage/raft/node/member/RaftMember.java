@@ -311,10 +311,10 @@ public final class RaftMember implements AutoCloseable {
     return CompletableFuture.failedFuture(
         mailbox.isClosed()
             ? new NodeBusyException(
-                NotNow.Why.STOPPING, self.name() + " is going down: ask another node")
+                NotNow.Why.STOPPING, self.name() + " is shutting down: try another member")
             : new NodeBusyException(
                 NotNow.Why.OVERLOADED,
-                "too many requests wait for %s: retry later".formatted(self.name())));
+                "too many requests are queued at %s: retry later".formatted(self.name())));
   }
 
   /** An event that has no reply. */
@@ -383,7 +383,7 @@ public final class RaftMember implements AutoCloseable {
     snapshotLane.end();
     disk.end();
     execution.end();
-    pending.abandon("the node stopped before the outcome was known");
+    pending.abandon("the member stopped before the outcome was known");
   }
 
   /**

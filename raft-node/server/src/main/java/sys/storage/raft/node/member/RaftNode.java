@@ -70,7 +70,7 @@ public final class RaftNode implements AutoCloseable {
     if (options.safetyMode() != SafetyMode.UNSAFE_EARLY_VOTE
         && directory.staticPeers().isPresent()) {
       throw new IOException(
-          "%s goes by a list of peers that was imposed in the mode %s: start it in that mode, or give it an empty directory"
+          "%s uses a peer list that was imposed in mode %s: start it in that mode, or give it an empty directory"
               .formatted(directory.root(), SafetyMode.UNSAFE_EARLY_VOTE.text()));
     }
     SnapshotRestoration.forgetUnfinished(directory);
@@ -157,7 +157,7 @@ public final class RaftNode implements AutoCloseable {
       takeOver(
           arrivingBackup(),
           new SnapshotRestoration(directory, clusterId, OptionalLong.of(operatorEpoch)));
-      log.info("{} has the state of a backup, and founds cluster {} with it", self, clusterId);
+      log.info("{} has restored a backup and creates cluster {} from it", self, clusterId);
       surroundings.orElseThrow().fatal().newClusterDecided(clusterId);
     }
     return possible;
@@ -184,7 +184,7 @@ public final class RaftNode implements AutoCloseable {
   public synchronized void joinUncalled(UUID clusterId) throws IOException {
     if (directory.clusterId().isEmpty()) {
       format(clusterId, List.of(), HardState.INITIAL);
-      log.warn("{} is a member of cluster {} at once: no leader has added it", self, clusterId);
+      log.warn("{} joins cluster {} immediately, without being added by a leader", self, clusterId);
     }
   }
 
@@ -197,7 +197,7 @@ public final class RaftNode implements AutoCloseable {
    */
   public synchronized void forceNewCluster(NewClusterDecision decision) throws IOException {
     log.warn(
-        "{} leaves cluster {}: its log, up to the last entry, is that of the new cluster {}",
+        "{} leaves cluster {}: its entire log becomes the log of the new cluster {}",
         self,
         decision.clusterId(),
         decision.newClusterId());
@@ -265,7 +265,7 @@ public final class RaftNode implements AutoCloseable {
     UUID clusterId = message.envelope().clusterId();
     try {
       format(clusterId, List.of(), HardState.INITIAL);
-      log.info("{} joins cluster {}, called by {}", self, clusterId, message.envelope().from());
+      log.info("{} joins cluster {}, contacted by {}", self, clusterId, message.envelope().from());
     } catch (IOException e) {
       surroundings.get().fatal().storageFailed(e);
     }
@@ -287,10 +287,10 @@ public final class RaftNode implements AutoCloseable {
   private void activate(UUID clusterId, NodeStorage storage) throws IOException {
     if (closed) {
       storage.close();
-      throw new IOException(self.name() + " is going down");
+      throw new IOException(self.name() + " is shutting down");
     }
     MemberSurroundings around =
-        surroundings.orElseThrow(() -> new IllegalStateException("the node is not started"));
+        surroundings.orElseThrow(() -> new IllegalStateException("the member is not started"));
     storage.promise(options.core().electionTimeoutNanos());
     member = Optional.of(RaftMember.start(clusterId, self, storage, options, around));
   }

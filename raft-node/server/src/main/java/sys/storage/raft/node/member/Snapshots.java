@@ -105,7 +105,7 @@ final class Snapshots implements Work {
   }
 
   private static IOException goingDown() {
-    return new IOException("the node is going down");
+    return new IOException("the member is shutting down");
   }
 
   @Override
@@ -159,7 +159,7 @@ final class Snapshots implements Work {
     } catch (IOException e) {
       // The log still holds everything: the next attempt may find space again.
       if (!failed) {
-        log.error("no snapshot could be written, it is tried again: {}", e.toString());
+        log.error("cannot write a snapshot, will retry: {}", e.toString());
       }
       failed = true;
       served.forEach(order -> order.completeExceptionally(e));

@@ -66,7 +66,7 @@ final class VolumeWatch {
       unreadable = false;
     } catch (IOException e) {
       if (!unreadable) {
-        log.warn("the room on the volume cannot be read: {}", e.toString());
+        log.warn("cannot read the free space of the volume: {}", e.toString());
       }
       unreadable = true;
     }
@@ -86,13 +86,15 @@ final class VolumeWatch {
                 usedUp ? 0 : use.roomBytes() / 2,
                 Why.OVERLOADED,
                 () ->
-                    "the volume of %s is short of room until a snapshot is written: retry later"
+                    "the volume of %s is low on space until a snapshot is written: retry later"
                         .formatted(member));
     if (nowFull != full) {
       full = nowFull;
       log.warn(
           "{}",
-          full ? refusal(use) : "the volume of %s has room again: writes go on".formatted(member));
+          full
+              ? refusal(use)
+              : "the volume of %s has free space again: writes are accepted".formatted(member));
     }
     // A write that was refused waits for a snapshot, however much room there is for smaller ones.
     shortOfRoom = usedUp || refused;

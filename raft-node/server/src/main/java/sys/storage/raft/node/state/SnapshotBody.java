@@ -154,7 +154,7 @@ final class SnapshotBody {
     int version = in.readInt();
     if (version < WITHOUT_LEASES || version > WITH_RULES) {
       throw new IOException(
-          "the snapshot's body has version %d, this program reads versions %d to %d"
+          "the snapshot's body has version %d, but this program reads versions %d to %d"
               .formatted(version, WITHOUT_LEASES, WITH_RULES));
     }
     long revision = in.readLong();

@@ -107,7 +107,8 @@ public final class Store implements AutoCloseable {
   private static CommandResult late(Throwable failure) {
     requireTimeout(failure);
     return new CommandResult.Unknown(
-        "the write was not committed within %d ms; it may still be".formatted(TIMEOUT_MILLIS));
+        "the write was not committed within %d ms; it may still be committed"
+            .formatted(TIMEOUT_MILLIS));
   }
 
   private static ReadResult unconfirmed(Throwable failure) {
@@ -142,7 +143,8 @@ public final class Store implements AutoCloseable {
 
   private NotNow noMember() {
     return new NotNow(
-        NotNow.Why.NOT_LEADING, node.self().name() + " belongs to no cluster yet: ask a member");
+        NotNow.Why.NOT_LEADING,
+        node.self().name() + " belongs to no cluster yet: try a member of the cluster");
   }
 
   @Override

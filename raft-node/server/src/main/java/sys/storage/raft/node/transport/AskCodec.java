@@ -94,7 +94,7 @@ final class AskCodec {
     int length = in.getInt();
     if (length < 0 || length > in.remaining()) {
       throw new MalformedFrameException(
-          "a field of %d bytes cannot stand in %d".formatted(length, in.remaining()));
+          "a field of %d bytes does not fit in the remaining %d".formatted(length, in.remaining()));
     }
     var data = new byte[length];
     in.get(data);

@@ -62,7 +62,7 @@ final class DuplicateMembers {
         .findFirst()
         .map(
             first ->
-                "another process runs as %s, at %s: the two have copies of one data directory. Stop the one that is not to be the member"
+                "another process runs as %s, at %s: the two have copies of one data directory. Stop the one that should not be the member"
                     .formatted(member, first.address));
   }
 

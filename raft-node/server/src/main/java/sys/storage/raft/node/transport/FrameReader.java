@@ -39,7 +39,7 @@ final class FrameReader {
       throw new MalformedFrameException(
           "a frame of %d bytes ends in the middle of a field".formatted(frame.remaining()), e);
     } catch (IllegalArgumentException e) {
-      throw new MalformedFrameException("a field has no legal value: " + e.getMessage(), e);
+      throw new MalformedFrameException("a field has an invalid value: " + e.getMessage(), e);
     }
   }
 
@@ -47,7 +47,7 @@ final class FrameReader {
     byte version = in.get();
     if (version != FrameWriter.VERSION) {
       throw new MalformedFrameException(
-          "frame version is %d, this node speaks %d".formatted(version, FrameWriter.VERSION));
+          "frame version is %d, but this member uses %d".formatted(version, FrameWriter.VERSION));
     }
     UUID clusterId = uuid();
     MemberId from = member();
@@ -96,7 +96,7 @@ final class FrameReader {
     int smallest = Integer.BYTES + Entry.HEADER_BYTES;
     if (count < 0 || count > in.remaining() / smallest) {
       throw new MalformedFrameException(
-          "%d entries cannot stand in %d bytes".formatted(count, in.remaining()));
+          "%d entries do not fit in %d bytes".formatted(count, in.remaining()));
     }
     var entries = new ArrayList<Entry>(count);
     for (int i = 0; i < count; i++) {
@@ -145,7 +145,7 @@ final class FrameReader {
     int length = in.getInt();
     if (length < 0 || length > in.remaining()) {
       throw new MalformedFrameException(
-          "a field of %d bytes cannot stand in %d".formatted(length, in.remaining()));
+          "a field of %d bytes does not fit in the remaining %d".formatted(length, in.remaining()));
     }
     byte[] data = new byte[length];
     in.get(data);

@@ -74,7 +74,7 @@ final class LeaderDesk {
   private CompletableFuture<Answer> answer(Ask ask) {
     Optional<RaftMember> here = member.get();
     if (here.isEmpty()) {
-      var blank = new NotNow(NotNow.Why.NOT_LEADING, "this node belongs to no cluster");
+      var blank = new NotNow(NotNow.Why.NOT_LEADING, "this member belongs to no cluster");
       return CompletableFuture.completedFuture(Answer.of(ask.id(), blank));
     }
     RaftMember leader = here.get();
@@ -91,7 +91,7 @@ final class LeaderDesk {
 
   private static Answer failed(Ask ask, Throwable failure) {
     Uncaught.report(failure);
-    log.error("a command of another member met a fault", failure);
-    return Answer.unknown(ask.id(), "the leader met a fault: " + failure);
+    log.error("a command forwarded by another member failed", failure);
+    return Answer.unknown(ask.id(), "the leader had an internal error: " + failure);
   }
 }

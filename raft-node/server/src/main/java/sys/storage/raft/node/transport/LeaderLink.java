@@ -115,7 +115,7 @@ public final class LeaderLink implements AutoCloseable {
       fresh.opened(connector.connect(member.clusterId(), leader, PortPath.ASK.path(), fresh));
       opened = true;
     } catch (IOException | RuntimeException e) { // An address that is none, say.
-      log.debug("{} cannot be asked by its peer port: {}", leader.name(), e.toString());
+      log.debug("cannot forward requests to {} on its peer port: {}", leader.name(), e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

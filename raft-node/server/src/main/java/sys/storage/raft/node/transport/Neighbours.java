@@ -53,14 +53,14 @@ public final class Neighbours {
     if (there.isEmpty()) {
       return allNameTheirs.getAsBoolean()
           ? Optional.of(
-              "it does not say where it runs, as all members of this cluster do: it is of an earlier release, and has a copy of a member's data")
+              "it does not report where it runs, unlike all members of this cluster: it runs an earlier release and has a copy of a member's data")
           : Optional.empty();
     }
     return there
         .filter(place -> !place.isEmpty() && !place.equals(here.get()))
         .map(
             place ->
-                "it runs in '%s', this member in '%s': one of them has a copy of the data"
+                "it runs in '%s', but this member runs in '%s': one of them has a copy of the data"
                     .formatted(place, here.get()));
   }
 

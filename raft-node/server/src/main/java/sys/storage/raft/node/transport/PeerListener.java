@@ -117,13 +117,13 @@ final class PeerListener {
                 .receive(message.data());
           } catch (MalformedFrameException e) {
             counters.malformed();
-            log.warn("malformed question of a member: {}", e.getMessage());
+            log.warn("malformed request from a member: {}", e.getMessage());
             message.closeSession(1007, "malformed frame");
           }
         });
     ws.onError(
         error -> {
-          log.debug("a connection of a member broke: {}", error.error());
+          log.debug("a connection from a member broke: {}", error.error());
           Uncaught.report(error.error());
         });
   }
@@ -139,14 +139,16 @@ final class PeerListener {
     String cluster = header(ctx, HandshakeHeaders.CLUSTER);
     String own = Byte.toString(FrameWriter.VERSION);
     if (!version.equals(own)) {
-      throw refuse(ctx, "it speaks protocol '%s', this node %s".formatted(version, own));
+      throw refuse(
+          ctx, "it speaks protocol '%s', but this member speaks %s".formatted(version, own));
     }
     if (!to.equals(self.toString())) {
-      throw refuse(ctx, "it is for member '%s', this is %s".formatted(to, self));
+      throw refuse(ctx, "it is addressed to member '%s', but this is %s".formatted(to, self));
     }
     Optional<UUID> mine = clusterId.get();
     if (mine.isPresent() && !cluster.equals(mine.get().toString())) {
-      throw refuse(ctx, "it is of cluster '%s', this is %s".formatted(cluster, mine.get()));
+      throw refuse(
+          ctx, "it belongs to cluster '%s', but this is cluster %s".formatted(cluster, mine.get()));
     }
     PeerCertificate.of(ctx.req())
         .flatMap(certificate -> strangerIn(certificate, header(ctx, HandshakeHeaders.FROM)))
@@ -194,10 +196,10 @@ final class PeerListener {
       return CertificateNames.cover(certificate, host)
           ? Optional.empty()
           : Optional.of(
-              "member '%s' has the host %s, its certificate is for %s"
+              "member '%s' has the host %s, but its certificate is for %s"
                   .formatted(from, host, CertificateNames.of(certificate).toList()));
     } catch (CertificateException e) {
-      return Optional.of("the certificate of '%s' does not hold now".formatted(from));
+      return Optional.of("the certificate of '%s' has expired or is not yet valid".formatted(from));
     } catch (IllegalArgumentException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }

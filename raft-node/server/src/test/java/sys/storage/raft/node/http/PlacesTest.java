@@ -30,7 +30,7 @@ class PlacesTest {
       assertThat(places.take(GREEDY)).isEmpty();
     }
     assertThat(places.take(GREEDY).map(places::text))
-        .contains("7 watches are open from one address, the limit for a client");
+        .contains("7 watches are open from one address, which is the limit per client");
     assertThat(places.take(OTHER)).isEmpty();
   }
 

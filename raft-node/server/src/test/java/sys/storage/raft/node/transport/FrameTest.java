@@ -120,7 +120,7 @@ class FrameTest {
     ByteBuffer frame = frame();
     frame.put(0, (byte) 9);
 
-    assertThatThrownBy(() -> read(frame)).hasMessage("frame version is 9, this node speaks 1");
+    assertThatThrownBy(() -> read(frame)).hasMessage("frame version is 9, but this member uses 1");
   }
 
   @Test

@@ -204,7 +204,7 @@ class NeighboursTest {
     connector.start();
     try (connector) {
       assertThatThrownBy(() -> connector.connect(CLUSTER, a.id()))
-          .hasMessageContaining("it runs in 'staging', this member in 'default'");
+          .hasMessageContaining("it runs in 'staging', but this member runs in 'default'");
     }
   }
 

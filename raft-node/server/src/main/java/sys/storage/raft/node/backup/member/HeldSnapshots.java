@@ -62,7 +62,7 @@ public final class HeldSnapshots {
         Thread.sleep(IDLE);
       } while (closeUnread());
     } catch (InterruptedException e) {
-      log.debug("the node ends, and its files with it");
+      log.debug("the member is stopping, which releases its snapshot files");
     }
   }
 

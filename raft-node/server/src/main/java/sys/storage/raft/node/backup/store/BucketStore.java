@@ -238,7 +238,7 @@ public final class BucketStore implements BackupStore {
         var unused =
             told(() -> s3.abortMultipartUpload(it -> it.bucket(bucket).key(key).uploadId(id)));
       } catch (StoreException e) {
-        log.warn("parts of an unfinished upload stay: {}", e.getMessage());
+        log.warn("cannot delete the parts of an unfinished upload: {}", e.getMessage());
       }
     }
 

@@ -27,7 +27,7 @@ final class Credentials {
       return ContainerCredentialsProvider.create();
     }
     throw new StoreException(
-        "there are no credentials for the store: give %s and AWS_SECRET_ACCESS_KEY, by a Secret say, or an identity to the pod's service account"
+        "there are no credentials for the store: set %s and AWS_SECRET_ACCESS_KEY, for example from a Secret, or give the pod's service account a workload identity"
             .formatted(KEY),
         new NoSuchElementException(KEY));
   }

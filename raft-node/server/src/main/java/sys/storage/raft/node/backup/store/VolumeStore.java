@@ -175,7 +175,7 @@ public final class VolumeStore implements BackupStore {
         file.close();
         Files.deleteIfExists(partial);
       } catch (IOException e) {
-        log.warn("{} stays: {}", partial, DiskTrouble.of(e));
+        log.warn("cannot delete {}: {}", partial, DiskTrouble.of(e));
       }
     }
   }
