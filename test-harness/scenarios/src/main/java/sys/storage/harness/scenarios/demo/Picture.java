@@ -70,7 +70,7 @@ public final class Picture {
         "faint",
         LEFT,
         TOP - 10,
-        "acknowledged writes per second, %d clients that ask as fast as they are answered%s"
+        "acknowledged writes per second, %d clients that send requests back to back%s"
             .formatted(clients, others));
     svg.text("faint", 4, TOP + 4, String.format(Locale.ROOT, "%,.0f", highest));
     svg.text("faint", 4, TOP + CHART, "0");

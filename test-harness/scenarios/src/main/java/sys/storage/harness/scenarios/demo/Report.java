@@ -72,7 +72,7 @@ public final class Report {
         INDENT
             + terminal.paint(
                 Ink.FAINT,
-                "acknowledged writes per second over %s of load; on average, with all that happens, %s"
+                "acknowledged writes per second over %s of load; the average over all steps is %s"
                     .formatted(
                         Narrator.seconds(window.get().nanos()),
                         count(
@@ -174,7 +174,7 @@ public final class Report {
               + " But %d of the figures above missed %s target."
                   .formatted(missed, missed == 1 ? "its" : "their"));
     } else {
-      terminal.line(terminal.paint(Ink.GOOD, "Nothing was lost, and every figure is met."));
+      terminal.line(terminal.paint(Ink.GOOD, "Nothing was lost, and every target was met."));
     }
   }
 

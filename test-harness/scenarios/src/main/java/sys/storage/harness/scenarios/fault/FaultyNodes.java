@@ -35,7 +35,7 @@ final class FaultyNodes {
                     .orElseThrow(
                         () ->
                             new FaultFailed(
-                                "there is no member %s; there are %s"
+                                "there is no member %s; the members are %s"
                                     .formatted(name, now.stream().map(MemberView::name).toList()))))
         .toList();
   }

@@ -74,7 +74,7 @@ public final class Impairment {
             .toList();
     node.inject(TOKEN, ttl, rules);
     Network.await(
-        "no message of %s was hit by %s".formatted(name, kind),
+        "no message of %s was affected by %s".formatted(name, kind),
         () -> node.report().rules(TOKEN).stream().mapToLong(FaultReport.Rule::hits).sum() > 0);
   }
 }

@@ -111,7 +111,7 @@ public final class Network {
     if (lost(after, Direction.SEND, to.name()) == lostBefore) {
       // It is on its way: the other end must drop it.
       await(
-          "%s is not cut off from %s: a message of it was not lost"
+          "%s is not cut off from %s: a probe message was not dropped"
               .formatted(to.name(), from.name()),
           () ->
               to.probesHeardFrom(from.name()) > heardBefore
@@ -119,7 +119,8 @@ public final class Network {
     }
     if (to.probesHeardFrom(from.name()) > heardBefore) {
       throw new FaultFailed(
-          "%s is not cut off from %s: it heard a message of it".formatted(to.name(), from.name()));
+          "%s is not cut off from %s: it received a probe message"
+              .formatted(to.name(), from.name()));
     }
   }
 
@@ -189,12 +190,12 @@ public final class Network {
     long startNanos = System.nanoTime();
     from.probe(clusterId, to.member());
     await(
-        "%s heard nothing of %s".formatted(to.name(), from.name()),
+        "%s received no message from %s".formatted(to.name(), from.name()),
         () -> to.probesHeardFrom(from.name()) > before);
     Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
     if (took.compareTo(delay) < 0) {
       throw new FaultFailed(
-          "a message from %s to %s took %d ms only, not %d"
+          "a message from %s to %s took only %d ms instead of %d"
               .formatted(from.name(), to.name(), took.toMillis(), delay.toMillis()));
     }
   }
@@ -206,7 +207,7 @@ public final class Network {
     Duration took = node.probeFsync();
     if (took.compareTo(delay) < 0) {
       throw new FaultFailed(
-          "an fsync of %s took %d ms only, not %d"
+          "an fsync of %s took only %d ms instead of %d"
               .formatted(name, took.toMillis(), delay.toMillis()));
     }
     return took;
@@ -265,7 +266,7 @@ public final class Network {
   private void requireOpen(UUID clusterId, FaultyNode from, FaultyNode to) {
     long before = to.probesHeardFrom(from.name());
     await(
-        "%s still hears nothing of %s".formatted(to.name(), from.name()),
+        "%s still receives no message from %s".formatted(to.name(), from.name()),
         () -> {
           from.probe(clusterId, to.member());
           return to.probesHeardFrom(from.name()) > before;

@@ -17,7 +17,7 @@ final class EarlyVote implements Schedule {
   static final Deed WRITE = new Deed("write", "PUT k=v1 is acknowledged, on {0,1}");
   static final Deed SCALE = new Deed("scale", "scale to 5: the pods 3 and 4 come up");
   static final Deed CUT =
-      new Deed("cut", "{0,1} | {2,3,4} are cut, before 3 and 4 could hear 0 or 1");
+      new Deed("cut", "{0,1} | {2,3,4} are partitioned before 3 and 4 hear from 0 or 1");
 
   private static final Set<Integer> HERE = Set.of(0, 1);
   private static final Set<Integer> THERE = Set.of(2, 3, 4);
@@ -132,7 +132,7 @@ final class EarlyVote implements Schedule {
         new Commit(
             index,
             newTerm,
-            "the first entry of the new leader, without a value",
+            "the new leader's first entry, which is empty",
             List.of(scene.name(2), scene.name(3), scene.name(4))),
         "PUT k=v1 was acknowledged, and no member has it any more: %s and %s threw it away to follow"
                 .formatted(scene.name(0), scene.name(1))
@@ -165,6 +165,6 @@ final class EarlyVote implements Schedule {
             new Evidence(
                 new Commit(index, term, "PUT k=v1", List.of(scene.name(0), scene.name(1))),
                 new Commit(index, 0, "unknown", List.of(scene.name(2))),
-                "a member was elected by empty ones"));
+                "a member was elected by members with empty logs"));
   }
 }

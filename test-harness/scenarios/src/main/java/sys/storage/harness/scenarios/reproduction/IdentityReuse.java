@@ -17,7 +17,8 @@ final class IdentityReuse implements Schedule {
   static final Deed LAG = new Deed("lag", "2 is cut off from {0,1}: a voter that lags behind");
   static final Deed WRITE = new Deed("write", "PUT k=v1 is acknowledged, on {0,1}");
   static final Deed WIPE = new Deed("wipe", "1 loses its disk and comes back under its old name");
-  static final Deed CUT = new Deed("cut", "{0} | {1,2} are cut, before 1 could hear 0 again");
+  static final Deed CUT =
+      new Deed("cut", "{0} | {1,2} are partitioned before 1 hears from 0 again");
 
   private static final Set<Integer> HERE = Set.of(0);
   private static final Set<Integer> THERE = Set.of(1, 2);
@@ -30,7 +31,7 @@ final class IdentityReuse implements Schedule {
 
   @Override
   public String title() {
-    return "an empty disk is taken for the voter that lost its own";
+    return "a member with an empty disk is mistaken for the voter it replaced";
   }
 
   @Override
@@ -114,7 +115,7 @@ final class IdentityReuse implements Schedule {
         new Commit(
             index,
             newTerm,
-            "the first entry of the new leader, without a value",
+            "the new leader's first entry, which is empty",
             List.of(scene.name(1), scene.name(2))),
         "PUT k=v1 was acknowledged by two of three voters, one disk was lost, and no member has it any"
             + " more");
@@ -137,6 +138,6 @@ final class IdentityReuse implements Schedule {
             new Evidence(
                 new Commit(index, term, "PUT k=v1", List.of(scene.name(0))),
                 new Commit(index, 0, "unknown", List.of(scene.name(2))),
-                "a member was elected by an empty one"));
+                "a member was elected by a member with an empty log"));
   }
 }

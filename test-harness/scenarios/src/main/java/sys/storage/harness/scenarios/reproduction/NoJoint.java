@@ -15,8 +15,9 @@ final class NoJoint implements Schedule {
   static final Deed LEARNERS = new Deed("learners", "scale to 5: 3 and 4 become learners");
   static final Deed DROP =
       new Deed(
-          "drop", "2's entries to 0 and 1 are lost, its heartbeats pass; the operator goes on");
-  static final Deed CUT = new Deed("cut", "{0,1} | {2,3,4} are cut");
+          "drop",
+          "2's entries to 0 and 1 are dropped, but its heartbeats arrive; the operator continues");
+  static final Deed CUT = new Deed("cut", "{0,1} | {2,3,4} are partitioned");
 
   private static final Set<Integer> HERE = Set.of(0, 1);
   private static final Set<Integer> THERE = Set.of(2, 3, 4);
@@ -163,7 +164,7 @@ final class NoJoint implements Schedule {
                 + " that nothing ever repairs the members whose states differ"
             : "PUT k=a and PUT k=b were both acknowledged, linearizable reads gave a at %s and b at %s"
                     .formatted(scene.name(fresh), scene.name(old))
-                + ", and after healing k=%s is gone for all".formatted(gone));
+                + ", and after healing k=%s is lost on all members".formatted(gone));
   }
 
   private static int leaderHere(Script script) {
@@ -205,7 +206,7 @@ final class NoJoint implements Schedule {
       }
       script.acknowledged(atA < atB ? a : b, "other", "filler-" + i);
     }
-    throw new NotReproduced("the logs of both sides do not get to the same length");
+    throw new NotReproduced("the logs of both sides do not reach the same length");
   }
 
   /** Members compare the hashes of their states at round indexes: there must be one. */
@@ -223,7 +224,7 @@ final class NoJoint implements Schedule {
           return commit >= COMPARED_INDEX;
         });
     script.await("a member sees that the states differ", () -> statesDiffer(scene));
-    script.timeline().step(script.timeline().now(), "a state hash shows it: the states differ");
+    script.timeline().step(script.timeline().now(), "the state hashes show that the states differ");
   }
 
   private static String goneAfterHealing(Script script) {

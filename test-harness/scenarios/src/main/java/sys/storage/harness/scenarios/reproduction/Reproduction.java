@@ -125,7 +125,7 @@ public final class Reproduction {
             });
     if (run.verdict().isPresent()
         && run.verdict().get() instanceof Verdict.Violation<Input, Output> violation) {
-      terminal.line(terminal.paint(Ink.STRONG, "what the checker says of the history"));
+      terminal.line(terminal.paint(Ink.STRONG, "the checker's verdict on the history"));
       Story.of(new KeyValue(), violation).lines().forEach(terminal::line);
     }
   }

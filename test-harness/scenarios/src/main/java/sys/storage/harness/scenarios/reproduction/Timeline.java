@@ -136,7 +136,7 @@ final class Timeline implements Closeable {
       }
       case Reply.Read(Optional<String> value, long revision) -> {
         history.ok(client, new Output.Value(value), revision);
-        answer = value.orElse("there is none");
+        answer = value.orElse("not found");
       }
       case Reply.Refused(String why) -> {
         history.fail(client, why);
