@@ -1,4 +1,4 @@
-# A cluster that is backed up to a bucket every night at three. Its Secret:
+# A cluster that is backed up to a bucket every night at 03:00. Create its Secret first:
 #   kubectl create secret generic backup-keys --from-literal=AWS_ACCESS_KEY_ID=… --from-literal=AWS_SECRET_ACCESS_KEY=…
 apiVersion: storage.sys/v1
 kind: RaftCluster
@@ -17,7 +17,7 @@ spec:
     retention:
       keepLast: 7
       keepDays: 30
-    # The newest backup is restored on trial on Sundays at five; without this line, once a day.
+    # A restore drill tests the newest backup on Sundays at 05:00. The default is once a day.
     drill: "0 5 * * 0"
     destination:
       s3:

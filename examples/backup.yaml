@@ -1,4 +1,4 @@
-# A backup of the cluster demo, on a volume:
+# Backs up the cluster "demo" to a volume:
 #   kubectl apply -f examples/backup.yaml
 #   kubectl get raftbackups
 apiVersion: v1

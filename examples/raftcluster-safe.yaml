@@ -1,4 +1,4 @@
-# Three members that scale through learners and joint consensus. Try:
+# A cluster of three members that scales safely, with learners and joint consensus. To scale it:
 #   kubectl patch raftcluster demo --type=merge -p '{"spec":{"replicas":5}}'
 apiVersion: storage.sys/v1
 kind: RaftCluster

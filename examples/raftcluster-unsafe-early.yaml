@@ -1,4 +1,4 @@
-# Shows what the learner stage is for: this mode loses acknowledged writes. Never use it for data.
+# Shows why the learner stage is needed. This mode loses acknowledged writes. Never use it for real data.
 apiVersion: storage.sys/v1
 kind: RaftCluster
 metadata:

@@ -1,4 +1,4 @@
-# Shows what incarnations of members are for: this mode loses acknowledged writes. Never use it for data.
+# Shows why member incarnations are needed. This mode loses acknowledged writes. Never use it for real data.
 apiVersion: storage.sys/v1
 kind: RaftCluster
 metadata:

@@ -1,4 +1,4 @@
-# A new cluster with the keys, leases and users of the backup that examples/backup.yaml has made.
+# Creates a new cluster with the keys, leases and users from the backup in examples/backup.yaml.
 apiVersion: storage.sys/v1
 kind: RaftCluster
 metadata:

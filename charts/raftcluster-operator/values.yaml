@@ -1,23 +1,23 @@
-# How many operators: one acts, the others stand by. With 2, the next takes over within 15 s.
+# Number of operator pods. One is active and the others stand by. With 2, failover takes at most 15 s.
 replicas: 1
 
 image:
-  # As make docker-push writes it: registry.example.com/team/raft-operator.
+  # The repository that make docker-push pushes to, such as registry.example.com/team/raft-operator.
   repository: docker.io/local/raft-operator
-  # Empty: the version of the operator, 0.1.0.
+  # If empty, the tag is the operator's version, 0.1.0.
   tag: latest
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# Only these namespaces, and no right in any other. Empty: all.
+# Namespaces that the operator watches. It gets no permissions in others. If empty, it watches all.
 watchNamespaces: []
 
-# Needs the Prometheus operator: what it scrapes, alerts, and dashboards for the Grafana beside it.
+# Installs scrape targets, alerts and Grafana dashboards. Requires the Prometheus operator.
 monitoring:
   enabled: false
-  # Web address of your copy of the folder docs/. The runbook_url of each alert begins with it.
+  # URL of your copy of the docs/ directory. It is the prefix of each alert's runbook_url.
   docsUrl: ""
-  # Labels of the PodMonitors and the PrometheusRule. kube-prometheus-stack selects by the name of its own release.
+  # Labels of the PodMonitors and the PrometheusRule. kube-prometheus-stack selects them by its own release name.
   labels:
     release: kube-prometheus-stack
 
@@ -25,13 +25,13 @@ monitoring:
 logFormat: text
 
 serviceAccount:
-  # Default: the name of the release.
+  # Defaults to the release name.
   name: ""
   annotations: {}
 
 podLabels: {}
 podAnnotations: {}
-# OpenShift chooses the user itself: there, set runAsUser and runAsGroup to null.
+# OpenShift assigns the user ID itself. On OpenShift, set runAsUser and runAsGroup to null.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532

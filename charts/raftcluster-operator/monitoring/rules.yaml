@@ -1,4 +1,4 @@
-# Alerts for the Prometheus operator. What to do about each stands under its name in docs/troubleshooting.md.
+# Alerts for the Prometheus operator. docs/troubleshooting.md has a runbook for each alert, under its name.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -14,11 +14,11 @@ spec:
           for: 1m
           labels: {severity: critical}
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has had no leader for a minute: nothing can be written"
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has had no leader for a minute and cannot accept writes"
             runbook: docs/troubleshooting.md#raftnoleader
             runbook_url: docs/troubleshooting.md#raftnoleader
         - alert: RaftQuorumLost
-          # Where no member answers, the number of voters is the last that was known.
+          # If no member responds, use the last known number of voters.
           expr: >-
             ((max by (namespace, raftcluster) (raft_voters) > 0
             or max by (namespace, raftcluster) (last_over_time(raft_voters[1d]))) > 0)
@@ -26,7 +26,7 @@ spec:
           for: 1m
           labels: {severity: critical}
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has {{ $value }} voters, and half of them or more do not answer"
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has {{ $value }} voters, and at least half of them are not responding"
             runbook: docs/troubleshooting.md#raftquorumlost
             runbook_url: docs/troubleshooting.md#raftquorumlost
         - alert: RaftMemberLags
@@ -41,7 +41,7 @@ spec:
           expr: max by (namespace, raftcluster, pod) (raft_full) == 1
           labels: {severity: critical}
           annotations:
-            summary: "{{ $labels.pod }} in {{ $labels.namespace }} takes no new data: its disk or its memory is full"
+            summary: "{{ $labels.pod }} in {{ $labels.namespace }} rejects new data because its disk or memory is full"
             runbook: docs/troubleshooting.md#raftfull
             runbook_url: docs/troubleshooting.md#raftfull
         - alert: RaftFillsUp
@@ -49,7 +49,7 @@ spec:
           for: 30m
           labels: {severity: warning}
           annotations:
-            summary: "{{ $labels.pod }} in {{ $labels.namespace }} has no {{ $labels.resource }} left in six hours, at the pace of the last one"
+            summary: "{{ $labels.pod }} in {{ $labels.namespace }} will run out of {{ $labels.resource }} within six hours at the last hour's growth rate"
             runbook: docs/troubleshooting.md#raftfillsup
             runbook_url: docs/troubleshooting.md#raftfillsup
         - alert: RaftSlowDisk
@@ -58,14 +58,14 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "One in a hundred writes of {{ $labels.pod }} in {{ $labels.namespace }} takes {{ $value | humanizeDuration }} to be on disk"
+            summary: "The 99th percentile of disk write latency of {{ $labels.pod }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }}"
             runbook: docs/troubleshooting.md#raftslowdisk
             runbook_url: docs/troubleshooting.md#raftslowdisk
         - alert: RaftManyElections
           expr: sum by (namespace, raftcluster) (increase(raft_leader_elections_total[15m])) > 5
           labels: {severity: warning}
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} had {{ $value | humanize }} leaders in a quarter of an hour"
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} had {{ $value | humanize }} leader elections in 15 minutes"
             runbook: docs/troubleshooting.md#raftmanyelections
             runbook_url: docs/troubleshooting.md#raftmanyelections
         - alert: RaftChangeStuck
@@ -73,7 +73,7 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "The membership change of {{ $labels.namespace }}/{{ $labels.raftcluster }} has been joint for ten minutes"
+            summary: "The membership change of {{ $labels.namespace }}/{{ $labels.raftcluster }} has been stuck in the joint configuration for ten minutes"
             runbook: docs/troubleshooting.md#raftchangestuck
             runbook_url: docs/troubleshooting.md#raftchangestuck
         - alert: RaftCertificateRunsOut
@@ -81,21 +81,21 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "The certificate of {{ $labels.pod }} in {{ $labels.namespace }} runs out in {{ $value | humanizeDuration }}"
+            summary: "The certificate of {{ $labels.pod }} in {{ $labels.namespace }} expires in {{ $value | humanizeDuration }}"
             runbook: docs/troubleshooting.md#raftcertificaterunsout
             runbook_url: docs/troubleshooting.md#raftcertificaterunsout
         - alert: RaftUnsafeMode
           expr: max by (namespace, raftcluster, mode) (raft_unsafe) == 1
           labels: {severity: warning}
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} runs in the mode {{ $labels.mode }}, which loses acknowledged writes"
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} runs in {{ $labels.mode }} mode, which loses acknowledged writes"
             runbook: docs/troubleshooting.md#raftunsafemode
             runbook_url: docs/troubleshooting.md#raftunsafemode
         - alert: RaftImpossibleState
           expr: sum by (namespace, raftcluster, pod) (raft_violations_total) > 0
           labels: {severity: critical}
           annotations:
-            summary: "{{ $labels.pod }} in {{ $labels.namespace }} has seen what must never be"
+            summary: "{{ $labels.pod }} in {{ $labels.namespace }} has detected a violation of a safety invariant"
             runbook: docs/troubleshooting.md#raftimpossiblestate
             runbook_url: docs/troubleshooting.md#raftimpossiblestate
         - alert: RaftOperatorFails
@@ -103,7 +103,7 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "The operator fails again and again at {{ $labels.action }}"
+            summary: "The operator repeatedly fails at the action {{ $labels.action }}"
             runbook: docs/troubleshooting.md#raftoperatorfails
             runbook_url: docs/troubleshooting.md#raftoperatorfails
         - alert: RaftBackupOverdue
@@ -111,7 +111,7 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has no good backup since one was due, {{ $value | humanizeDuration }} ago"
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has had no successful backup since one was due {{ $value | humanizeDuration }} ago"
             runbook: docs/troubleshooting.md#raftbackupoverdue
             runbook_url: docs/troubleshooting.md#raftbackupoverdue
         - alert: RaftBackupNotVerified
@@ -119,7 +119,7 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "The newest drill of {{ $labels.namespace }}/{{ $labels.raftcluster }} has not restored a backup"
+            summary: "The latest restore drill of {{ $labels.namespace }}/{{ $labels.raftcluster }} failed to restore a backup"
             runbook: docs/troubleshooting.md#raftbackupnotverified
             runbook_url: docs/troubleshooting.md#raftbackupnotverified
         - alert: RaftDrillOverdue
@@ -127,6 +127,6 @@ spec:
           for: 10m
           labels: {severity: warning}
           annotations:
-            summary: "No backup of {{ $labels.namespace }}/{{ $labels.raftcluster }} was restored on trial, which was due {{ $value | humanizeDuration }} ago"
+            summary: "The restore drill of {{ $labels.namespace }}/{{ $labels.raftcluster }} is overdue by {{ $value | humanizeDuration }}"
             runbook: docs/troubleshooting.md#raftdrilloverdue
             runbook_url: docs/troubleshooting.md#raftdrilloverdue
