@@ -105,7 +105,7 @@ public final class BackupPods {
       words.add("--keep-days=" + retention.keepDays());
     }
     words.addAll(members());
-    return pod(nameFor(backup), backup, words, carrier());
+    return pod(nameFor(backup), backup, words, inBackground(carrier()));
   }
 
   private List<String> members() {
@@ -162,7 +162,8 @@ public final class BackupPods {
     words.addAll(store());
     words.add("--backup=" + backup.progress().name());
     words.add("--work-dir=" + TEMPORARY_DIRECTORY);
-    return new PodBuilder(pod(drillNameFor(cluster), cluster, words, memberWithoutVote(false)))
+    return new PodBuilder(
+            pod(drillNameFor(cluster), cluster, words, inBackground(memberWithoutVote(false))))
         .editMetadata()
         .addToLabels(DRILL, backup.getMetadata().getName())
         .endMetadata()
@@ -176,6 +177,26 @@ public final class BackupPods {
    * @param memory variables that divide its memory
    */
   private record Needs(boolean callsMembers, ResourceRequirements resources, List<EnvVar> memory) {}
+
+  /**
+   * Requests a tenth of a member's CPU at most, and none where members request none. A busy
+   * Kubernetes node divides its CPU by these requests, and clients wait only for the members.
+   */
+  private Needs inBackground(Needs needs) {
+    ResourceRequirements members = cluster.getSpec().resources();
+    // Kubernetes takes the limit as the request where only the limit is set.
+    Quantity ofMember = members.getRequests().getOrDefault("cpu", members.getLimits().get("cpu"));
+    var resources = new ResourceRequirementsBuilder(needs.resources).removeFromRequests("cpu");
+    if (ofMember != null) {
+      long millicores = Math.min(millicores(ofMember) / 10, millicores(CPU));
+      resources.addToRequests("cpu", new Quantity(millicores + "m"));
+    }
+    return new Needs(needs.callsMembers, resources.build(), needs.memory);
+  }
+
+  private static long millicores(Quantity cpu) {
+    return cpu.getNumericalAmount().movePointRight(3).longValue();
+  }
 
   private static Needs carrier() {
     return new Needs(
