@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -85,7 +86,8 @@ final class Backup {
     long size = 0;
     try (var in = new SavedStream(calls, source.member, source.offer, pace);
         BackupStore.Upload upload = store.create(name + Manifest.DATA)) {
-      for (byte[] part = next(in); part.length > 0; part = next(in)) {
+      byte[] buffer = new byte[PART_BYTES];
+      for (byte[] part = next(in, buffer); part.length > 0; part = next(in, buffer)) {
         whole.update(part);
         parts.add(sha256(part));
         size += part.length;
@@ -110,8 +112,10 @@ final class Backup {
         source.offer.stateHash());
   }
 
-  private static byte[] next(InputStream in) throws IOException {
-    return in.readNBytes(PART_BYTES);
+  /** Reuses the buffer: a new array for each part causes full garbage collections. */
+  private static byte[] next(InputStream in, byte[] buffer) throws IOException {
+    int length = in.readNBytes(buffer, 0, buffer.length);
+    return length == buffer.length ? buffer : Arrays.copyOf(buffer, length);
   }
 
   static String sha256(byte[] bytes) {

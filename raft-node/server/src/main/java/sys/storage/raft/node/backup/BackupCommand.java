@@ -89,7 +89,7 @@ final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--rate",
       paramLabel = "MIB",
-      defaultValue = "64",
+      defaultValue = "16",
       description =
           "Maximum read rate in MiB per second, or 0 for no limit. Default: ${DEFAULT-VALUE}")
   private int rate;

@@ -12,7 +12,7 @@ final class ChecksummedOutput extends OutputStream {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /** Bytes written before an fsync: more would hold up the fsyncs of the log beside it. */
-  private static final long SYNC_BYTES = 4 << 20;
+  private static final long SYNC_BYTES = 512 << 10;
 
   private final DiskFile file;
   private final CRC32C crc = new CRC32C();

@@ -191,7 +191,7 @@ public final class BucketStore implements BackupStore {
     @Override
     public void write(byte[] bytes) throws StoreException {
       if (upload.isEmpty() && first.isEmpty()) {
-        first = Optional.of(bytes);
+        first = Optional.of(bytes.clone());
         return;
       }
       if (upload.isEmpty()) {

@@ -27,7 +27,7 @@ public final class VolumeStore implements BackupStore {
   private static final String PARTIAL = ".partial";
 
   /** One fsync of a whole backup would hold up the log of a member on the same disk. */
-  private static final int SYNC_BYTES = 1 << 20;
+  private static final int SYNC_BYTES = 256 << 10;
 
   private final Path root;
 
