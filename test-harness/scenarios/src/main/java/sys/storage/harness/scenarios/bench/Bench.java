@@ -91,7 +91,7 @@ public final class Bench {
       throws IOException, InterruptedException {
     laboratory.start(_ -> {});
     var cluster = new Cluster(laboratory.kubernetes(), NAMESPACE, NAME);
-    cluster.create(laboratory.read(options.resource()));
+    cluster.create(laboratory.text(options.resource()));
     cluster.awaitReady(3, READY_WITHIN);
     try (var members = new Members(cluster, laboratory.reach(), laboratory.processes())) {
       for (Part part : parts) {

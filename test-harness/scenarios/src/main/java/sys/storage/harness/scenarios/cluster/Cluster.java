@@ -1,5 +1,7 @@
 package sys.storage.harness.scenarios.cluster;
 
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -9,6 +11,7 @@ import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -93,6 +96,28 @@ public final class Cluster {
 
   public void create(RaftCluster resource) {
     kubernetes.resource(resource).inNamespace(namespace).create();
+  }
+
+  /**
+   * Creates the cluster from a user's manifest, under this cluster's name and namespace. The
+   * manifest is not read into the Java model, which would send a 0 for each absent number in place
+   * of the API server's default.
+   */
+  public void create(String manifest) {
+    GenericKubernetesResource resource =
+        kubernetes
+            .getKubernetesSerialization()
+            .unmarshal(manifest, GenericKubernetesResource.class);
+    resource.setMetadata(
+        new ObjectMetaBuilder(resource.getMetadata())
+            .withName(name)
+            .withNamespace(namespace)
+            .build());
+    kubernetes
+        .genericKubernetesResources(ResourceDefinitionContext.fromResourceType(RaftCluster.class))
+        .inNamespace(namespace)
+        .resource(resource)
+        .create();
   }
 
   /** {@code kubectl patch raftcluster NAME --type=merge -p '{"spec":{"replicas":N}}'}. */

@@ -28,8 +28,12 @@ final class Failures implements IExecutionExceptionHandler {
 
   /** The innermost cause says why: the outer ones only that a request failed. */
   private static String kubernetes(KubernetesClientException e) {
+    // The exception's own message repeats the whole status as a dump of Java objects.
+    if (e.getStatus() != null && e.getStatus().getMessage() != null) {
+      return "the Kubernetes API refused the request: " + e.getStatus().getMessage();
+    }
     if (e.getCause() == null) {
-      return "the Kubernetes API refused the request: %s".formatted(e.getMessage());
+      return "the request to the Kubernetes API failed: " + e.getMessage();
     }
     Throwable root = e;
     while (root.getCause() != null) {

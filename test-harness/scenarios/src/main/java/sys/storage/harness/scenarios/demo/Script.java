@@ -53,7 +53,7 @@ final class Script {
         "kubectl apply -f " + resource,
         measured::ready,
         () -> {
-          cluster.create(laboratory.read(resource));
+          cluster.create(laboratory.text(resource));
           cluster.awaitReady(3, READY_LIMIT);
         });
   }

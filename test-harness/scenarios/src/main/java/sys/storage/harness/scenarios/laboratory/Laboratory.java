@@ -255,8 +255,13 @@ public final class Laboratory implements AutoCloseable {
    * server.
    */
   public RaftCluster read(Path file) {
+    return parse(text(file));
+  }
+
+  /** The manifest in a file, as its author wrote it. */
+  public String text(Path file) {
     try {
-      return parse(Files.readString(projectRoot.resolve(file)));
+      return Files.readString(projectRoot.resolve(file));
     } catch (IOException e) {
       throw new LaboratoryException("cannot read %s: %s".formatted(file, e.getMessage()), e);
     }

@@ -15,6 +15,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import sys.storage.harness.scenarios.cluster.Cluster;
 
 /** What the API server accepts as a RaftCluster, and the sentences with which it refuses others. */
 final class ResourceApiTest {
@@ -121,6 +122,30 @@ final class ResourceApiTest {
     assertThat((Integer) created.get("spec", "replicas")).isEqualTo(5);
     assertThat((String) created.get("spec", "safetyMode")).isEqualTo("safe");
     assertThat((String) created.get("spec", "storageSize")).isEqualTo("1Gi");
+    assertThat((Integer) created.get("spec", "electionTimeoutMs")).isEqualTo(300);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("servers")
+  void theLabCreatesAUsersManifestWithDefaultsAndUnderItsOwnName(ApiServer server) {
+    String namespace = server.newNamespace("manifest");
+
+    new Cluster(server.client(), namespace, "demo")
+        .create(
+            """
+            apiVersion: storage.sys/v1
+            kind: RaftCluster
+            metadata: {name: mine, namespace: production}
+            spec: {image: local/raft-node:latest}
+            """);
+
+    GenericKubernetesResource created =
+        server
+            .client()
+            .genericKubernetesResources(RAFT_CLUSTERS)
+            .inNamespace(namespace)
+            .withName("demo")
+            .get();
     assertThat((Integer) created.get("spec", "electionTimeoutMs")).isEqualTo(300);
   }
 
