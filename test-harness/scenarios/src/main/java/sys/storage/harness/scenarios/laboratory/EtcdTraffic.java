@@ -1,7 +1,16 @@
 package sys.storage.harness.scenarios.laboratory;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import sys.storage.raft.etcd.api.ClusterGrpc;
+import sys.storage.raft.etcd.api.CompactionRequest;
+import sys.storage.raft.etcd.api.LeaseRevokeRequest;
+import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
+import sys.storage.raft.etcd.api.MaintenanceGrpc;
+import sys.storage.raft.etcd.api.MemberListRequest;
+import sys.storage.raft.etcd.api.StatusRequest;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -26,7 +35,7 @@ import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 
-/** What clients of etcd ask of one member, and about in what proportions. */
+/** The etcd requests of the training run, in about the proportions of real use. */
 final class EtcdTraffic {
 
   private static final int ROUNDS = 200;
@@ -63,9 +72,10 @@ final class EtcdTraffic {
     var kv = KVGrpc.newBlockingStub(member).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
     var events = new Answers<>(WatchResponse::getEventsCount, ROUNDS);
     StreamObserver<WatchRequest> watch = WatchGrpc.newStub(member).watch(events);
+    long next = kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getHeader().getRevision() + 1;
     watch.onNext(
         WatchRequest.newBuilder()
-            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(1))
+            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(next))
             .build());
     long lease = lease();
     for (int round = 0; round < ROUNDS; round++) {
@@ -88,13 +98,37 @@ final class EtcdTraffic {
     events.enough.join();
     watch.onCompleted();
     kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(KEY).build());
+    sendRareRequests(lease, next);
+  }
+
+  /** Loads the classes of calls that Kubernetes, Patroni and etcdctl make now and then. */
+  private void sendRareRequests(long lease, long oldRevision) {
+    Deadline limit = Deadline.after(LIMIT_SECONDS, TimeUnit.SECONDS);
+    var kv = KVGrpc.newBlockingStub(member).withDeadline(limit);
+    kv.compact(CompactionRequest.newBuilder().setRevision(oldRevision + 1).build());
+    try {
+      kv.range(RangeRequest.newBuilder().setKey(KEY).setRevision(oldRevision).build());
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.OUT_OF_RANGE) {
+        throw e;
+      }
+    }
+    var leases = LeaseGrpc.newBlockingStub(member).withDeadline(limit);
+    leases.leaseTimeToLive(LeaseTimeToLiveRequest.newBuilder().setID(lease).build());
+    leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+    MaintenanceGrpc.newBlockingStub(member)
+        .withDeadline(limit)
+        .status(StatusRequest.getDefaultInstance());
+    ClusterGrpc.newBlockingStub(member)
+        .withDeadline(limit)
+        .memberList(MemberListRequest.getDefaultInstance());
   }
 
   private long lease() {
     long id =
         LeaseGrpc.newBlockingStub(member)
             .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
-            .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(LIMIT_SECONDS).build())
+            .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(4 * LIMIT_SECONDS).build())
             .getID();
     var renewed = new Answers<LeaseKeepAliveResponse>(_ -> 1, RENEWALS);
     StreamObserver<LeaseKeepAliveRequest> renewals =
