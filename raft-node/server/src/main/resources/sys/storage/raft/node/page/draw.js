@@ -43,8 +43,8 @@ function entryText(content) {
   if ("kind" in content) return commandText(content);
   if ("value" in content) return `k = ${letter(content.value)}`;
   if (!("voters" in content)) return "·";
-  if (content.outgoing.length) return `lists ${content.outgoing.length}+${content.voters.length}`;
-  if (content.learners.length) return `${content.learners.join(" ")} learn${content.learners.length > 1 ? "" : "s"}`;
+  if (content.outgoing.length) return "old + new";
+  if (content.learners.length) return `learner${content.learners.length > 1 ? "s" : ""} ${content.learners.join(",")}`;
   return `list of ${content.voters.length}`;
 }
 
@@ -52,9 +52,9 @@ function entryTitle(entry) {
   const { content, index, term } = entry;
   const what = "value" in content ? `a client's write, k = ${letter(content.value)}`
     : "kind" in content ? `a client's command, ${commandText(content)}`
-    : !("voters" in content) ? "the first entry of a leader, or a setting"
-    : content.outgoing.length ? `a list of members: a majority of ${setOf(content.outgoing)} and one of ${setOf(content.voters)} decide`
-    : `a list of members: a majority of ${setOf(content.voters)} decides` + (content.learners.length ? `; ${content.learners.join(" and ")} only learn` : "");
+    : !("voters" in content) ? "an internal entry (a new leader's first entry, or a setting)"
+    : content.outgoing.length ? `the old and the new list of voters; a commit needs a majority of both ${setOf(content.outgoing)} and ${setOf(content.voters)}`
+    : `a list of voters; a commit needs a majority of ${setOf(content.voters)}` + (content.learners.length ? `. Learners copy the log but cannot vote yet: ${content.learners.join(", ")}` : "");
   return `Entry ${index}, term ${term}: ${what}`;
 }
 
@@ -87,7 +87,7 @@ function drawLogs(members, first) {
   return rows;
 }
 
-const SETS = { ONLY: "", OLD: "old ", NEW: "new " };
+const SETS = { ONLY: "members", OLD: "in the old list", NEW: "in the new list" };
 
 function drawMajority(majority) {
   const { voters, agree, needed, reached, set } = majority;
@@ -102,30 +102,32 @@ function drawMajority(majority) {
     dot.style.gridColumn = column(voter);
     bracket.append(dot);
   }
-  const words = `${reached ? "✓" : "✗"} ${agree.length} of ${voters.length} ${SETS[set]}members` + (reached ? ": a majority" : `: needs ${needed}`);
+  const words = `${reached ? "✓" : "✗"} ${agree.length} of ${voters.length} ${SETS[set]}` + (reached ? ": a majority" : `: needs ${needed}`);
   return make("div", `majority ${reached ? "reached" : "missed"}`, bracket, make("p", "count", words));
 }
 
 const decides = claim => claim.majorities.every(it => it.reached);
 
+/** The voters that count towards a claim, as text. */
+const supporters = claim => setOf([...new Set(claim.majorities.flatMap(it => it.agree))].sort());
+
 function drawClaim(claim) {
-  const both = claim.majorities.length > 1;
-  const words = claim.leads
-    ? `Member ${claim.member} leads. ${both ? "To decide, it needs a majority of both:" : `It counts by the list ${setOf(claim.majorities[0].voters)}:`}`
-    : decides(claim) ? "Nobody leads here yet. There are enough for an election:"
-    : `Nobody can be elected here${both ? ". It takes a majority of both:" : ":"}`;
+  const needs = `a majority of ${claim.majorities.length > 1 ? "both lists" : setOf(claim.majorities[0].voters)}`;
+  const words = claim.leads ? `Member ${claim.member} is leader. To commit, it needs ${needs}:`
+    : decides(claim) ? `${supporters(claim)} has no leader yet, but enough votes to elect one:`
+    : `${supporters(claim)} cannot elect a leader without ${needs}:`;
   return make("div", "claim", make("p", "", words), ...claim.majorities.map(drawMajority));
 }
 
-const valueOf = request => `k = ${letter(request.value)}`;
+const valueOf = request => `k\u00a0=\u00a0${letter(request.value)}`;
 
 function drawRequest(request) {
   const value = valueOf(request), by = request.answeredBy;
   const line = (look, sign, ...words) => make("li", "", make("span", look, `${sign} `), ...words);
-  if (by === null) return line("no", "…", request.write ? `Write ${value}` : "Read k", `: waits beside member ${request.side}`);
+  if (by === null) return line("no", "…", request.write ? `Write ${value}` : "Read k", `: waiting for an answer on member ${request.side}'s side`);
   if (!request.write) return line("yes", "✓", `Read k: member ${by} says `, make("b", "", letter(request.value)));
   const told = `: member ${by} says “written”, entry ${request.index}`;
-  return request.lost ? line("no", "✗", "Write ", make("s", "", value), told, ". ", make("b", "no", "It is gone.")) : line("yes", "✓", `Write ${value}${told}`);
+  return request.lost ? line("no", "✗", "Write ", make("s", "", value), told, ". ", make("b", "no", "Lost.")) : line("yes", "✓", `Write ${value}${told}`);
 }
 
 /** What the majorities come to, in a sentence. */
@@ -134,17 +136,30 @@ function outcome(moment) {
   const deciding = claims.filter(decides);
   const written = moment.requests.filter(it => it.write && it.index !== null);
   const lost = moment.requests.filter(it => it.lost);
-  const names = deciding.map(it => setOf(it.majorities.map(one => one.agree).reduce((all, one) => [...new Set([...all, ...one])]).sort()));
+  const names = deciding.map(supporters);
   if (sides.length > 1 && deciding.length > 1) {
     const twice = written.filter(it => written.some(other => other !== it && other.index === it.index));
-    return ["bad", "Two majorities, and no member in common.", twice.length > 1
-      ? `Entry ${twice[0].index} is “${valueOf(twice[0])}” for ${names[0]} and “${valueOf(twice[1])}” for ${names[1]}. Both clients were told “written”.`
-      : `${names[0]} and ${names[1]} can both decide, and neither hears of the other.`];
+    const conflict = rest => ["bad", "Two majorities with no member in common.", rest];
+    if (twice.length < 2) return conflict(`${names[0]} and ${names[1]} can each make progress without the other knowing.`);
+    const [one, other] = twice.map(write => moment.requests.find(it => !it.write && it.answeredBy !== null && it.value === write.value));
+    return conflict(`Entry ${twice[0].index} is “${valueOf(twice[0])}” for ${names[0]} and “${valueOf(twice[1])}” for ${names[1]}. ` + (one && other
+      ? `One client read ${letter(one.value)} from member ${one.answeredBy}, and another read ${letter(other.value)} from member ${other.answeredBy}.`
+      : "Both clients were told “written”."));
   }
   if (lost.length) return ["bad", `A write is lost: ${lost.map(valueOf).join(", ")}.`, "Its client had been told “written”."];
-  if (sides.length > 1 && deciding.length === 1) return ["good", "One side decides, the other waits.", `Only ${names[0]} has every majority that it needs.`];
-  if (!deciding.length) return ["", "Nobody can decide.", "Writes wait until enough members hear each other."];
-  return written.length > 1 ? ["good", "One leader, one majority.", "Every write that was acknowledged is in the log."] : ["", "One leader, one majority.", ""];
+  if (sides.length > 1 && deciding.length === 1) return ["good", `Only ${names[0]} can make progress.`, "Other clients have to wait."];
+  if (!deciding.length) return ["", "Nothing can be committed.", "Writes wait until enough members can reach each other."];
+  if (!deciding[0].leads) return ["", "No leader yet.", "Writes wait until one is elected."];
+  const leader = `One leader, backed by a majority${deciding[0].majorities.length > 1 ? " of both lists" : ""}.`;
+  return written.length > 1 ? ["good", leader, "No acknowledged write is lost."] : ["", leader, ""];
+}
+
+/** The checker sees only the clients' answers, so it can pass while the logs already conflict. */
+function checkerLine(linearizable, conflict) {
+  if (linearizable === false) return ["no", "✗ Checker: not linearizable (no order of requests explains the answers)"];
+  if (!linearizable) return ["", "Checker: inconclusive"];
+  if (conflict) return ["", "Checker: no client has seen a contradiction yet"];
+  return ["yes", "✓ Checker: linearizable (clients see what a single server could have answered)"];
 }
 
 /**
@@ -159,7 +174,7 @@ function panel(title, mode, { press, copy } = {}) {
   const gaps = (press ? columns.slice(1) : []).map(gap => {
     const button = make("button", "", "✂");
     const place = make("div", "gap", button);
-    button.title = `Cut or join the network between ${gap - 1} and ${gap}`;
+    button.title = `Cut or heal the network between members ${gap - 1} and ${gap}`;
     button.setAttribute("aria-label", button.title);
     button.onclick = () => press(gap);
     scene.append(place);
@@ -167,13 +182,13 @@ function panel(title, mode, { press, copy } = {}) {
   });
   scene.classList.toggle("cuttable", gaps.length > 0);
   const claims = make("div", "claims"), requests = make("ul", "requests"), result = make("p", "outcome"), verdict = make("span");
-  const end = make("div", "end", verdict);
+  const head = make("div", "head", make("h2", "", title, " ", make("code", "", mode))), end = make("div", "end", verdict);
   if (copy) {
     const button = make("button", "", "Copy as scenario");
     button.onclick = copy;
-    end.append(button);
+    head.append(button);
   }
-  const root = make("section", "cluster", make("h2", "", title, make("code", "", mode)), scene, claims, result, requests, end);
+  const root = make("section", "cluster", head, scene, claims, result, requests, end);
   root.dataset.mode = mode;
 
   function begin(moment) {
@@ -195,9 +210,7 @@ function panel(title, mode, { press, copy } = {}) {
     result.className = `outcome ${look}`;
     result.replaceChildren(make("b", "", strong), ` ${rest}`);
     if (!("linearizable" in moment)) return;
-    verdict.className = moment.linearizable === false ? "no" : moment.linearizable ? "yes" : "";
-    verdict.textContent = moment.linearizable === false ? "✗ Checker: no order of these operations explains the answers"
-      : moment.linearizable ? "✓ Checker: the answers are linearizable" : "Checker: not decided";
+    [verdict.className, verdict.textContent] = checkerLine(moment.linearizable, look === "bad");
   }
   return { root, begin, show };
 }

@@ -37,7 +37,7 @@ function show() {
   cluster.show(moment, cutsNow());
   const names = Object.values(moment.names);
   byId("cluster").textContent = document.title = `Raft cluster ${clusterName(names)}`;
-  byId("self").replaceChildren(`As member ${moment.self} sees it.`, ...(moment.keysHidden ? [" Keys are hidden: ", signIn(), "."] : []));
+  byId("self").replaceChildren(`As seen by member ${moment.self}.`, ...(moment.keysHidden ? [" Keys are hidden: ", signIn(), "."] : []));
   byId("now").max = moments.length - 1;
   byId("now").value = at;
   byId("clock").textContent = new Date(moment.frame.atNanos / 1e6).toTimeString().slice(0, 8);
@@ -45,7 +45,7 @@ function show() {
 }
 
 function signIn() {
-  const link = make("a", "", "name a user who may read them");
+  const link = make("a", "", "sign in to see them");
   link.href = "?sign-in=true";
   return link;
 }
@@ -95,7 +95,7 @@ function listen() {
   events.onopen = () => { if (lost) say(""); lost = false; };
   events.onmessage = event => arrived(JSON.parse(event.data));
   events.onerror = () => {
-    say("This member does not answer. The page shows what it knew last, and asks again.", true);
+    say("This member is not responding. The page shows the last known state and keeps trying to reconnect.", true);
     lost = true;
     // A browser asks again by itself when a connection breaks, and not when it is refused.
     if (events.readyState === EventSource.CLOSED) setTimeout(listen, 2000);

@@ -64,14 +64,14 @@ final class ButtonActions implements AutoCloseable {
       case Button.Read() -> atEachSide(this::read);
       case Button.Scale(int wanted) -> {
         cluster.scale(wanted);
-        yield "The operator was asked for %d members.".formatted(wanted);
+        yield "Asked the operator to scale to %d members.".formatted(wanted);
       }
       case Button.Cut(List<Integer> gaps) -> cut(gaps);
       case Button.KillLeader() -> killLeaders();
-      case Button.Start() -> "The pods of killed members start again by themselves.";
+      case Button.Start() -> "Killed members restart automatically.";
       case Button.Wipe(int member) -> {
         cluster.wipe(pod(member));
-        yield "The disk of %s is gone.".formatted(pod(member));
+        yield "Wiped the disk of %s.".formatted(pod(member));
       }
     };
   }
@@ -97,7 +97,7 @@ final class ButtonActions implements AutoCloseable {
     network.endAll();
     cuts = List.of();
     if (gaps.isEmpty()) {
-      return "The network is whole.";
+      return "The network is healed.";
     }
     List<List<String>> sides = sides(gaps);
     List<String> present = members.observe().stream().map(MemberView::name).toList();
@@ -118,7 +118,7 @@ final class ButtonActions implements AutoCloseable {
   private String killLeaders() {
     List<MemberView> leaders = members.observe().stream().filter(MemberView::leads).toList();
     if (leaders.isEmpty()) {
-      throw new FaultFailed("no member leads: there is none to kill");
+      throw new FaultFailed("there is no leader to kill");
     }
     leaders.forEach(leader -> laboratory.kill(leader.pod()));
     return "Killed: " + leaders.stream().map(MemberView::name).collect(Collectors.joining(", "));
@@ -140,7 +140,7 @@ final class ButtonActions implements AutoCloseable {
       if (leader.isPresent()) {
         said.add(send(request, leader.get()));
       } else if (present.stream().anyMatch(it -> side.contains(it.name()))) {
-        said.add("Nobody leads beside %s.".formatted(side.getFirst()));
+        said.add("There is no leader on %s's side.".formatted(side.getFirst()));
       }
     }
     return String.join(" ", said);
@@ -153,7 +153,7 @@ final class ButtonActions implements AutoCloseable {
           ? request.send(address.get(), leader.name())
           : leader.name() + " has no address.";
     } catch (IOException e) {
-      return leader.name() + " has not answered: it may wait for a majority.";
+      return leader.name() + " has not answered: it may be waiting for a majority.";
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return "interrupted";
@@ -171,7 +171,7 @@ final class ButtonActions implements AutoCloseable {
             BodyHandlers.ofString());
     return answer.statusCode() == Answer.OK
         ? "%s says that k = %s is written.".formatted(name, value)
-        : "%s refuses k = %s: %s".formatted(name, value, answer.body());
+        : "%s rejected k = %s: %s".formatted(name, value, answer.body());
   }
 
   private String read(URI member, String name) throws IOException, InterruptedException {
@@ -181,7 +181,7 @@ final class ButtonActions implements AutoCloseable {
             BodyHandlers.ofString());
     return answer.statusCode() == Answer.OK
         ? "%s says that k is %s.".formatted(name, answer.body())
-        : "%s has no answer: %s".formatted(name, answer.body());
+        : "%s could not read k: %s".formatted(name, answer.body());
   }
 
   private static HttpRequest.Builder request(URI member) {

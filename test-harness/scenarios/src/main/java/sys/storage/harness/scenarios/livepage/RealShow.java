@@ -84,7 +84,7 @@ public final class RealShow implements Show {
     } catch (FaultFailed e) {
       return Answer.text(Answer.CONFLICT, e.reason());
     } catch (KubernetesClientException e) {
-      return Answer.text(Answer.UNAVAILABLE, "the API server refuses: " + e.getMessage());
+      return Answer.text(Answer.UNAVAILABLE, "the API server returned an error: " + e.getMessage());
     }
   }
 
@@ -101,7 +101,7 @@ public final class RealShow implements Show {
         return Answer.events(events.get());
       }
     }
-    return Answer.text(Answer.UNAVAILABLE, "no member answers");
+    return Answer.text(Answer.UNAVAILABLE, "no member is responding");
   }
 
   private Optional<InputStream> events(URI member) {

@@ -35,8 +35,8 @@ final class Stage implements AutoCloseable {
 
     DiskNeeded(RuntimeException violation) {
       super(
-          "A lost disk had committed entries that too few others have: no cluster survives that. Go"
-              + " back to before the disk was wiped.",
+          "The wiped disk held committed entries that too few other members have. No cluster can"
+              + " survive that. Go back to before the disk was wiped.",
           violation);
     }
   }
@@ -104,7 +104,8 @@ final class Stage implements AutoCloseable {
   private static void check(List<Click> clicks, long untilNanos) {
     if (clicks.size() > MOST_CLICKS) {
       throw new IllegalArgumentException(
-          "%d clicks are more than %d: begin anew".formatted(clicks.size(), MOST_CLICKS));
+          "%d clicks exceed the limit of %d: reload the page"
+              .formatted(clicks.size(), MOST_CLICKS));
     }
     long last = 0;
     for (Click click : clicks) {
@@ -115,7 +116,7 @@ final class Stage implements AutoCloseable {
     }
     if (Math.max(last, untilNanos) > LONGEST_NANOS) {
       throw new IllegalArgumentException(
-          "the run is longer than %d s: begin anew".formatted(LONGEST_NANOS / SECOND));
+          "the run is longer than %d s: reload the page".formatted(LONGEST_NANOS / SECOND));
     }
   }
 

@@ -43,9 +43,9 @@ function show() {
 
 function showTour() {
   const at = TOUR[step];
-  byId("place").textContent = at ? `Tour, ${step + 1} of ${TOUR.length}` : step === TOUR.length ? "The end of the tour" : "";
+  byId("place").textContent = at ? `Tour, step ${step + 1} of ${TOUR.length}` : step === TOUR.length ? "End of the tour" : "";
   byId("sentence").textContent = at ? at.text : step === TOUR.length ? END : FREE;
-  byId("next").textContent = !at ? "Take the tour" : goal !== null && !playing && !busy ? "Go on" : at.label;
+  byId("next").textContent = step === TOUR.length ? "Repeat the tour" : !at ? "Take the tour" : goal !== null && !playing && !busy ? "Continue" : at.label;
   enableNext(!at || !(busy || playing));
   byId("leave").hidden = !at;
   byId("buttons").hidden = Boolean(at);
@@ -84,7 +84,7 @@ async function load(wanted, until) {
     drawMarks();
     return true;
   } catch (failure) {
-    say("The server does not answer: start it again with make live, and open the address that it prints.", true);
+    say("The server is not responding. Run make live again and open the URL it prints.", true);
     return false;
   } finally {
     busy = false;
@@ -106,7 +106,7 @@ function drawMarks() {
     let lists = null;
     for (const moment of moments) {
       const found = leaders(moment).map(it => it.majorities.map(one => one.voters.length).join("+")).join();
-      if (lists !== null && found !== "" && found !== lists) marks.push(place(moment.frame.atNanos, "list", "a leader goes by another list of members"));
+      if (lists !== null && found !== "" && found !== lists) marks.push(place(moment.frame.atNanos, "list", "a leader starts to use a different list of voters"));
       lists = found || lists;
     }
   }
@@ -121,7 +121,7 @@ async function press(what) {
   const undone = kept.length < clicks.length;
   const done = await load([...kept, { at, press: what }], at);
   if (done) {
-    if (undone) say("You had gone back: what you did after this moment is undone.");
+    if (undone) say("You acted at an earlier point in time, so your later actions were discarded.");
     play(true);
   }
   return done;
@@ -198,7 +198,7 @@ async function copy(mode) {
   const text = played.clusters.find(it => it.mode === mode).scenario;
   try {
     await navigator.clipboard.writeText(text);
-    say("Copied. Save it as a file, and play it with: make simulate SCRIPT=file");
+    say("Copied. Save it to a file and replay it with: make simulate SCRIPT=file");
   } catch {
     byId("text").querySelector("textarea").value = text;
     byId("text").showModal();
@@ -206,7 +206,7 @@ async function copy(mode) {
 }
 
 byId("time").append(byId("pace"));
-say("Two clusters are starting …");
+say("Starting two clusters …");
 for (const [mode, title] of Object.entries(TITLES)) {
   panels[mode] = panel(title, mode, { press: toggleCut, copy: () => copy(mode) });
   byId("clusters").append(panels[mode].root);

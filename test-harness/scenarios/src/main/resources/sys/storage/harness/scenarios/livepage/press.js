@@ -14,7 +14,7 @@ async function press(what) {
     say(await answer.text(), !answer.ok);
     await learnCuts();
   } catch {
-    say("The laboratory does not answer: start it again, and open the address that it prints.", true);
+    say("The server is not responding. Run make live again and open the URL it prints.", true);
   }
 }
 
