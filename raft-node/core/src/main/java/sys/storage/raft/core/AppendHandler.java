@@ -7,7 +7,7 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.core.message.Message.AppendResponse;
 
-/** What a follower does with the log and the heartbeats of its leader (paper, section 5.3). */
+/** Handles the leader's appends and heartbeats on a follower (paper, section 5.3). */
 final class AppendHandler {
 
   private final Node node;
@@ -32,8 +32,7 @@ final class AppendHandler {
 
   void onAppend(Message.AppendRequest request) {
     if (node.isInstalling()) {
-      return; // a snapshot that is about to replace the log contains all this, or the leader
-      // resends
+      return; // the snapshot being installed covers these entries, or the leader resends them
     }
     if (!isWellFormed(request)) {
       node.turn.notice(
@@ -49,14 +48,15 @@ final class AppendHandler {
       return;
     }
     appendWhatIsNew(request.entries());
-    // Only what this message proves to be equal may be committed; our log may go on differently.
+    // Commit only what this append proves to match the leader's log. Later entries may differ.
     log.commitTo(Math.min(request.commit(), last));
     accept(request.envelope(), log.safeguard().confirmable(last));
   }
 
   /**
-   * Committed entries equal the leader's (leader completeness), so an append that begins before the
-   * commit index needs no other check; one that contradicts it shows that the protocol broke.
+   * Checks an append against the committed entries. Committed entries match the leader's (leader
+   * completeness), so an append that starts before the commit index needs no other check. A
+   * mismatch is a protocol violation.
    */
   private void requireAgreementBelowCommit(Message.AppendRequest request) {
     if (request.previousIndex() <= node.commit()) {
@@ -84,8 +84,8 @@ final class AppendHandler {
   private void appendWhatIsNew(List<Entry> entries) {
     for (Entry entry : entries) {
       if (entry.index() <= node.log.lastIndex()) {
-        // Deleting only on a conflict keeps what a newer append has brought, when an older one
-        // arrives late.
+        // Truncate only on a conflict. Otherwise a delayed append would delete the entries of a
+        // newer one.
         if (entry.index() <= node.commit() || node.log.matches(entry.index(), entry.term())) {
           continue;
         }
@@ -100,7 +100,10 @@ final class AppendHandler {
         new AppendResponse(node.to(request.from()), true, matchIndex, 0, 0, 0));
   }
 
-  /** Names the last entry here that may equal the leader's, to skip a whole term at a time. */
+  /**
+   * Rejects an append, with a hint of the last local entry that may match the leader's log. The
+   * hint lets the leader skip a whole term at a time.
+   */
   private void reject(Message.AppendRequest request) {
     long hint = node.log.lastIndexWithTermAtMost(request.previousIndex(), request.previousTerm());
     long hintTerm = Math.max(node.log.termAt(hint), 0);

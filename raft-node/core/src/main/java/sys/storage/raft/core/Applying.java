@@ -9,8 +9,8 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 /**
  * Hands committed entries to the state machine, a bounded amount at a time.
  *
- * <p>Only what is durable here as well is handed out: otherwise a snapshot of the state could be
- * ahead of the log that it is to be followed by after a crash.
+ * <p>An entry is handed out only when it is also on this node's disk. Otherwise a snapshot could be
+ * ahead of the log after a crash.
  */
 final class Applying {
 
@@ -30,7 +30,9 @@ final class Applying {
     return applied;
   }
 
-  /** The state machine may have executed everything up to here, without having said so yet. */
+  /**
+   * The last index handed to the state machine, which may have applied it without reporting yet.
+   */
   long handedOut() {
     return handedOut;
   }
@@ -47,7 +49,7 @@ final class Applying {
     }
   }
 
-  /** The state is replaced as a whole. */
+  /** Tells the state machine to replace its whole state with the snapshot. */
   void restore(SnapshotMetadata snapshot) {
     outstanding.clear();
     outstandingBytes = 0;

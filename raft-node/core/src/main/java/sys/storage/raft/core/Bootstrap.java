@@ -9,8 +9,8 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.HardState;
 
 /**
- * The birth of a cluster: what the server writes to the empty disk of the first voter, once in the
- * life of a cluster. Every other member is added through the log.
+ * The initial state that the server writes to the empty disk of a new cluster's first voter. A
+ * cluster is bootstrapped only once. Every other member is added through the log.
  */
 public final class Bootstrap {
 

@@ -8,8 +8,8 @@ import sys.storage.raft.core.message.Message;
 import sys.storage.raft.core.quorum.Quorum;
 
 /**
- * Asks for votes. The requests leave, and the vote for itself counts, only when that vote is
- * durable: a crash cannot make it vote, or even lead, twice in one term (sofa-jraft #1245).
+ * Requests votes. The candidate sends its requests and counts its own vote only after that vote is
+ * durable. A crash therefore cannot make it vote or lead twice in one term (sofa-jraft #1245).
  */
 final class Candidate implements RoleState {
 
@@ -17,7 +17,9 @@ final class Candidate implements RoleState {
   private final Roles roles;
   private final boolean leaderTransfer;
 
-  /** Begins to count when the requests leave: a slow disk must not drive the term up. */
+  /**
+   * The election timeout starts when the requests are sent, so a slow disk cannot inflate the term.
+   */
   private long deadlineNanos = Long.MAX_VALUE;
 
   private final Map<MemberId, Boolean> votes = new HashMap<>();

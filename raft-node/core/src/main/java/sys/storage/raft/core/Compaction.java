@@ -4,13 +4,14 @@ import java.util.Optional;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * How much of the log is kept behind a snapshot: a fixed tail, and more for a while when a live
- * peer still needs it, because sending entries is cheaper than sending a snapshot. Less than that
- * when the volume has no room: a peer that needs more is sent the snapshot.
+ * Decides how many entries the log keeps from before a snapshot. The log keeps a fixed tail. It
+ * keeps a bounded number of additional entries for an active peer that needs them, because entries
+ * are cheaper to send than a snapshot. The log keeps fewer entries when the volume is low on space.
+ * A peer that needs dropped entries receives the snapshot.
  */
 final class Compaction {
 
-  /** How many times the tail may grow for slow peers. */
+  /** The largest factor by which the tail may grow for slow peers. */
   private static final int PATIENCE = 4;
 
   private final Node node;
@@ -25,7 +26,7 @@ final class Compaction {
 
   void onSnapshotSaved(SnapshotMetadata snapshot, Optional<Leader> leader) {
     if (snapshot.index() <= node.snapshot().index()) {
-      return; // a received one overtook it
+      return; // a snapshot from the leader has superseded this one
     }
     if (snapshot.index() > applying.handedOut()
         || !node.log.matches(snapshot.index(), snapshot.term())) {
@@ -52,8 +53,8 @@ final class Compaction {
   }
 
   /**
-   * Gives up what the volume has no room for. The order is repeated when the log in memory is
-   * shorter already: the one on disk is not, or nobody would have asked.
+   * Drops the entries that the volume has no space for. The compaction is requested again even if
+   * the log in memory is already shorter, because the event shows that the log on disk is not.
    */
   void onLogTooLarge(long upTo) {
     long covered = Math.min(upTo, node.snapshot().index());

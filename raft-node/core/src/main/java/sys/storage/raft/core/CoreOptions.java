@@ -92,14 +92,15 @@ public record CoreOptions(
   }
 
   /**
-   * Between two steps, where nothing happens: by a longer one a member recognizes that its process
-   * stood still. Heartbeats come sooner, so that a follower needs no steps beside theirs.
+   * The longest time between two steps of an idle core. A longer gap tells a member that its
+   * process was paused. The heartbeat interval is shorter, so heartbeats alone give a follower
+   * enough steps.
    */
   public long longestRestNanos() {
     return heartbeatIntervalNanos * 3 / 2;
   }
 
-  /** The same in another mode. */
+  /** Returns a copy of these options with another safety mode. */
   public CoreOptions withSafetyMode(SafetyMode mode) {
     return new CoreOptions(
         electionTimeoutNanos,

@@ -7,17 +7,17 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * A picture of a core between two steps.
+ * The state of a core between two steps.
  *
  * @param configurationIndex index of the effective configuration's entry; the compare-and-set token
  *     of membership changes
  * @param leaseValid whether a lease read would be answered now
  * @param peers progress of each other member; only on a leader
- * @param transferTarget to whom leadership is being handed over; only on a leader
- * @param removalConfirmed members outside the configuration that confirmed to this leader that they
- *     wrote their removal down; only on a leader
- * @param diskStalled a write is under way that the disk has not finished for ten election timeouts:
- *     this node neither leads nor executes anything
+ * @param transferTarget the target of a leadership transfer in progress; only on a leader
+ * @param removalConfirmed removed members that have told this leader that their removal is on their
+ *     disk; only on a leader
+ * @param diskStalled whether a write has been pending for ten election timeouts, in which case this
+ *     node neither leads nor executes entries
  */
 public record CoreStatus(
     Role role,
@@ -40,7 +40,7 @@ public record CoreStatus(
     Set<MemberId> removalConfirmed,
     boolean diskStalled) {
 
-  /** How replication to a peer goes (etcd-io/raft, progress tracker). */
+  /** The replication state of a peer, as in the progress tracker of etcd-io/raft. */
   public enum Replication {
     PROBE,
     REPLICATE,

@@ -1,9 +1,9 @@
 package sys.storage.raft.core;
 
 /**
- * Notices a disk that hangs: a write is under way, and none has ended for ten election timeouts. A
- * leader with such a disk answers no client, because it executes only what is durable here; its
- * heartbeats would keep the others from electing one that does.
+ * Detects a hung disk: a write is pending, and none has completed for ten election timeouts. A
+ * leader with a hung disk cannot answer clients, because it executes only entries that are on its
+ * own disk. Unless it steps down, its heartbeats prevent the election of a working leader.
  */
 final class DiskWatch {
 
@@ -11,7 +11,7 @@ final class DiskWatch {
 
   private final Node node;
 
-  /** The write that everything waits for; 0 while none is under way. */
+  /** Number of the oldest pending batch; 0 while no write is pending. */
   private long watchedBatch;
 
   private long waitedNanos;
@@ -20,7 +20,9 @@ final class DiskWatch {
     this.node = node;
   }
 
-  /** Once in each turn, after what the disk has confirmed. */
+  /**
+   * Updates the waiting time. Called once per turn, after the disk's confirmations are processed.
+   */
   void look() {
     long oldest = node.durability.oldestOpen();
     waitedNanos = oldest != 0 && oldest == watchedBatch ? waitedNanos + node.passed() : 0;

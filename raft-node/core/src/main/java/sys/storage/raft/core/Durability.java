@@ -6,12 +6,12 @@ import java.util.List;
 import sys.storage.raft.core.message.Message;
 
 /**
- * What is on disk: the batches that were handed out and not yet confirmed, and the messages that
- * wait for them.
+ * Tracks what is on disk, the batches that are not confirmed yet, and the messages that wait for
+ * those batches.
  *
- * <p>The durable index is safe against the ABA race: batch 1 writes entry 5 of term 1, batch 2
- * replaces it by entry 5 of term 2; when batch 1 is confirmed, entry 5 must not count as durable.
- * So a truncation lowers at once what every open batch covers.
+ * <p>The durable index is safe against an ABA race. Suppose that batch 1 writes entry 5 of term 1,
+ * and batch 2 replaces it with entry 5 of term 2. When batch 1 is confirmed, entry 5 must not count
+ * as durable. A truncation therefore immediately lowers the last index of every open batch.
  */
 final class Durability {
 
@@ -27,7 +27,7 @@ final class Durability {
     this.durableTerm = durableTerm;
   }
 
-  /** The log is on disk up to here, exactly as it is in memory. */
+  /** The last index up to which the log on disk matches the log in memory. */
   long durableIndex() {
     return durableIndex;
   }
@@ -58,8 +58,8 @@ final class Durability {
   }
 
   /**
-   * Lets messages wait for the newest open batch. While a disk hangs heartbeats go on being
-   * answered: what is too much is lost, as on a network.
+   * Holds messages until the newest open batch is durable. Responses to heartbeats pile up while a
+   * disk hangs, so messages beyond a limit are dropped, as a network might drop them.
    */
   void hold(List<Message> messages) {
     List<Message> held = open.getLast().held;
@@ -67,7 +67,10 @@ final class Durability {
     held.addAll(messages.subList(0, Math.min(room, messages.size())));
   }
 
-  /** Entries from the index on are not what open batches wrote any more. */
+  /**
+   * Records a truncation: entries from this index on are neither durable nor covered by open
+   * batches.
+   */
   void truncated(long fromIndex) {
     durableIndex = Math.min(durableIndex, fromIndex - 1);
     for (OpenBatch batch : open) {

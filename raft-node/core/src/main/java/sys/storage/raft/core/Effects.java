@@ -7,11 +7,12 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 
 /**
- * What {@link RaftCore} wants done, in this order: persist, then send, then apply, then reply.
+ * The actions that {@link RaftCore} asks its caller to perform, in this order: persist, send,
+ * apply, reply.
  *
- * <p>The caller need not wait for {@code persist} before it sends {@code messages}: a message that
- * promises durability is handed out only by the step that learns of the write ({@link
- * Event.Persisted}). So the leader's own write runs beside replication (dissertation, section
+ * <p>The caller need not wait for {@code persist} before it sends {@code messages}. A message that
+ * promises durability is returned only by the step that receives {@link Event.Persisted} for the
+ * write. The leader's own write therefore runs in parallel with replication (dissertation, section
  * 10.2.1).
  *
  * @param notices for logs and metrics; dropping them changes nothing
@@ -40,7 +41,7 @@ public record Effects(
       }
     }
 
-    /** Replace the whole state by the snapshot, which is durable under its final name. */
+    /** Replaces the whole state with the snapshot, which is durable under its final file name. */
     record Restore(SnapshotMetadata snapshot) implements ToApply {}
   }
 }

@@ -12,24 +12,24 @@ import sys.storage.raft.core.message.Message;
 public sealed interface Event {
 
   /**
-   * Time goes on. Timeouts are looked at after all events of the turn, so that messages which
-   * waited in the queue during a pause count before a timeout does. Put one first into every turn:
-   * the leader's lease is as exact as the latest tick.
+   * Advances the clock. Timeouts are checked after all events of the turn, so messages that were
+   * queued during a pause are processed before a timeout fires. Start every turn with a tick,
+   * because the leader's lease is only as accurate as the latest tick.
    *
    * @param nowNanos a monotonic clock with any origin; a value before the latest one is ignored
-   * @param wallNanos a clock with any origin that goes on while the machine is suspended, as
-   *     monotonic clocks do not everywhere; it may be set at any time
-   * @param lateNanos how much later this turn began than it should have, because the processors are
-   *     busy; messages of others are late as well then
+   * @param wallNanos a clock with any origin that keeps running while the machine is suspended,
+   *     which some monotonic clocks do not; it may be adjusted at any time
+   * @param lateNanos how late this turn began for lack of CPU time; messages from peers are then
+   *     late as well
    */
   record Tick(long nowNanos, long wallNanos, long lateNanos) implements Event {
 
-    /** In time. */
+    /** A tick that is not late. */
     public Tick(long nowNanos, long wallNanos) {
       this(nowNanos, wallNanos, 0);
     }
 
-    /** Where nothing is ever suspended. */
+    /** A tick for a machine that is never suspended, so that both clocks agree. */
     public Tick(long nowNanos) {
       this(nowNanos, nowNanos);
     }
@@ -45,8 +45,8 @@ public sealed interface Event {
   record Persisted(long batchNumber) implements Event {}
 
   /**
-   * A received snapshot failed its checks when its last chunk was to be made durable; the batch
-   * counts as written without it. Comes before the {@link Persisted} of its batch.
+   * A received snapshot failed its checks when its last chunk was written. The rest of the batch
+   * counts as written. This event precedes the {@link Persisted} of its batch.
    */
   record SnapshotRefused(long snapshotIndex, String reason) implements Event {}
 
@@ -54,15 +54,16 @@ public sealed interface Event {
   record SnapshotSaved(SnapshotMetadata snapshot) implements Event {}
 
   /**
-   * The volume has no room for entries up to this index: they are given up, whoever needs them, as
-   * far as the newest snapshot holds what they did.
+   * The volume has no space for the entries up to this index. The core drops those that the newest
+   * snapshot covers, even if a peer still needs them.
    */
   record LogTooLarge(long upTo) implements Event {}
 
   /**
-   * The leader has told by another way than its messages that it executed an entry. If this node
-   * has that very entry, all before it are the leader's as well (Log Matching; paper, section 5.3),
-   * and committed: the node need not wait for the next message that says so.
+   * The leader has reported, outside the Raft messages, that it executed an entry. If this node has
+   * an entry with that index and term, all earlier entries match the leader's (Log Matching; paper,
+   * section 5.3) and are committed. The node then need not wait for the next message with the
+   * commit index.
    */
   record KnownCommitted(long index, long term) implements Event {}
 
@@ -70,16 +71,16 @@ public sealed interface Event {
   record Applied(long index) implements Event {}
 
   /**
-   * A client's command. Answered by {@link Reply.Proposed} or {@link Reply.Refused}; the fate of a
-   * proposed entry is seen when its index is applied: with the same term it is this command, with
-   * another it never was committed.
+   * A client's command. Answered by {@link Reply.Proposed} or {@link Reply.Refused}. The outcome is
+   * known when the proposed index is applied. If the applied entry has the proposed term, it is
+   * this command. Otherwise the command was never committed.
    *
    * @param requestId chosen by the caller, returned in the reply
-   * @param kind of the entry: what the state machine executes
-   * @param essential a small command of the cluster itself, such as the end of a lease: clients
-   *     that write too much do not keep it out
+   * @param kind the kind of entry that the state machine is to execute
+   * @param essential whether this is a small internal command, such as the expiry of a lease, which
+   *     is accepted even when clients overload the leader
    */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
+  @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
   record Propose(long requestId, Entry.Kind kind, byte[] payload, boolean essential)
       implements Event {
 
@@ -107,8 +108,8 @@ public sealed interface Event {
       implements Event {}
 
   /**
-   * From now on this node goes by a list of voters in place of what its log says; the caller has
-   * made the list durable. Only in {@link SafetyMode#UNSAFE_EARLY_VOTE}. Answered by {@link
+   * Makes this node use a list of voters instead of the configuration in its log. The reply is sent
+   * once the list is durable. Only in {@link SafetyMode#UNSAFE_EARLY_VOTE}. Answered by {@link
    * Reply.MembershipDone} or by {@link Reply.Refused}.
    */
   record ImposePeers(long requestId, StaticPeers peers) implements Event {}
@@ -124,9 +125,9 @@ public sealed interface Event {
       implements Event {}
 
   /**
-   * Tell members that the committed configuration does not name them, until they confirm or a bound
-   * of time has passed. Ignored unless this node is leader and its effective configuration is
-   * committed; members that it names are left out.
+   * Tells members that they were removed, until they acknowledge or a timeout expires. Ignored
+   * unless this node is the leader and its effective configuration is committed. Members that are
+   * still in the configuration are skipped.
    */
   record AnnounceRemoval(Set<MemberId> removed, long operatorEpoch) implements Event {}
 

@@ -26,7 +26,7 @@ final class Follower implements RoleState {
     return Role.FOLLOWER;
   }
 
-  /** The leader was heard, or a vote was granted: another timeout's patience. */
+  /** Restarts the election timeout, after a message from the leader or after granting a vote. */
   void restartTimeout() {
     electionDeadlineNanos = node.randomElectionDeadline();
   }
@@ -50,15 +50,15 @@ final class Follower implements RoleState {
 
   @Override
   public void tick() {
-    // Where this node waits for a processor, so does its leader on a machine that they share: its
-    // heartbeats are late, or were not read yet.
+    // Time spent waiting for a CPU does not count. The leader may run on the same busy machine, so
+    // its heartbeats may be late or still unread.
     electionDeadlineNanos += node.late();
     boolean waits = node.now() < campaignNanos() || node.isBoundByFormerLife();
     if (waits && !waitsForNobody()) {
       return;
     }
     if (node.mayCampaign()) {
-      roles.becomePreCandidate(); // which votes for itself
+      roles.becomePreCandidate(); // a sole voter wins with its own vote
     } else {
       node.follow(Optional.empty());
       restartTimeout();
@@ -66,8 +66,9 @@ final class Follower implements RoleState {
   }
 
   /**
-   * A sole voter need not be patient; but while the configuration that makes it one is not
-   * committed, the leader that appended it still leads, perhaps under a lease.
+   * Whether this node may campaign without waiting for a timeout. A sole voter may, once its
+   * configuration is committed. Until then, the leader that appended that configuration still
+   * leads, and may hold a lease.
    */
   private boolean waitsForNobody() {
     return node.isSoleVoter() && node.isConfigurationCommitted();

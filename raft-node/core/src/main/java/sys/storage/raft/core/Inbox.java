@@ -5,8 +5,8 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Decides whether a message concerns this node and this term, and who handles it (paper, section
- * 5.1).
+ * Checks the addressee and the term of each message, and dispatches it to its handler (paper,
+ * section 5.1).
  */
 final class Inbox {
 
@@ -57,10 +57,12 @@ final class Inbox {
                 .formatted(message.getClass().getSimpleName(), message.envelope().from(), reason)));
   }
 
-  /** Adopts a higher term, answers a lower one; says whether there is anything left to handle. */
+  /**
+   * Adopts a higher term or answers a lower one. Returns whether the message still needs handling.
+   */
   private boolean isOfThisTerm(Message message) {
     return switch (message) {
-      // These say nothing about a term that a member is in, or decide about it themselves.
+      // These messages do not carry the sender's current term, or their handlers check the term.
       case Message.PreVoteRequest _, Message.VoteRequest _, Message.RemovedResponse _ -> true;
       case Message.AppendRequest _, Message.Heartbeat _, Message.SnapshotChunk _ ->
           isOfLeader(message.envelope());
@@ -80,11 +82,12 @@ final class Inbox {
     };
   }
 
-  /** Follows the sender, unless its term is over. */
+  /** Accepts the sender as leader, unless its term is outdated. */
   private boolean isOfLeader(Envelope envelope) {
     if (envelope.term() < node.term()) {
-      // It learns our term from this and steps down. A node that a partition left behind with a
-      // high term could not rejoin otherwise, because pre-vote keeps it from campaigning.
+      // This response tells the old leader our term, so it steps down. Otherwise a node that
+      // returns from a partition with a higher term could never rejoin, because pre-vote keeps it
+      // from campaigning.
       node.turn.send(new Message.HeartbeatResponse(node.to(envelope.from()), 0, 0, 0));
       return false;
     }
@@ -163,8 +166,8 @@ final class Inbox {
   }
 
   /**
-   * The sender's term does not matter: that a committed configuration leaves this member out stays
-   * true. Only a newer configuration in its own log can have brought it back.
+   * Handles a removal notice regardless of the sender's term, because a committed removal stays
+   * valid. Only a newer configuration in this node's log can have added the node again.
    */
   private void onRemoved(Message.Removed removed) {
     if (roles.current().role() != Role.RETIRED) {

@@ -1,8 +1,8 @@
 package sys.storage.raft.core;
 
 /**
- * Something happened that the protocol excludes: a bug, or a disk that forgot what it had fsynced.
- * Going on could lose acknowledged writes, so the node stops; restarting it does no harm.
+ * Signals a state that the protocol rules out, caused by a bug or by a disk that lost fsynced data.
+ * Continuing could lose acknowledged writes, so the node stops. Restarting the node is safe.
  */
 public final class InvariantViolation extends RuntimeException {
 

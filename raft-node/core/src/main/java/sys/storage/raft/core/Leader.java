@@ -26,7 +26,10 @@ final class Leader implements RoleState {
   private final MembershipChanges changes;
   private final LeadershipTransfer transfer;
 
-  /** Index of the blank entry that begins the term: until it is committed, nothing is certain. */
+  /**
+   * Index of the term's first, blank entry. Until it is committed, the commit index may be
+   * outdated.
+   */
   private final long blankIndex;
 
   private final long electedNanos;
@@ -38,7 +41,7 @@ final class Leader implements RoleState {
   private long settledIndex;
   private long nextHeartbeatNanos;
 
-  /** When peers hear of a commit that no entries have told them until then. */
+  /** When to send peers the new commit index in a heartbeat, unless an append carries it first. */
   private long newsDueNanos = Long.MAX_VALUE;
 
   private long silenceNanos;
@@ -87,7 +90,7 @@ final class Leader implements RoleState {
     return leads() && transfer.target().isEmpty() && reads.isLeaseValid();
   }
 
-  /** Whether an entry of this term is committed, so that the commit index is the cluster's. */
+  /** Whether an entry of this term is committed, so that this leader's commit index is current. */
   private boolean leads() {
     return node.commit() >= blankIndex;
   }
@@ -116,7 +119,7 @@ final class Leader implements RoleState {
   }
 
   void changeMembership(Event.ChangeMembership request) {
-    advanceCommit(); // what this turn brought so far counts
+    advanceCommit(); // count the acknowledgements of this turn first
     if (isRemoved()) {
       node.turn.refuse(request.requestId(), new Refusal.NotLeader(Optional.empty()));
       return;
@@ -127,7 +130,7 @@ final class Leader implements RoleState {
       case Decision.Admitted(Configuration configuration) -> {
         var payload = new ConfigurationEntry(configuration, node.operatorEpoch());
         append(Entry.Kind.CONFIGURATION, payload.encode());
-        replication.track(configuration); // effective from now on, here as everywhere
+        replication.track(configuration); // a configuration takes effect when it is appended
         changes.await(request.requestId(), false);
       }
     }
@@ -179,14 +182,16 @@ final class Leader implements RoleState {
     return entry;
   }
 
-  /** Goes on where the log's time stood at the election: it counts time under leaders alone. */
+  /**
+   * The log time, which continues from its value at the election. It advances only under a leader.
+   */
   private long logTimeMillis() {
     return logTimeAtElectionMillis + (node.now() - electedNanos) / 1_000_000;
   }
 
   // Time.
 
-  /** Snapshots are sent at a limited rate, so each part has its time. */
+  /** A snapshot transfer is rate-limited, so it needs frequent ticks to send its chunks. */
   @Override
   public long dueNanos() {
     long due = Math.min(nextHeartbeatNanos, newsDueNanos);
@@ -196,8 +201,8 @@ final class Leader implements RoleState {
   @Override
   public void tick() {
     if (silenceNanos() >= node.patienceNanos() || node.disk.isStalled()) {
-      // Check-quorum (section 6.2): clients should not wait at a leader that cannot commit. Nor at
-      // one that cannot write.
+      // Check-quorum (section 6.2): clients should not wait at a leader that cannot commit, or that
+      // cannot write to its disk.
       roles.becomeFollower(node.term(), Optional.empty());
       return;
     }
@@ -208,11 +213,11 @@ final class Leader implements RoleState {
     }
   }
 
-  /** For how long no quorum was heard, but for pauses of this process. */
+  /** How long this leader has not heard from a quorum, excluding pauses of this process. */
   private long silenceNanos() {
     long grown = silenceNanos + node.passed();
     silenceNanos = Math.min(grown, node.now() - replication.quorumContactNanos());
-    // Only the part that has ended counts. A silence that lasts must not extend its own limit.
+    // Only a silence that has ended counts. An ongoing silence must not extend its own limit.
     node.noteSilence(grown - silenceNanos);
     return silenceNanos;
   }
@@ -243,8 +248,9 @@ final class Leader implements RoleState {
   }
 
   /**
-   * The next entries tell the peers what is committed. Where none come, those who watch or wait at
-   * a follower should not wait for the next heartbeat.
+   * Schedules an early heartbeat with the commit index. Normally the next append carries that
+   * index. If no append follows, watches and reads at a follower should not wait for the regular
+   * heartbeat.
    */
   private void planNews() {
     if (!replication.hasNews()) {
@@ -263,7 +269,11 @@ final class Leader implements RoleState {
     }
   }
 
-  /** Others may commit what the disk here is slow to take: it waits in memory, so it is bounded. */
+  /**
+   * Stops counting entries towards the limit once they are committed and on this node's disk.
+   * Followers can commit entries before a slow local disk has them, and those entries still use
+   * memory.
+   */
   private void settle() {
     long index = Math.min(node.commit(), node.durability.durableIndex());
     if (index > settledIndex) {
@@ -277,12 +287,12 @@ final class Leader implements RoleState {
   }
 
   /**
-   * The leader has managed a configuration that it is not part of until it was committed (section
-   * 4.2.2). The most caught-up voter may take over at once.
+   * Steps down after committing a configuration in which this leader is not a voter (section
+   * 4.2.2). The most caught-up voter is told to campaign immediately.
    */
   private void stepDownForGood() {
     replication.sendAppends();
-    beat(); // the last word of this leader on what is committed
+    beat(); // sends the final commit index
     replication
         .mostCaughtUpVoter()
         .ifPresent(voter -> node.turn.send(new Message.TimeoutNow(node.to(voter))));

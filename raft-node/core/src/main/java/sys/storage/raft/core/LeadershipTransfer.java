@@ -5,9 +5,10 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Hands leadership over (dissertation, section 3.10): proposals are refused, the target is brought
- * up to date and told to campaign at once. It is given up after an election timeout. It outlives
- * the leader's role, because its outcome is known only when another one leads.
+ * Transfers leadership (dissertation, section 3.10). The leader refuses proposals, brings the
+ * target up to date, and tells it to campaign immediately. The transfer is aborted after an
+ * election timeout. This object outlives the leader role, because the outcome is known only when
+ * the next leader is known.
  */
 final class LeadershipTransfer {
 
@@ -20,7 +21,7 @@ final class LeadershipTransfer {
     this.node = node;
   }
 
-  /** To whom this leader is handing over. */
+  /** The target of the transfer in progress. */
   Optional<MemberId> target() {
     return target;
   }
@@ -36,7 +37,7 @@ final class LeadershipTransfer {
    * On a leader: tells the target to campaign as soon as it has the whole log, and again at
    * heartbeat intervals.
    *
-   * @return whether it was told, and may campaign from now on in spite of the lease
+   * @return whether the target was told, and may therefore campaign despite the lease
    */
   boolean proceed(Replication replication) {
     Optional<Peer> ready =
@@ -51,7 +52,7 @@ final class LeadershipTransfer {
     return true;
   }
 
-  /** On a leader: gives up when the time is over. */
+  /** On a leader: aborts the transfer when its deadline has passed. */
   void giveUpIfLate() {
     if (target.isPresent() && node.now() >= pending.orElseThrow().deadlineNanos) {
       finish(
@@ -64,14 +65,16 @@ final class LeadershipTransfer {
     }
   }
 
-  /** This node leads no more; the outcome is known when another member does. */
+  /** Records that this node has stepped down. The reply waits until the next leader is known. */
   void leadershipLost() {
     target = Optional.empty();
     long deadline = node.now() + 2 * node.options.electionTimeoutNanos();
     pending = pending.map(request -> new Pending(request.requestId, deadline));
   }
 
-  /** Looks, on a node that does not lead any more, whether another member does. */
+  /**
+   * After this node has stepped down, answers the request once a leader is known or time runs out.
+   */
   void observeOutcome() {
     if (pending.isEmpty() || target.isPresent()) {
       return;

@@ -4,8 +4,8 @@ import sys.storage.raft.core.log.LoggedConfiguration;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * Everything that happens to the log but appending: it is committed, cut off, or replaced by a
- * snapshot. Configuration, commit index and state machine follow.
+ * Commits entries, truncates the log, or replaces it with a snapshot. Keeps the configuration, the
+ * commit index and the state machine consistent with the log.
  */
 final class LogChanges {
 
@@ -19,7 +19,7 @@ final class LogChanges {
     this.safeguard = safeguard;
   }
 
-  /** What holds while the protocol does. */
+  /** The checks of the protocol's invariants. */
   Safeguard safeguard() {
     return safeguard;
   }
@@ -37,7 +37,7 @@ final class LogChanges {
   }
 
   /**
-   * Cuts the log off.
+   * Removes the entries from the index on.
    *
    * @throws InvariantViolation when a committed entry would be lost
    */

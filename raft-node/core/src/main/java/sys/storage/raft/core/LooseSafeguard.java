@@ -6,15 +6,15 @@ import sys.storage.raft.core.log.RaftLog;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * For the unsafe modes: records that the protocol is broken, and goes on as a node without such
- * checks would. The entry of the present leader wins, and the state machine keeps what it has
- * executed. Nothing is concluded from promises that do not hold any more.
+ * The safeguard of the unsafe modes. It records a protocol violation, and continues as a node
+ * without such checks would. The current leader's entry wins, and the state machine keeps what it
+ * has executed. This safeguard does not rely on guarantees that the mode breaks.
  */
 final class LooseSafeguard implements Safeguard {
 
   private final Node node;
 
-  /** Up to here entries were committed at some time, whatever stands there now. */
+  /** The highest index that was once committed, even if the log now has other entries there. */
   private long onceCommitted;
 
   LooseSafeguard(Node node) {
@@ -103,11 +103,11 @@ final class LooseSafeguard implements Safeguard {
     return true;
   }
 
-  /** The state machine executed entries that were cut off since. It is no base for the log. */
+  /** Ignores the snapshot: it contains truncated entries, so the log cannot be compacted to it. */
   @Override
   public void snapshotOutsideLog(String text) {}
 
-  /** Asks the peer what it has: it may have lost its log, or taken over another leader's. */
+  /** Probes the peer again: it may have lost its log, or accepted another leader's entries. */
   @Override
   public void refusedBelowMatch(Peer peer, long rejectedIndex) {
     if (rejectedIndex <= peer.progress.match()) {

@@ -16,16 +16,16 @@ import sys.storage.raft.core.log.LoggedConfiguration;
  * <p>The conditions, and what goes wrong without each:
  *
  * <ul>
- *   <li>An entry of the leader's own term is committed: else two leaders can commit sibling
+ *   <li>An entry of the leader's own term is committed. Otherwise two leaders can commit sibling
  *       configurations with disjoint majorities (Ongaro, raft-dev, July 2015).
- *   <li>The previous configuration is committed: else promotions stack up until {1,4,5} and {2,3}
- *       both decide (redpanda #17675).
- *   <li>The expected configuration index is the present one: else concurrent operators interleave
- *       their changes and both report success (openraft FAQ).
- *   <li>A new voter is a learner that is caught up and durable: else the cluster cannot commit
- *       until it is (dissertation, section 4.2.1).
- *   <li>A majority of the voters to be is alive: else nothing can ever be committed again, the way
- *       back included, although the voters of now are well.
+ *   <li>The previous configuration is committed. Otherwise promotions overlap until {1,4,5} and
+ *       {2,3} are both majorities (redpanda #17675).
+ *   <li>The expected configuration index is the current one. Otherwise concurrent operators
+ *       interleave their changes and both report success (openraft FAQ).
+ *   <li>A new voter is a learner that has caught up and has the log on its disk. Otherwise the
+ *       cluster cannot commit until the voter catches up (dissertation, section 4.2.1).
+ *   <li>A majority of the future voters is responding. Otherwise nothing could be committed, not
+ *       even a rollback, although the current voters are healthy.
  * </ul>
  */
 final class MembershipAdmission {
@@ -56,7 +56,7 @@ final class MembershipAdmission {
 
   /**
    * @param leads whether an entry of this leader's term is committed
-   * @param transferTarget to whom leadership is being handed over
+   * @param transferTarget the target of a leadership transfer in progress
    */
   Decision decide(
       Event.ChangeMembership request, boolean leads, Optional<MemberId> transferTarget) {
@@ -136,7 +136,7 @@ final class MembershipAdmission {
 
   private Decision enterJoint(Configuration current, SortedSet<MemberId> voters) {
     if (current.isJoint()) {
-      return admitted(ConfigurationAlgebra.enterJoint(current, List.of())); // says why not
+      return admitted(ConfigurationAlgebra.enterJoint(current, List.of())); // yields the refusal
     }
     var changes = new ArrayList<ConfigurationChange>();
     for (MemberId voter : voters) {
@@ -175,7 +175,7 @@ final class MembershipAdmission {
     return 2 * alive > voters.size();
   }
 
-  /** C(new) alone is put into the log, where C(old,new) belongs before it. */
+  /** Admits C(new) directly, without the C(old,new) that should precede it. */
   private Decision skipJoint(Configuration current, SortedSet<MemberId> voters) {
     Decision joint = enterJoint(current, voters);
     return joint instanceof Decision.Admitted(Configuration configuration)

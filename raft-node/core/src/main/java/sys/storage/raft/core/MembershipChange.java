@@ -7,12 +7,12 @@ import sys.storage.raft.core.configuration.MemberId;
 public sealed interface MembershipChange {
 
   /**
-   * Adds a member that receives the log and counts nowhere. Done already when the member is a
-   * learner or a voter.
+   * Adds a member that receives the log but counts towards no majority. Already done if the member
+   * is a learner or a voter.
    */
   record AddLearner(MemberId member) implements MembershipChange {}
 
-  /** Takes a learner out. Done already when the configuration does not name the member. */
+  /** Removes a learner. Already done if the member is not in the configuration. */
   record RemoveLearner(MemberId member) implements MembershipChange {}
 
   /**

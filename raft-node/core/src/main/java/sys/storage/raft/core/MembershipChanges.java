@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.TreeSet;
 import sys.storage.raft.core.configuration.MemberId;
 
-/** The membership change that is on its way, and who waits for it to be committed. */
+/** Tracks the membership change in progress, and the requests that wait for its commit. */
 final class MembershipChanges {
 
   private final Node node;
@@ -13,8 +13,9 @@ final class MembershipChanges {
   private final List<Waiting> waiting = new ArrayList<>();
 
   /**
-   * Index of the last configuration whose commitment this leader acted upon: at first none, so that
-   * a new leader also tells those who were left out before it led, the old leader among them.
+   * Index of the last committed configuration that this leader has processed. It starts at 0, so a
+   * new leader also notifies members that were removed before its term, such as the previous
+   * leader.
    */
   private long completedIndex;
 

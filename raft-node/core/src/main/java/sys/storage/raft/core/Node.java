@@ -14,7 +14,7 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.quorum.Quorum;
 
-/** What a node is in every role: its identity, term and vote, log, commit index and clock. */
+/** The state that a node has in every role: identity, term, vote, log, commit index and clock. */
 final class Node {
 
   final MemberId self;
@@ -33,15 +33,15 @@ final class Node {
   private Optional<MemberId> leader = Optional.empty();
 
   /**
-   * When the leader was heard last, by this node's clock, which begins at 1; 0 for not in this
-   * life.
+   * When the leader was last heard, by this node's clock, which starts at 1; 0 if not since
+   * startup.
    */
   private long leaderContactNanos;
 
   private long commit;
   private SnapshotMetadata snapshot;
 
-  /** Nanoseconds since the first tick, plus one: 0 is before everything. */
+  /** Nanoseconds since the first tick, plus one, so that 0 can mean "never". */
   private long nowNanos;
 
   private long firstTickNanos;
@@ -56,13 +56,12 @@ final class Node {
   private boolean installing;
 
   /**
-   * A node that restarts may have acknowledged a leader just before: until this time it honours
-   * that leader's lease, although it does not remember it, and may have had a longer election
-   * timeout then.
+   * A restarted node may have acknowledged a leader just before it stopped, perhaps with a longer
+   * election timeout. The node honours that leader's possible lease until this time.
    */
   private final long boundUntilNanos;
 
-  /** Whether the disk tells of a longer election timeout than this node has now. */
+  /** Whether the election timeout recorded on disk is longer than the current one. */
   private boolean promisedMore;
 
   Node(
@@ -114,7 +113,7 @@ final class Node {
     return nowNanos;
   }
 
-  /** A clock that goes on while the machine is suspended, and may be set. */
+  /** The wall clock, which keeps running while the machine is suspended, and may be adjusted. */
   long wall() {
     return wallNanos;
   }
@@ -140,14 +139,14 @@ final class Node {
   }
 
   /**
-   * Time since the last tick, as far as this node took its turns: after a pause of the process it
-   * has not read yet what disk and peers have answered meanwhile.
+   * Time since the last tick, capped so that a pause of the process does not count. After a pause,
+   * responses from the disk and from peers may still be unread.
    */
   long passed() {
     return passedNanos;
   }
 
-  /** How much of the time since the last tick this node did not get a processor. */
+  /** How much of the time since the last tick this node spent waiting for a CPU. */
   long late() {
     return lateNanos;
   }
@@ -157,12 +156,12 @@ final class Node {
     return patience.nanos(nowNanos) + marginNanos();
   }
 
-  /** How much longer than usual a silent leader or quorum is awaited, because of recent delays. */
+  /** The extra time to wait for a silent leader or quorum, because of recent delays. */
   long marginNanos() {
     return patience.marginNanos(nowNanos);
   }
 
-  /** Notes a gap between heartbeats, or between their answers. A tenth of jitter is normal. */
+  /** Records a gap between heartbeats or between their responses. Jitter of 10 % is normal. */
   void noteSilence(long nanos) {
     patience.delayed(nanos - options.heartbeatIntervalNanos() * 11 / 10, nowNanos);
   }
@@ -220,10 +219,10 @@ final class Node {
   }
 
   /**
-   * Whether a leader may rely on this node not to vote for another one: it was heard within the
-   * election timeout that this node has told it (dissertation, sections 4.2.3 and 6.4.1). Also when
-   * this node has learnt of a higher term since, which its leader may not know: the lease is one of
-   * time, not of a term.
+   * Whether a leader may still rely on this node not to vote for another candidate. That holds for
+   * one election timeout after this node last heard from the leader (dissertation, sections 4.2.3
+   * and 6.4.1). It holds even if this node has since seen a higher term, because the leader may not
+   * know of that term.
    */
   boolean isLeaseRunning() {
     long timeout = options.electionTimeoutNanos();
@@ -237,7 +236,7 @@ final class Node {
     return boundUntilNanos;
   }
 
-  /** Whether a leader may rely on what this node answered before it was started. */
+  /** Whether a leader may still rely on a promise that this node made before it restarted. */
   boolean isBoundByFormerLife() {
     return nowNanos < boundUntilNanos;
   }
@@ -261,11 +260,11 @@ final class Node {
   }
 
   /**
-   * Whether this node may ask for votes. A voter may, unless its log is about to be replaced.
+   * Whether this node may ask for votes. A voter may, unless it is installing a snapshot.
    *
-   * <p>So may a voter that only an uncommitted configuration leaves out: it may hold the only log
-   * that the others can follow, and they cannot commit that configuration without it (dissertation,
-   * section 4.2.2 and figure 4.6). It does not count itself.
+   * <p>A voter whose removal is uncommitted may campaign too. It may have the only log that can win
+   * an election, so the others cannot commit the removal without it (dissertation, section 4.2.2
+   * and figure 4.6). Such a voter does not count its own vote.
    */
   boolean mayCampaign() {
     return !installing && (isVoter() || (!isConfigurationCommitted() && wasVoter()));
@@ -277,7 +276,7 @@ final class Node {
         .isPresent();
   }
 
-  /** The voters of both halves, without this node. */
+  /** The incoming and outgoing voters, except this node. */
   List<MemberId> otherVoters() {
     Configuration configuration = configuration();
     return configuration.members().stream()
@@ -300,7 +299,7 @@ final class Node {
     operatorEpoch = Math.max(operatorEpoch, epoch);
   }
 
-  /** Replaces the configuration from now on, whatever the log says: only in an unsafe mode. */
+  /** Overrides the configuration in the log from now on. Only in an unsafe mode. */
   void impose(StaticPeers peers) {
     log.impose(peers);
     noticeConfiguration();
@@ -325,7 +324,7 @@ final class Node {
     commit = index;
   }
 
-  /** What counted as committed from this index on does so no more: only in an unsafe mode. */
+  /** Lowers the commit index to just before this index. Only in an unsafe mode. */
   void uncommitFrom(long index) {
     commit = Math.min(commit, index - 1);
   }
@@ -339,7 +338,9 @@ final class Node {
     snapshot = saved;
   }
 
-  /** A received snapshot is complete and being written; until then nothing changes the log. */
+  /**
+   * Marks a received snapshot as complete but not yet durable. The log must not change meanwhile.
+   */
   void setInstalling(boolean complete) {
     installing = complete;
   }

@@ -13,7 +13,7 @@ public sealed interface Notice {
 
   record ElectionStarted(long term, boolean preVote) implements Notice {}
 
-  /** A configuration took effect, by being appended or by a truncation that brought it back. */
+  /** A configuration took effect, because it was appended or because a later one was truncated. */
   record ConfigurationChanged(long index, Configuration configuration) implements Notice {}
 
   record ConfigurationCommitted(long index, Configuration configuration) implements Notice {}
@@ -28,12 +28,12 @@ public sealed interface Notice {
   record MessageRefused(String reason) implements Notice {}
 
   /**
-   * The protocol is broken: in an unsafe mode this is recorded, in safe mode the node stops.
+   * A protocol violation, recorded in an unsafe mode. In safe mode the node stops instead.
    *
-   * @param text what happened, in words
+   * @param text a description of the violation
    */
   record Violation(String text) implements Notice {}
 
-  /** This node is no member any more, and has written that down. */
+  /** This node was removed from the cluster, and records its removal on disk. */
   record Retired(long configurationIndex) implements Notice {}
 }

@@ -16,7 +16,7 @@ final class Patience {
 
   private static final int MOST = 4;
 
-  /** A leader that was replaced sooner was most likely late, and not gone. */
+  /** A leader that was replaced within this many timeouts was probably slow rather than dead. */
   private static final int SHORT_TIMEOUTS = 10;
 
   private static final int CALM_TIMEOUTS = 100;
@@ -27,7 +27,7 @@ final class Patience {
    */
   private static final int MARGIN_PER_DELAY = 8;
 
-  /** The margin shrinks by one millisecond in this many. */
+  /** The margin shrinks by one millisecond per this many elapsed milliseconds. */
   private static final int MARGIN_DECAY = 32;
 
   private final long timeoutNanos;
@@ -35,7 +35,9 @@ final class Patience {
   private long marginNanos;
   private long marginSinceNanos;
 
-  /** Leaders that were replaced soon, since one has lasted. The first may have handed over. */
+  /**
+   * Short-lived leaders since the last stable one. The first may just have transferred leadership.
+   */
   private int shortLived;
 
   private long ledTerm;
@@ -45,7 +47,7 @@ final class Patience {
     this.timeoutNanos = timeoutNanos;
   }
 
-  /** A leader is known, perhaps the same as before. */
+  /** Records the leader's term. A repeated call for the same term has no effect. */
   void leaderKnown(long term, long nowNanos) {
     if (term == ledTerm) {
       return;

@@ -12,10 +12,10 @@ final class Peer {
   final Progress progress;
   Optional<SnapshotTransfer> transfer = Optional.empty();
 
-  /** A commit index that the last heartbeat could not tell, since entries were not confirmed; 0. */
+  /** A commit index that the last heartbeat omitted because the peer lacked entries; 0 if none. */
   long unheardCommit;
 
-  /** The commit index that it was told last, as far as nothing was lost on the way. */
+  /** The last commit index sent to the peer. The message may have been lost. */
   long toldCommit;
 
   Peer(MemberId member, Progress progress) {
@@ -24,8 +24,8 @@ final class Peer {
   }
 
   /**
-   * Whether the snapshot that the peer is sent has arrived. While a slow peer installed it, the log
-   * may have been compacted beyond it: then a newer one has to follow.
+   * Whether the peer has installed the snapshot that it was sent. If the log was compacted beyond
+   * that snapshot in the meantime, the peer needs a newer one next.
    */
   boolean holdsSnapshot(long match) {
     return transfer.filter(sent -> sent.snapshot().index() <= match).isPresent();

@@ -11,18 +11,20 @@ import sys.storage.raft.core.log.HardState;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * What must become durable together, in the order of {@code number}: first {@code snapshotChunk},
- * then {@code staticPeers} and {@code promisedNanos}, then {@code truncateFrom}, then {@code
- * entries}, {@code hardState} and {@code removed} as one record, then {@code compactTo}.
+ * The writes of one turn. Batches are written in the order of {@code number}. Within a batch, the
+ * order is: {@code snapshotChunk}; {@code staticPeers} and {@code promisedNanos}; {@code
+ * truncateFrom}; {@code entries}, {@code hardState} and {@code removed} as one record; {@code
+ * compactTo}.
  *
  * @param number 1, 2, 3 …; confirmed by {@link Event.Persisted}
- * @param truncateFrom entries from this index on are cut off first
+ * @param truncateFrom entries from this index on are removed first
  * @param entries consecutive, to be appended
  * @param compactTo entries up to this index are no longer needed: a hint to delete whole segments
- * @param removed a committed configuration, at this index, does not name this node: it must never
- *     vote again
+ * @param removed index of a committed configuration that excludes this node, which must never vote
+ *     again
  * @param staticPeers replaces the list of voters that was imposed before; only in an unsafe mode
- * @param promisedNanos replaces {@link Restored#promisedNanos}: no leader counts on more any longer
+ * @param promisedNanos replaces {@link Restored#promisedNanos}, once no leader can rely on a longer
+ *     timeout
  */
 public record PersistBatch(
     long number,
@@ -48,11 +50,11 @@ public record PersistBatch(
    *     snapshot.index + 1}; otherwise the log holds the snapshot's last entry and keeps what
    *     follows it
    */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
+  @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
   public record SnapshotChunkWrite(
       SnapshotMetadata snapshot, long offset, byte[] data, boolean last, boolean resetLog) {
 
-    /** Makes one write of the consecutive chunks of a turn. */
+    /** Merges the consecutive chunks of a turn into one write. */
     static Optional<SnapshotChunkWrite> merge(List<SnapshotChunkWrite> chunks) {
       if (chunks.size() <= 1) {
         return chunks.stream().findFirst();

@@ -12,8 +12,8 @@ import sys.storage.raft.core.log.RaftLog;
 import sys.storage.raft.core.log.SnapshotReader;
 
 /**
- * The protocol as a value in motion: events go in, effects come out, and nothing else happens. It
- * has no thread and no clock; one thread at a time may call it.
+ * The Raft protocol as a pure state machine: it turns events into effects, and does nothing else.
+ * It has no thread and no clock. Only one thread at a time may call it.
  *
  * <p>Sources: the Raft paper (Ongaro, Ousterhout 2014), the dissertation (Ongaro 2014), and the
  * practice of etcd-io/raft.
@@ -66,9 +66,9 @@ public final class RaftCore {
   }
 
   /**
-   * Takes the events of one turn in order and says what is to be done.
+   * Processes the events of one turn in order, and returns the effects to carry out.
    *
-   * @throws InvariantViolation when going on could lose acknowledged writes; the node must stop
+   * @throws InvariantViolation when continuing could lose acknowledged writes; the node must stop
    */
   public Effects step(List<Event> events) {
     boolean ticked = false;
@@ -157,8 +157,8 @@ public final class RaftCore {
   }
 
   /**
-   * For how long the core can do without a step, unless something happens: until its next timeout,
-   * and at most for {@link CoreOptions#longestRestNanos}.
+   * How long the caller may wait before the next step if no event arrives: until the next timeout,
+   * and at most {@link CoreOptions#longestRestNanos}.
    */
   public long restNanos() {
     return Math.clamp(
@@ -167,7 +167,7 @@ public final class RaftCore {
         Math.min(node.options.longestRestNanos(), LONGEST_REST_NANOS));
   }
 
-  /** A picture of the core between two steps. */
+  /** The state of the core between two steps. */
   public CoreStatus status() {
     return new CoreStatus(
         roles.current().role(),

@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Linearizable reads without a log entry (dissertation, section 6.4). A quorum confirms in one
- * round of heartbeats that this node still led when the round began, and with that every read that
- * came before. The same rounds carry the lease (section 6.4.1).
+ * Serves linearizable reads without a log entry (dissertation, section 6.4). In one round of
+ * heartbeats, a quorum confirms that this node was still the leader when the round began. That
+ * confirms every read that arrived before the round. The same rounds renew the lease (section
+ * 6.4.1).
  */
 final class Reads {
 
   private final Node node;
   private final Replication replication;
 
-  /** Not yet part of a round. */
+  /** Ids of the reads that wait for the next round. */
   private List<Long> waiting = new ArrayList<>();
 
   private final ArrayDeque<Round> open = new ArrayDeque<>();
@@ -44,7 +45,9 @@ final class Reads {
     return !waiting.isEmpty();
   }
 
-  /** Sends heartbeats; the reads that wait are confirmed with them, if they may be. */
+  /**
+   * Starts a heartbeat round. It includes the waiting reads if an entry of this term is committed.
+   */
   void beginRound(boolean leads) {
     List<Long> requests = List.of();
     if (leads) {
@@ -72,12 +75,13 @@ final class Reads {
   }
 
   /**
-   * Whether no other node can lead yet. The lease runs from when the confirmed round was
-   * <em>sent</em>, since its receivers refuse votes from a later moment on, for as long as they
-   * have promised; the drift is the share by which their clocks may be faster.
+   * Whether the lease guarantees that no other node can be leader yet. The lease starts when the
+   * confirmed round was <em>sent</em>, because the receivers' promises not to vote start later than
+   * that. The lease lasts as long as those promises, minus the allowed clock drift.
    *
-   * <p>A monotonic clock may stand still while the machine is suspended, and the others elect a
-   * leader meanwhile. So the wall clock must say the same. Where it was set, that costs a round.
+   * <p>A monotonic clock may stop while the machine is suspended, and the others may elect a leader
+   * meanwhile. The wall clock must therefore agree with the monotonic clock. Adjusting the wall
+   * clock costs one heartbeat round.
    */
   boolean isLeaseValid() {
     return !leaseSurrendered && confirmed.filter(this::isRecent).isPresent();
@@ -94,8 +98,9 @@ final class Reads {
   }
 
   /**
-   * The target of a transfer campaigns in spite of the lease, perhaps after the transfer was given
-   * up and the message arrives late (etcd #12704): no lease any more in this term.
+   * Gives up the lease for the rest of this term. The target of a transfer campaigns despite the
+   * lease, and a delayed message can make it do so even after the transfer was aborted (etcd
+   * #12704).
    */
   void surrenderLease() {
     leaseSurrendered = true;

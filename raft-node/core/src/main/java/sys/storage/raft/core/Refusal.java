@@ -22,7 +22,7 @@ public sealed interface Refusal {
   }
 
   /**
-   * The leader stepped down after the request was taken: whether it took effect is not known to it.
+   * The leader stepped down after accepting the request, and does not know whether it took effect.
    */
   record LostLeadership(Optional<MemberId> leader) implements Refusal {
     @Override
@@ -31,7 +31,7 @@ public sealed interface Refusal {
     }
   }
 
-  /** The limit of bytes is reached that wait for a majority, or for the disk of the leader. */
+  /** Too many bytes of entries are waiting for a majority or for the leader's disk. */
   record Overloaded(long waitingBytes, long limitBytes) implements Refusal {
     @Override
     public String text() {
@@ -65,14 +65,14 @@ public sealed interface Refusal {
   }
 
   /**
-   * Not yet: the leader has not committed an entry of its term, or the previous change is not
-   * committed.
+   * A temporary refusal: for example, the leader has not committed an entry of its term, or the
+   * previous change is not committed.
    */
   record NotYet(String text) implements Refusal {}
 
   /** A new voter is not a learner that is caught up and durable. */
   record NotReady(MemberId member, String text) implements Refusal {}
 
-  /** Never: the change itself is wrong. */
+  /** The request itself is invalid, so a retry will not help. */
   record Illegal(String text) implements Refusal {}
 }

@@ -9,12 +9,12 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Tells members that a committed configuration leaves them out, so that they retire instead of
- * waiting for a leader for ever. It is a courtesy: nothing depends on an answer.
+ * Tells removed members that a committed configuration excludes them, so that they retire instead
+ * of waiting for a leader forever. The notice is best effort: safety does not depend on a response.
  */
 final class Removals {
 
-  /** After so many election timeouts without an answer, a member is left alone. */
+  /** The leader stops notifying a member after this many election timeouts without a response. */
   private static final int PATIENCE_TIMEOUTS = 10;
 
   private final Node node;
@@ -25,7 +25,9 @@ final class Removals {
     this.node = node;
   }
 
-  /** Begins to tell them; whom the configuration names is left out. It must be committed. */
+  /**
+   * Starts notifying the members, except those still in the configuration, which must be committed.
+   */
   void announce(Collection<MemberId> removed) {
     long until = node.now() + PATIENCE_TIMEOUTS * node.options.electionTimeoutNanos();
     for (MemberId member : removed) {
@@ -38,7 +40,7 @@ final class Removals {
     }
   }
 
-  /** Repeats itself, once for each heartbeat interval. */
+  /** Resends the unacknowledged notices. Called once per heartbeat interval. */
   void repeat() {
     untilNanos.values().removeIf(until -> until < node.now());
     if (node.isConfigurationCommitted()) {

@@ -13,10 +13,10 @@ import sys.storage.raft.core.message.Message;
 import sys.storage.raft.core.quorum.Quorum;
 import sys.storage.raft.core.replication.Progress;
 
-/** Feeds the other members, and counts what they acknowledge. */
+/** Replicates the log to the other members, and counts their acknowledgements. */
 final class Replication {
 
-  /** Of a heartbeat that confirms no read: rounds count from 1. */
+  /** The round number of a heartbeat that confirms no read. Real rounds start at 1. */
   private static final long NO_ROUND = 0;
 
   private final Node node;
@@ -26,9 +26,7 @@ final class Replication {
   private final long startedNanos;
   private Quorum quorum;
 
-  /**
-   * What {@link #promisedNanos} has found last, and for which round; {@link #NO_ROUND}: nothing.
-   */
+  /** Cached result of {@link #promisedNanos} and its round, which is {@link #NO_ROUND} if unset. */
   private long promisedNanos;
 
   private long promisedRound = NO_ROUND;
@@ -42,7 +40,7 @@ final class Replication {
     track(node.configuration());
   }
 
-  /** A configuration took effect: whom it names is fed from now on, and nobody else. */
+  /** Replicates to exactly the members of a configuration that has just taken effect. */
   void track(Configuration configuration) {
     quorum = Quorum.of(configuration);
     promisedRound = NO_ROUND;
@@ -63,9 +61,9 @@ final class Replication {
             node.options.maxInflightBytes()));
   }
 
-  // What the peers answer.
+  // Responses from peers.
 
-  /** The peer that sent a message, if it is one; notes that it is alive. */
+  /** Returns the sender if it is a tracked peer, and records the contact. */
   Optional<Peer> heard(Message message) {
     Optional<Peer> peer = Optional.ofNullable(peers.get(message.envelope().from()));
     peer.ifPresent(known -> known.progress.heard(node.now()));
@@ -98,7 +96,7 @@ final class Replication {
   }
 
   private void rejected(Peer peer, Message.AppendResponse response) {
-    // Our log may show that even the hint cannot match: then a whole term is skipped.
+    // The leader's log may show that the hint cannot match either. Then skip a whole term.
     long candidate =
         response.hintTerm() > 0
             ? node.log.lastIndexWithTermAtMost(response.hintIndex(), response.hintTerm())
@@ -144,7 +142,7 @@ final class Replication {
     }
   }
 
-  // What the peers are sent.
+  // Messages to peers.
 
   void sendHeartbeats(long readRound) {
     for (Peer peer : peers.values()) {
@@ -154,8 +152,8 @@ final class Replication {
   }
 
   /**
-   * How often the least patient follower has to hear of this leader. While the setting is changed,
-   * its election timeout may be shorter than a heartbeat interval here.
+   * The heartbeat interval that suits the follower with the shortest election timeout. While the
+   * setting is changed, that timeout may be shorter than this leader's own heartbeat interval.
    */
   long heartbeatIntervalNanos() {
     long interval = node.options.heartbeatIntervalNanos();
@@ -176,9 +174,10 @@ final class Replication {
   }
 
   /**
-   * Sends each peer what it lacks, as far as its window allows. The commit index goes with the next
-   * entries, or soon with a heartbeat: a message for each would double the traffic. Only a peer
-   * that had yet to confirm the entries when the others heard of it is told as soon as it has.
+   * Sends each peer the entries that it lacks, as far as its window allows. The commit index
+   * travels with the next append or heartbeat, because a separate message per commit would double
+   * the traffic. The exception is a peer that still lacked committed entries at the last heartbeat.
+   * That peer gets the commit index as soon as it acknowledges them.
    */
   void sendAppends() {
     for (Peer peer : peers.values()) {
@@ -212,12 +211,12 @@ final class Replication {
     snapshots.send(peer);
   }
 
-  /** Whether an append may begin here: its entries and the term before them are still known. */
+  /** Whether the log still has the entry at this index and the term of the entry before it. */
   private boolean isInLog(long next) {
     return next >= node.log.firstIndex() && node.log.termAt(next - 1) != RaftLog.UNKNOWN_TERM;
   }
 
-  /** Brings to light whether what was sent before has arrived. */
+  /** Sends an empty append, whose response shows whether the earlier appends have arrived. */
   private void sendEmptyAppend(Peer peer) {
     if (isInLog(peer.progress.next())) {
       sendAppend(peer, List.of());
@@ -251,15 +250,15 @@ final class Replication {
             member.equals(node.self) ? node.durability.durableIndex() : progressOf(member).match());
   }
 
-  /** The latest round that a quorum, with this node in it or not, has confirmed. */
+  /** The latest round that a quorum has confirmed. This node counts only if it is a voter. */
   long confirmedRound(long latestRound) {
     return quorum.committedIndex(
         member -> member.equals(node.self) ? latestRound : progressOf(member).acknowledgedRound());
   }
 
   /**
-   * For how long after a confirmed round a quorum votes for no other candidate. Members may have
-   * different election timeouts while the setting is changed, and each keeps to its own.
+   * How long after a confirmed round a quorum has promised not to vote for another candidate. Each
+   * member promises its own election timeout, and these may differ while the setting is changed.
    */
   long promisedNanos(long round) {
     if (round != promisedRound) {
@@ -272,7 +271,7 @@ final class Replication {
     return promisedNanos;
   }
 
-  /** Since when no quorum was heard. The start of the term counts as contact. */
+  /** When a quorum was last heard from. The start of the term counts as contact. */
   long quorumContactNanos() {
     return quorum.committedIndex(
         member ->
@@ -289,7 +288,7 @@ final class Replication {
     return peer.progress;
   }
 
-  // How single peers stand.
+  // The state of individual peers.
 
   Optional<Peer> peer(MemberId member) {
     return Optional.ofNullable(peers.get(member));
@@ -300,7 +299,7 @@ final class Replication {
     return contact > 0 && node.now() - contact < node.options.electionTimeoutNanos();
   }
 
-  /** Whether a peer holds entries that are committed without its knowledge. */
+  /** Whether a peer holds committed entries but has not been sent their commit index. */
   boolean hasNews() {
     for (Peer peer : peers.values()) {
       if (peer.toldCommit < Math.min(peer.progress.match(), node.commit())) {
@@ -311,8 +310,9 @@ final class Replication {
   }
 
   /**
-   * Whether the peer may become a voter: alive, and durable close to the end of the log. In a young
-   * log everything is close to the end: an append must have been accepted at least.
+   * Whether the peer may become a voter: it is active, and its durable log is nearly complete. It
+   * must also have accepted an append, because in a short log even an empty peer is within the
+   * limit.
    */
   boolean isCaughtUp(Peer peer) {
     return isActive(peer)
@@ -337,7 +337,7 @@ final class Replication {
     return false;
   }
 
-  /** The last index that every peer holds which is alive; compaction waits for it for a while. */
+  /** The last index that all active peers hold. Compaction keeps later entries, up to a limit. */
   long slowestActiveMatch() {
     return peers.values().stream()
         .filter(this::isActive)

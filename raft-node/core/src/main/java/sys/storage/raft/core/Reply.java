@@ -12,12 +12,11 @@ public sealed interface Reply {
   long requestId();
 
   /**
-   * The command stands in the leader's log; wait until {@code index} is applied and compare the
-   * term.
+   * The command is in the leader's log. Wait until {@code index} is applied, then compare the term.
    */
   record Proposed(long requestId, long index, long term) implements Reply {}
 
-  /** Leadership was confirmed: a state that has applied {@code readIndex} answers the read. */
+  /** Leadership is confirmed. The read may be answered once {@code readIndex} is applied. */
   record ReadReady(long requestId, long readIndex) implements Reply {}
 
   /**

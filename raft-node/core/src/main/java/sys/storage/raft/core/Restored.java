@@ -6,23 +6,23 @@ import sys.storage.raft.core.log.HardState;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * What a node found on its disk.
+ * The state that a node found on its disk.
  *
- * <p>The log and the snapshot fit together: a log that ends before the snapshot, or holds another
- * term at the snapshot's index, is the remains of an installation that a crash interrupted, and the
- * server replaces it by the snapshot before it starts the core.
+ * <p>The log is consistent with the snapshot. A crash during a snapshot installation can leave a
+ * log that ends before the snapshot, or that has another term at the snapshot's index. The server
+ * resets such a log to the snapshot before it starts the core.
  *
  * @param snapshot the newest durable snapshot, or {@link SnapshotMetadata#NONE}
  * @param firstIndex index of the first entry of the log; at most {@code snapshot.index + 1}
  * @param lastIndex index of the last entry, at least {@code snapshot.index}; {@code firstIndex - 1}
  *     when the log is empty
- * @param removed this node wrote down that it was removed
- * @param executedIndex what the state machine holds on start: {@code snapshot.index}, except in an
- *     unsafe mode, where it may have executed what the log does not hold any more
- * @param staticPeers the voters that were imposed on this node, in place of what its log says
- * @param promisedNanos the longest election timeout by which a leader may still count on this node,
- *     as its disk says; 0 where it does not. The server writes a longer one down before it starts
- *     the core
+ * @param removed whether this node has recorded its removal
+ * @param executedIndex the state machine's applied index at startup: {@code snapshot.index}, except
+ *     in an unsafe mode, where it may have executed entries that the log no longer holds
+ * @param staticPeers the voters that were imposed on this node, overriding its log
+ * @param promisedNanos the longest election timeout that a leader may still rely on, as recorded on
+ *     disk; 0 if none is recorded. If the current timeout is longer, the server records it before
+ *     it starts the core
  */
 public record Restored(
     HardState hardState,

@@ -1,8 +1,7 @@
 package sys.storage.raft.core;
 
 /**
- * A member that was removed and knows it: silent for ever, except that it confirms its removal to
- * whoever asks.
+ * A member that knows that it was removed. It sends nothing except acknowledgements of its removal.
  */
 final class Retired implements RoleState {
 

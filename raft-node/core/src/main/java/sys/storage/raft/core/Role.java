@@ -8,6 +8,6 @@ public enum Role {
   PRE_CANDIDATE,
   CANDIDATE,
   LEADER,
-  /** Removed from the cluster: silent for ever. */
+  /** Removed from the cluster; never takes part again. */
   RETIRED
 }

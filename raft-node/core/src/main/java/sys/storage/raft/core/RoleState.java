@@ -1,11 +1,11 @@
 package sys.storage.raft.core;
 
-/** What a node does because of its role. What it does in every role is in {@link RaftCore}. */
+/** The role-specific behaviour of a node. Behaviour common to all roles is in {@link RaftCore}. */
 sealed interface RoleState permits Follower, PreCandidate, Candidate, Leader, Retired {
 
   Role role();
 
-  /** Looks at the timeouts; called once a turn in which time went on. */
+  /** Checks the timeouts. Called once in each turn that has a tick. */
   default void tick() {}
 
   /** When {@link #tick} has something to do next, by the node's clock. */
@@ -13,12 +13,12 @@ sealed interface RoleState permits Follower, PreCandidate, Candidate, Leader, Re
     return Long.MAX_VALUE;
   }
 
-  /** More of what was written is durable. */
+  /** Called when a batch has become durable. */
   default void onPersisted() {}
 
-  /** The last word of a turn, before its effects are handed out. */
+  /** Called at the end of a turn, before its effects are returned. */
   default void endTurn() {}
 
-  /** Another role takes over; {@link Node#leader} says who leads now. */
+  /** Called when another role takes over. {@link Node#leader} already returns the new leader. */
   default void leave() {}
 }

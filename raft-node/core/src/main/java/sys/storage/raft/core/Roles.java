@@ -24,8 +24,8 @@ import sys.storage.raft.core.log.SnapshotReader;
  * RETIRED       -- nothing leads out of it
  * </pre>
  *
- * <p>A node starts as follower, also one that led before it crashed: a term has one leader, and
- * that one has forgotten what it sent.
+ * <p>A node always starts as a follower. A leader that crashed cannot resume its term, because it
+ * has forgotten which entries it sent.
  */
 final class Roles {
 
@@ -35,7 +35,7 @@ final class Roles {
   private final LeadershipTransfer transfer;
   private RoleState current;
 
-  /** Begins as follower, or retired when the node wrote that down. */
+  /** Starts as a follower, or as retired if the node has recorded its removal. */
   Roles(
       Node node,
       LogChanges log,

@@ -5,8 +5,8 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * The one seam between the protocol and its unsafe modes: what a node relies on because the
- * protocol promises it, and what it does when the promise turns out to be broken.
+ * The only point at which the unsafe modes differ from the safe one. A safeguard defines which
+ * guarantees of the protocol a node relies on, and how the node reacts when one is violated.
  */
 interface Safeguard {
 
@@ -16,26 +16,28 @@ interface Safeguard {
         : new LooseSafeguard(node);
   }
 
-  /** Why the mode does not know a change of the membership. */
+  /** The refusal, if the safety mode does not allow this kind of membership change. */
   Optional<Refusal> objection(MembershipChange change);
 
   /** Whether a member that has confirmed its removal may be added again. */
   boolean mayReturn();
 
-  /** A leader has another entry where this node has a committed one. */
+  /** Called when the leader's entry differs from an entry that is committed on this node. */
   void conflict(long index, String text);
 
-  /** The log is about to be cut off from this index on. */
+  /** Called before the log is truncated from this index on. */
   void truncating(long fromIndex);
 
-  /** Another leader is heard in a term whose leader is known. This node leaves its own. */
+  /**
+   * Called when a second leader appears in one term. This node then drops the leader that it knew.
+   */
   void secondLeader(MemberId other);
 
-  /** A leader says that this is committed, which lies beyond the log. What is committed here? */
+  /** Called when the leader's commit index is beyond the local log. Returns the index to commit. */
   long commitBeyondLog(long index);
 
   /**
-   * What a follower may confirm after an append.
+   * The index that a follower may acknowledge after an append.
    *
    * @param last index up to which the append has proved that the logs are equal
    */
@@ -47,6 +49,8 @@ interface Safeguard {
   /** The state machine has saved a snapshot that does not fit the log. */
   void snapshotOutsideLog(String text);
 
-  /** A peer refused an append that begins where it had confirmed its log. */
+  /**
+   * Called when a peer rejects an append, possibly at an index that it had already acknowledged.
+   */
   void refusedBelowMatch(Peer peer, long rejectedIndex);
 }

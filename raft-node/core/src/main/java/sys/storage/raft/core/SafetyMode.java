@@ -10,8 +10,8 @@ public enum SafetyMode {
   SAFE("safe"),
 
   /**
-   * Membership outside the log: a list of voters is imposed on each node by itself ({@link
-   * Event.ImposePeers}), and an empty node that has it is a voter at once.
+   * Keeps membership outside the log. A list of voters is imposed on each node separately ({@link
+   * Event.ImposePeers}), and a blank node that receives the list votes immediately.
    */
   UNSAFE_EARLY_VOTE("unsafe-early-vote"),
 
@@ -19,8 +19,8 @@ public enum SafetyMode {
   UNSAFE_NO_JOINT("unsafe-no-joint"),
 
   /**
-   * A member is known by its name alone, so that an empty disk is taken for the one that was lost.
-   * The incarnation must then follow from the name; the caller sees to that.
+   * Identifies a member by its name alone, so an empty disk is mistaken for the lost one. The
+   * caller must derive the incarnation from the name.
    */
   UNSAFE_IDENTITY_REUSE("unsafe-identity-reuse");
 

@@ -7,8 +7,8 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Takes a snapshot chunk by chunk, in order. A chunk that is missing, damaged or comes twice is
- * answered with the offset that is wanted, so that a transfer resumes after any interruption.
+ * Receives a snapshot chunk by chunk, in order. The response to an out-of-order, damaged or
+ * duplicate chunk states the expected offset, so a transfer resumes after any interruption.
  */
 final class SnapshotReceiver {
 
@@ -40,7 +40,8 @@ final class SnapshotReceiver {
         chunk.offset() == current.wanted
             && complete == chunk.last()
             && SnapshotChunkWrite.crc32c(chunk.data()) == chunk.crc32c()
-            // A batch writes the snapshot before entries; entries of this turn would come too late.
+            // A batch writes the snapshot first, so this turn's entries would be written after the
+            // log is reset.
             && !(chunk.last() && node.turn.writesLog());
     if (wanted) {
       current.wanted += chunk.data().length;
@@ -83,7 +84,8 @@ final class SnapshotReceiver {
   }
 
   /**
-   * Members encode their snapshots on their own, so only the same sender's file is gone on with.
+   * Resumes a transfer only from the same sender, because each member encodes its own snapshot
+   * file.
    */
   private Transfer continueOrBegin(MemberId sender, SnapshotMetadata snapshot) {
     boolean same =

@@ -6,7 +6,7 @@ import sys.storage.raft.core.log.SnapshotReader;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.core.replication.SnapshotTransfer;
 
-/** Sends the newest snapshot to peers that need entries which the log has forgotten. */
+/** Sends the newest snapshot to peers that need entries which the log has dropped. */
 final class SnapshotSending {
 
   private final Node node;
@@ -67,7 +67,7 @@ final class SnapshotSending {
     }
   }
 
-  /** The file is gone, because there is a newer one. */
+  /** Restarts a transfer whose file was deleted because a newer snapshot exists. */
   private void restart(Peer peer, SnapshotMetadata gone) {
     if (node.snapshot().index() > gone.index()) {
       begin(peer);

@@ -51,7 +51,7 @@ final class StrictSafeguard implements Safeguard {
             .formatted(index, node.log.lastIndex()));
   }
 
-  /** What is committed here, the leader has as well: leader completeness. */
+  /** The leader also has every entry that is committed on this node (leader completeness). */
   @Override
   public long confirmable(long last) {
     return Math.max(last, Math.min(node.commit(), node.log.lastIndex()));
@@ -67,7 +67,7 @@ final class StrictSafeguard implements Safeguard {
     throw new InvariantViolation(text);
   }
 
-  /** An answer that comes late: nobody loses what it has confirmed. */
+  /** Ignores the rejection as a delayed one, because a peer never loses acknowledged entries. */
   @Override
   public void refusedBelowMatch(Peer peer, long rejectedIndex) {}
 }

@@ -15,8 +15,8 @@ import sys.storage.raft.core.log.RaftLog;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Gathers what one turn wants done and makes {@link Effects} of it: all writes become one batch,
- * and messages that promise what the batch writes wait for it.
+ * Collects the output of one turn into {@link Effects}. All writes form one batch. A message that
+ * promises those writes is held until the batch is durable.
  */
 final class Turn {
 
@@ -40,7 +40,7 @@ final class Turn {
   private Optional<StaticPeers> staticPeers = Optional.empty();
   private OptionalLong promisedNanos = OptionalLong.empty();
 
-  /** Last index of the log as the batches before this turn's left it. */
+  /** The last index of the log after all batches of earlier turns. */
   private long issuedLastIndex;
 
   private HardState issued;
@@ -55,12 +55,14 @@ final class Turn {
     this.issued = restored;
   }
 
-  /** Sends a message that promises nothing, except the sender's term. */
+  /**
+   * Sends a message that promises only the sender's term. It is held until that term is durable.
+   */
   void send(Message message) {
     (message.envelope().term() > durability.durableTerm() ? held : messages).add(message);
   }
 
-  /** Sends a message about a term that nobody promises: a pre-vote. */
+  /** Sends a pre-vote message immediately, because a pre-vote is not binding. */
   void sendHypothetical(Message message) {
     messages.add(message);
   }
@@ -74,7 +76,7 @@ final class Turn {
     entries.add(entry);
   }
 
-  /** Cuts the log off; entries of this very turn are never written at all. */
+  /** Truncates the log. Truncated entries that were appended in this turn are never written. */
   void truncate(long fromIndex) {
     while (!entries.isEmpty() && entries.getLast().index() >= fromIndex) {
       entries.removeLast();
@@ -83,7 +85,8 @@ final class Turn {
       truncateFrom = Math.min(truncateFrom, fromIndex);
       issuedLastIndex = fromIndex - 1;
     }
-    // Entries that were accepted and cut off in one turn were never on disk.
+    // Entries that were accepted and truncated in the same turn never reach the disk, so they must
+    // not be acknowledged.
     held.removeIf(message -> message instanceof Message.AppendResponse);
     durability.truncated(fromIndex);
   }
@@ -114,7 +117,7 @@ final class Turn {
     removed = OptionalLong.of(configurationIndex);
   }
 
-  /** No leader counts any longer on more than this: see {@link Restored#promisedNanos}. */
+  /** Records the longest timeout that a leader may rely on: see {@link Restored#promisedNanos}. */
   void writePromise(long nanos) {
     promisedNanos = OptionalLong.of(nanos);
   }
@@ -175,7 +178,7 @@ final class Turn {
         && promisedNanos.isEmpty()) {
       return Optional.empty();
     }
-    // The commit index is never worth a write of its own; it rides along.
+    // The commit index is written only along with other data. It never causes a write by itself.
     Optional<HardState> hardState = Optional.empty();
     if (newTermOrVote || commit != issued.commit()) {
       issued = new HardState(term, vote, commit);

@@ -5,8 +5,9 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Answers who asks for a vote. The candidate's configuration governs: a learner grants, and so does
- * a node that has never heard of the candidate (dissertation, section 4.2.2).
+ * Answers vote and pre-vote requests. The candidate's configuration decides whose votes count. A
+ * learner may therefore grant a vote, and so may a node that does not know the candidate
+ * (dissertation, section 4.2.2).
  */
 final class Voting {
 
@@ -25,8 +26,8 @@ final class Voting {
         requestedTerm > node.term()
             && !node.isLeaseRunning()
             && node.log.isUpToDate(request.lastTerm(), request.lastIndex());
-    // A refusal tells our term. A candidate with the best log and an old term adopts it: else the
-    // one with the high term and the one with the good log would refuse each other for ever
+    // A rejection carries our term, which the candidate adopts if it is higher. Otherwise a member
+    // with the highest term and a member with the best log would reject each other forever
     // (openraft #1796).
     node.turn.sendHypothetical(
         new Message.PreVoteResponse(node.to(candidate), granted, requestedTerm));
@@ -35,11 +36,12 @@ final class Voting {
   void onVote(Message.VoteRequest request) {
     MemberId candidate = request.envelope().from();
     long requestedTerm = request.envelope().term();
-    // Nor does a term that others have told of end the lease of a leader that has not heard of it.
+    // The lease holds even if this node has since seen a higher term, because the leader may not
+    // know of that term.
     boolean leased = node.isLeaseRunning() && !request.leaderTransfer();
     if (requestedTerm > node.term()) {
       if (leased) {
-        return; // and not even the term is adopted: the leader is alive
+        return; // do not adopt the term either: the leader is alive
       }
       roles.becomeFollower(requestedTerm, Optional.empty());
     }

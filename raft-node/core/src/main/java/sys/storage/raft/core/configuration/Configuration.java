@@ -6,14 +6,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Who votes and who learns, at one point of the log. Immutable.
+ * The voters and learners at one point of the log. Immutable.
  *
  * <p>While {@link #isJoint joint}, elections and commits need a majority of {@code voters} and a
  * majority of {@code outgoing} (Raft dissertation, section 4.3).
  *
  * @param voters the incoming voters, in order of name
  * @param outgoing the voters of the configuration that is being left; empty unless joint
- * @param learners members that receive the log and count nowhere
+ * @param learners members that receive the log but count towards no majority
  * @param learnersNext outgoing voters that become learners when the joint configuration is left
  */
 public record Configuration(
@@ -43,7 +43,7 @@ public record Configuration(
     return !outgoing.isEmpty();
   }
 
-  /** Whether the vote of the member counts, in either half. */
+  /** Whether the member is an incoming or an outgoing voter. */
   public boolean isVoter(MemberId member) {
     return voters.contains(member) || outgoing.contains(member);
   }

@@ -14,14 +14,14 @@ public final class ConfigurationAlgebra {
 
   private ConfigurationAlgebra() {}
 
-  /** What became of a step. */
+  /** The result of a configuration change. */
   public sealed interface Outcome {}
 
   public record Changed(Configuration configuration) implements Outcome {}
 
   public record Refused(Fault fault) implements Outcome {}
 
-  /** Why a step does not exist. */
+  /** Why a configuration change is invalid. */
   public enum Fault {
     ALREADY_JOINT("the configuration is joint already"),
     NOT_JOINT("the configuration is not joint, so there is nothing to leave"),
@@ -57,7 +57,9 @@ public final class ConfigurationAlgebra {
     return new Changed(next.finish());
   }
 
-  /** C(old) becomes C(old,new): the present voters go out while the changed ones come in. */
+  /**
+   * C(old) becomes C(old,new): the current voters become outgoing, and the changed set incoming.
+   */
   public static Outcome enterJoint(Configuration from, List<ConfigurationChange> changes) {
     if (from.isJoint()) {
       return new Refused(Fault.ALREADY_JOINT);
@@ -73,7 +75,7 @@ public final class ConfigurationAlgebra {
     return new Changed(next.finish());
   }
 
-  /** C(old,new) becomes C(new): the outgoing voters lose their say, and may stay on as learners. */
+  /** C(old,new) becomes C(new): outgoing voters stop counting, and may remain as learners. */
   public static Outcome leaveJoint(Configuration from) {
     if (!from.isJoint()) {
       return new Refused(Fault.NOT_JOINT);
@@ -112,8 +114,7 @@ public final class ConfigurationAlgebra {
           }
           case ConfigurationChange.Learner(MemberId member) -> {
             remove(member);
-            // No member is voter and learner at once: one that still votes in the outgoing half
-            // learns
+            // No member is both voter and learner. An outgoing voter therefore becomes a learner
             // only after the joint configuration is left.
             (outgoing.contains(member) ? learnersNext : learners).add(member);
           }

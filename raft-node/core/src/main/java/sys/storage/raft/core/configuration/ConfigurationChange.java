@@ -13,6 +13,9 @@ public sealed interface ConfigurationChange {
 
   record Remove(MemberId member) implements ConfigurationChange {}
 
-  /** Says that something about the member changed that the configuration does not hold. */
+  /**
+   * Changes a property of the member that is not part of the configuration, so it has no effect
+   * here.
+   */
   record Update(MemberId member) implements ConfigurationChange {}
 }

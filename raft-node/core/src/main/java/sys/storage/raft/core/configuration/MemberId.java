@@ -43,7 +43,7 @@ public record MemberId(String name, UUID incarnation) implements Comparable<Memb
     return new MemberId(text.substring(0, slash), UUID.fromString(text.substring(slash + 1)));
   }
 
-  // Members are compared several times for each message, and what a record generates is slower.
+  // Members are compared several times per message, and the generated record methods are slower.
 
   @Override
   public boolean equals(@Nullable Object other) {

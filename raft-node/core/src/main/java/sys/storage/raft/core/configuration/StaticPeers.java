@@ -5,10 +5,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A list of voters that was imposed on one node, in place of what its log says (the mode
- * unsafe-early-vote). No other node need have the same.
+ * A list of voters that overrides the configuration in one node's log, in the mode
+ * unsafe-early-vote. Other nodes may have different lists.
  *
- * @param operatorEpoch fencing number of the operator that imposed it
+ * @param operatorEpoch fencing number of the operator that imposed the list
  */
 public record StaticPeers(SortedSet<MemberId> voters, long operatorEpoch) {
 

@@ -24,7 +24,7 @@ final class ConfigurationHistory {
     return imposed.map(logged::replacedBy).orElse(logged);
   }
 
-  /** Replaces the latest configuration from now on; it has the index of the latest of the log. */
+  /** Overrides the latest configuration from now on. The list takes that configuration's index. */
   void impose(StaticPeers peers) {
     imposed = Optional.of(peers);
   }
@@ -44,7 +44,7 @@ final class ConfigurationHistory {
     return found;
   }
 
-  /** Those whose index is in {@code after+1..upTo}. */
+  /** The configurations whose index is in {@code after+1..upTo}. */
   List<LoggedConfiguration> between(long after, long upTo) {
     if (latest().index() <= after) {
       return List.of();
@@ -66,7 +66,7 @@ final class ConfigurationHistory {
     }
   }
 
-  /** Forgets what was effective before the one that is effective at {@code index}. */
+  /** Drops the configurations that precede the one in effect at {@code index}. */
   void compactTo(long index) {
     while (history.size() > 1 && history.get(1).index() <= index) {
       history.removeFirst();

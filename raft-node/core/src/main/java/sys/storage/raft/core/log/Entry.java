@@ -24,9 +24,9 @@ public final class Entry {
     /** A configuration, effective when appended. */
     CONFIGURATION(2),
     /**
-     * The feature level from here on (1 byte), that is rules of the state machine that all members
-     * know, and what else it goes by. A release that does not know the level refuses the entry, and
-     * so never executes by other rules what comes behind it.
+     * Activates a feature level (1 byte), with its settings. A level is a set of state machine
+     * rules that all members support. A release that does not support the level refuses the entry,
+     * so it never executes later entries by different rules.
      */
     FEATURE_LEVEL(3);
 
@@ -66,8 +66,8 @@ public final class Entry {
    *
    * @param index position in the log, from 1
    * @param term term of the leader that creates the entry, from 1
-   * @param logTimeMillis time under leaders since the cluster's birth; never decreases along the
-   *     log
+   * @param logTimeMillis total time for which the cluster has had a leader; never decreases along
+   *     the log
    * @param payload copied into the encoding
    */
   public static Entry create(long index, long term, long logTimeMillis, Kind kind, byte[] payload) {
@@ -105,7 +105,7 @@ public final class Entry {
     return term;
   }
 
-  /** Milliseconds under leaders since the cluster's birth; by this clock sessions expire. */
+  /** Total milliseconds for which the cluster has had a leader. Sessions expire by this clock. */
   public long logTimeMillis() {
     return ByteBuffer.wrap(encoded).getLong(16);
   }

@@ -59,7 +59,9 @@ final class EntryWindow {
     first = Math.min(first, index);
   }
 
-  /** Forgets the oldest entries while they exceed the limit, up to an index that must be kept. */
+  /**
+   * Drops the oldest entries while the window exceeds the limit, but none from {@code keepFrom} on.
+   */
   void shrink(long limitBytes, long keepFrom) {
     while (count > 0 && bytes > limitBytes && first < keepFrom) {
       remove(first);

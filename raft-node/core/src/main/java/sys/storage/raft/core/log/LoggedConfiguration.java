@@ -16,7 +16,9 @@ public record LoggedConfiguration(long index, long operatorEpoch, Configuration 
         snapshot.configurationIndex(), snapshot.operatorEpoch(), snapshot.configuration());
   }
 
-  /** These voters, who have no entry of their own. */
+  /**
+   * Returns a configuration of the imposed voters. It keeps this index, as the list has no entry.
+   */
   LoggedConfiguration replacedBy(StaticPeers peers) {
     return new LoggedConfiguration(
         index, Math.max(operatorEpoch, peers.operatorEpoch()), Configuration.of(peers.voters()));

@@ -7,9 +7,9 @@ import sys.storage.raft.core.configuration.ConfigurationEntry;
 import sys.storage.raft.core.configuration.StaticPeers;
 
 /**
- * The log as the protocol reasons about it: the term of every entry, the newest entries, and the
- * configurations. Older entries are read back through {@link LogReader}. It knows nothing of
- * commitment: whoever truncates checks that first.
+ * The protocol's view of the log: the term of every entry, the newest entries, and the
+ * configurations. Older entries are read back through {@link LogReader}. This class does not know
+ * the commit index, so the caller must check it before truncating.
  */
 public final class RaftLog {
 
@@ -34,9 +34,9 @@ public final class RaftLog {
   /**
    * Scans the whole log once, in bounded pieces.
    *
-   * @param commit index up to which entries may be left on disk
-   * @param maxMemoryBytes how much is kept in memory of what {@link #release} may free
-   * @throws IllegalArgumentException when log and snapshot do not fit together
+   * @param commit index up to which entries may be evicted from memory
+   * @param maxMemoryBytes size of the entries in memory above which {@link #release} evicts
+   * @throws IllegalArgumentException when the log is inconsistent with the snapshot
    */
   public RaftLog(
       LogReader reader,
@@ -77,7 +77,7 @@ public final class RaftLog {
     return baseIndex + 1;
   }
 
-  /** Index of the last entry, or of the snapshot that the log goes on from. */
+  /** Index of the last entry, or of the snapshot if the log is empty. */
   public long lastIndex() {
     return lastIndex;
   }
@@ -100,16 +100,19 @@ public final class RaftLog {
     return term != UNKNOWN_TERM && termAt(index) == term;
   }
 
-  /** Whether a log that ends so is at least as up to date as this one (paper, section 5.4.1). */
+  /**
+   * Whether a log with this last entry is at least as up to date as this log (paper, section
+   * 5.4.1).
+   */
   public boolean isUpToDate(long otherLastTerm, long otherLastIndex) {
     long term = lastTerm();
     return otherLastTerm > term || (otherLastTerm == term && otherLastIndex >= lastIndex);
   }
 
   /**
-   * The last index at or before {@code index} whose term is at most {@code term}: where two logs
-   * that differ at {@code index} may still be equal. It skips a whole term at a time; what is
-   * compacted counts as possibly equal.
+   * The last index at or before {@code index} whose term is at most {@code term}. Two logs that
+   * differ at {@code index} may still match there. The search skips a whole term at a time.
+   * Compacted entries count as possibly matching.
    */
   public long lastIndexWithTermAtMost(long index, long term) {
     long candidate = Math.min(index, lastIndex);
@@ -171,7 +174,7 @@ public final class RaftLog {
     configurations.reset(LoggedConfiguration.of(snapshot));
   }
 
-  /** Frees memory beyond the limit; only entries up to {@code upTo} need not stay. */
+  /** Evicts entries from memory while the limit is exceeded, but none after {@code upTo}. */
   public void release(long upTo) {
     window.shrink(maxMemoryBytes, upTo + 1);
   }
@@ -183,7 +186,7 @@ public final class RaftLog {
         : reader.read(from, Math.min(to, window.first() - 1), maxBytes);
   }
 
-  /** Log time of the last entry, or of the snapshot that the log goes on from. */
+  /** Log time of the last entry, or of the snapshot if the log is empty. */
   public long lastLogTimeMillis() {
     return lastIndex == baseIndex
         ? snapshotLogTimeMillis
@@ -211,7 +214,7 @@ public final class RaftLog {
     return configurations.latest();
   }
 
-  /** The effective configuration is this list from now on, whatever the log says. */
+  /** Makes this list the effective configuration from now on, overriding the log. */
   public void impose(StaticPeers peers) {
     configurations.impose(peers);
   }

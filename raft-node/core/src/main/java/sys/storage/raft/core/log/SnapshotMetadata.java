@@ -28,7 +28,7 @@ public record SnapshotMetadata(
       new SnapshotMetadata(0, 0, 0, 0, 0, Configuration.EMPTY, 0);
 
   /**
-   * What stands for the state once the next entry is applied, too; its size is not known.
+   * The metadata of the state after the next entry is applied. Its size is unknown and set to 0.
    *
    * @throws IllegalStateException when the entry is not the next one
    */

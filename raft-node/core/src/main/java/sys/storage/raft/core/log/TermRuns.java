@@ -3,8 +3,8 @@ package sys.storage.raft.core.log;
 import java.util.Arrays;
 
 /**
- * The term of every entry of the log, as runs: a log has few terms, however long it is, so that the
- * consistency check never needs the disk.
+ * The term of every log entry, run-length encoded. Even a long log has few terms, so all of them
+ * fit in memory and the consistency check never reads the disk.
  */
 final class TermRuns {
 
@@ -60,7 +60,7 @@ final class TermRuns {
 
   private int runOf(long index) {
     if (count > 0 && index >= starts[count - 1]) {
-      return count - 1; // nearly always
+      return count - 1; // the common case
     }
     int found = Arrays.binarySearch(starts, 0, count, index);
     int run = found >= 0 ? found : -found - 2;

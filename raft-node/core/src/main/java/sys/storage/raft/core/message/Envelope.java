@@ -4,8 +4,8 @@ import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * Who speaks to whom, where and when. Names and addresses are reused in Kubernetes, so each message
- * says exactly which disk it is meant for; a mismatch is refused and counted.
+ * The cluster, sender, receiver and term of a message. Kubernetes reuses names and addresses, so
+ * each message names the incarnation that it is meant for. A mismatch is refused and counted.
  *
  * @param term the sender's term; in a pre-vote request the term it would campaign in
  */

@@ -17,7 +17,8 @@ public sealed interface Message {
   Envelope envelope();
 
   /**
-   * Would you vote for me in {@code envelope.term}, which is one more than mine?
+   * Asks whether the receiver would vote for the sender in {@code envelope.term}, which is the
+   * sender's term plus one.
    *
    * @param lastIndex index of the candidate's last entry
    * @param lastTerm term of that entry
@@ -33,7 +34,8 @@ public sealed interface Message {
       implements Message {}
 
   /**
-   * @param leaderTransfer the leader itself asked for this election: its lease does not refuse it
+   * @param leaderTransfer whether the leader asked for this election, so that voters ignore its
+   *     lease
    */
   record VoteRequest(Envelope envelope, long lastIndex, long lastTerm, boolean leaderTransfer)
       implements Message {}
@@ -78,8 +80,8 @@ public sealed interface Message {
   /**
    * @param readRound the round of the heartbeat that is answered
    * @param commit the sender's commit index
-   * @param promisedNanos for how long after the heartbeat the sender votes for no other candidate;
-   *     0 where it does not say so, as members of earlier releases do not
+   * @param promisedNanos how long after the heartbeat the sender will not vote for another
+   *     candidate; 0 if not stated, as by members of earlier releases
    */
   record HeartbeatResponse(Envelope envelope, long readRound, long commit, long promisedNanos)
       implements Message {}
@@ -115,13 +117,14 @@ public sealed interface Message {
   record TimeoutNow(Envelope envelope) implements Message {}
 
   /**
-   * A committed configuration does not name you any more: write that down and never vote again.
+   * Tells the receiver that a committed configuration excludes it. The receiver must record that on
+   * disk and never vote again.
    *
    * @param configurationIndex index of the committed entry of {@code configuration}
    */
   record Removed(Envelope envelope, long configurationIndex, Configuration configuration)
       implements Message {}
 
-  /** The sender has written down that it is removed. */
+  /** The sender has recorded its removal on disk. */
   record RemovedResponse(Envelope envelope, long configurationIndex) implements Message {}
 }

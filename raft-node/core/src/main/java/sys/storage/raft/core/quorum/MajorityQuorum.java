@@ -29,7 +29,7 @@ public record MajorityQuorum(List<MemberId> voters) implements Quorum {
       sorted[i] = acknowledged.applyAsLong(voters.get(i));
     }
     Arrays.sort(sorted);
-    // Ascending, so that everything from here on, which is a majority, is at least this number.
+    // The array is ascending, so a majority has acknowledged at least this value.
     return sorted[count - majority()];
   }
 

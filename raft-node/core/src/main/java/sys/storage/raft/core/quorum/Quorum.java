@@ -5,10 +5,10 @@ import java.util.function.ToLongFunction;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
-/** Which acknowledgements and which votes decide. Immutable. */
+/** Decides whether a set of acknowledgements or votes is sufficient. Immutable. */
 public sealed interface Quorum permits MajorityQuorum, JointQuorum {
 
-  /** What {@link #committedIndex} answers when there is no voter: nothing holds anything up. */
+  /** The result of {@link #committedIndex} when there are no voters, and therefore no limit. */
   long UNBOUNDED = Long.MAX_VALUE;
 
   /** How an election stands. */
@@ -19,8 +19,8 @@ public sealed interface Quorum permits MajorityQuorum, JointQuorum {
   }
 
   /**
-   * The largest number that a quorum has acknowledged. Not only log indexes are counted so: rounds
-   * of reads and times of contact as well.
+   * The largest number that a quorum has acknowledged. Used for log indexes, read rounds and
+   * contact times.
    *
    * @param acknowledged the number that a voter has acknowledged, 0 when it was never heard
    */

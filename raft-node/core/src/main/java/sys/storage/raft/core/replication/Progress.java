@@ -1,11 +1,11 @@
 package sys.storage.raft.core.replication;
 
 /**
- * How far one peer has come.
+ * The replication progress of one peer.
  *
- * <p>{@code match} is what the peer has acknowledged as durable; it never moves backwards, and no
- * guess ever touches it (microsoft/CCF #5325 committed unsafely because a hint did). {@code next}
- * is a guess: where to send from.
+ * <p>{@code match} is what the peer has acknowledged as durable. It never decreases, and is never
+ * set from a hint (doing so caused an unsafe commit in microsoft/CCF #5325). {@code next} is an
+ * estimate of the next entry that the peer needs.
  *
  * <pre>
  * PROBE     -- an append is accepted ------------------------> REPLICATE
@@ -16,7 +16,7 @@ package sys.storage.raft.core.replication;
  */
 public final class Progress {
 
-  /** How the peer is fed. */
+  /** How the leader replicates to the peer. */
   public enum State {
     /** One append at a time, until the point where the logs agree is found. */
     PROBE,
@@ -49,7 +49,7 @@ public final class Progress {
     return state;
   }
 
-  /** Durable at the peer up to here. */
+  /** The last index that the peer has acknowledged as durable. */
   public long match() {
     return match;
   }
@@ -93,11 +93,11 @@ public final class Progress {
   }
 
   /**
-   * The peer refused an append.
+   * The peer rejected an append.
    *
    * @param rejected index of the entry before those that were sent
    * @param retryFrom the next index to try
-   * @return whether the refusal says something new; a late one does not
+   * @return false if the rejection is outdated and was ignored
    */
   public boolean rejected(long rejected, long retryFrom) {
     boolean news =
@@ -114,7 +114,8 @@ public final class Progress {
   }
 
   /**
-   * The peer refused what it had confirmed: nothing is known of its log. Only in an unsafe mode.
+   * Resets the progress after the peer rejected entries that it had acknowledged. Only in an unsafe
+   * mode.
    */
   public void forget(long rejected) {
     match = 0;
@@ -123,8 +124,8 @@ public final class Progress {
   }
 
   /**
-   * Whether the peer should have acknowledged something by now, once for each {@code
-   * patienceNanos}: an append or its answer was lost.
+   * Whether an acknowledgement is overdue, which suggests that an append or its response was lost.
+   * Returns true at most once per {@code patienceNanos}.
    */
   public boolean isStuck(long lastIndex, long nowNanos, long patienceNanos) {
     boolean stuck =
@@ -135,7 +136,7 @@ public final class Progress {
     return stuck;
   }
 
-  /** What was in flight may be lost; start again from what is certain. */
+  /** Resumes from the last acknowledged index, because appends in flight may be lost. */
   public void becomeProbe() {
     state = State.PROBE;
     next = match + 1;
@@ -183,14 +184,16 @@ public final class Progress {
   }
 
   /**
-   * For how long after a round the peer votes for no other candidate; 0 when it has not answered
-   * that round, or does not say.
+   * How long after the round the peer will not vote for another candidate; 0 if the peer has not
+   * answered that round or stated no timeout.
    */
   public long promisedNanos(long round) {
     return acknowledgedRound >= round ? promisedNanos : 0;
   }
 
-  /** The peer has answered a round. A late answer may come from a former life of the peer. */
+  /**
+   * Records the peer's response to a round. A delayed response may predate a restart of the peer.
+   */
   public void confirmed(long round, long commit, long promised) {
     if (round >= acknowledgedRound) {
       acknowledgedRound = round;

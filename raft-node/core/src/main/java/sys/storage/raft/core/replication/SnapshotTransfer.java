@@ -16,16 +16,20 @@ public final class SnapshotTransfer {
 
   private final long leastStallNanos;
 
-  /** A busy peer answers late: doubled with each stall, until an answer has been timed. */
+  /**
+   * The retransmission timeout. It doubles with each stall until a round trip has been measured.
+   */
   private long stallNanos;
 
   private long acknowledged;
   private long sent;
 
-  /** Chunks up to here may be on their way twice: the second of each brings no news. */
+  /**
+   * Chunks up to this offset may have been sent twice, so a duplicate response does not mean loss.
+   */
   private long repeatedTo = -1;
 
-  /** End of the chunk whose answer is timed; none while negative. */
+  /** End offset of the chunk whose round trip is being measured; negative if there is none. */
   private long timedTo = -1;
 
   private long timedSinceNanos;
@@ -36,8 +40,8 @@ public final class SnapshotTransfer {
   private long progressNanos;
 
   /**
-   * @param stallNanos after so long without an answer, or twice what an answer takes, what is in
-   *     flight is taken for lost
+   * @param stallNanos chunks in flight count as lost after this long without a response, or after
+   *     twice the round trip if that is longer
    */
   public SnapshotTransfer(
       SnapshotMetadata snapshot,
@@ -94,8 +98,8 @@ public final class SnapshotTransfer {
   }
 
   /**
-   * The peer wants to go on at {@code nextOffset}. That is news, or it says the same as before: a
-   * chunk went missing, or came twice.
+   * Handles a response that asks for {@code nextOffset}. A higher offset than before is progress.
+   * The same offset means that a chunk was lost or arrived twice.
    */
   public void answered(long nextOffset, long nowNanos) {
     answered = true;

@@ -1,6 +1,6 @@
 /**
- * What a leader knows of one peer, and how it feeds it: probing, pipelining, or by snapshot
- * (etcd-io/raft, progress tracker). No message is built here.
+ * A leader's view of one peer, and how it replicates to the peer: by probing, pipelining or
+ * snapshot (etcd-io/raft, progress tracker). This package builds no messages.
  */
 @NullMarked
 package sys.storage.raft.core.replication;
