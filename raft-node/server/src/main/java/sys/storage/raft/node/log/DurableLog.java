@@ -22,14 +22,13 @@ import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.log.LogRecovery.SegmentEnd;
 
 /**
- * The log of one member: entries, hard state and the mark of removal, in segments of checked
- * frames.
+ * A member's log: entries, hard state and the removal mark, in segments of checksummed frames.
  *
- * <p>One thread writes and compacts. Any thread reads, and sees only what is durable. After a
- * failed write or fsync nothing is known of the disk, so every later write fails as well.
+ * <p>One thread writes and compacts. Any thread may read, and sees only durable data. After a
+ * failed write or fsync, the state of the disk is unknown, so every later write fails as well.
  *
- * <p>Entries are copied once, into one direct buffer: the JDK would copy heap buffers just the
- * same, into a cache of its own for each thread, whose size has no limit.
+ * <p>Entries are copied once, into one direct buffer. The JDK would copy heap buffers anyway, into
+ * a per-thread cache of unlimited size.
  */
 public final class DurableLog implements LogReader, Closeable {
 
@@ -75,12 +74,12 @@ public final class DurableLog implements LogReader, Closeable {
   }
 
   /**
-   * Creates a log in the directory, deleting what an unfinished creation left there.
+   * Creates a log in the directory, deleting the remains of an unfinished creation.
    *
-   * @param identity of this log: frames of another are not taken for its own
+   * @param identity distinguishes this log's frames from those of another log
    * @param segmentBytes size of a segment, a multiple of 512
    * @param background prepares segments
-   * @param birth what the log begins with; must have a hard state
+   * @param birth the initial contents of the log; must have a hard state
    */
   public static DurableLog create(
       Disk disk,
@@ -109,7 +108,7 @@ public final class DurableLog implements LogReader, Closeable {
   /**
    * Recovers a log.
    *
-   * @throws CorruptionException when it is not what was written
+   * @throws CorruptionException when the log is damaged
    */
   public static DurableLog open(
       Disk disk, Path directory, UUID identity, int segmentBytes, Executor background)
@@ -131,12 +130,12 @@ public final class DurableLog implements LogReader, Closeable {
     }
   }
 
-  /** Does what the process before may not have got to between two segments. */
+  /** Completes a switch to a new segment that the previous process may have left unfinished. */
   private void finishRoll(LogRecovery.Recovered recovered) throws IOException {
     if (recovered.endBefore().isPresent()) {
       SegmentEnd before = recovered.endBefore().get();
       if (before.kind() == SegmentEnd.Kind.SEALED) {
-        nextSequence--; // Written again, for the reason above.
+        nextSequence--; // The seal may not be durable, so it is rewritten: see Segment.rewrite.
       }
       seal(segments.get(segments.active().generation() - 1), before.position());
     }
@@ -164,7 +163,7 @@ public final class DurableLog implements LogReader, Closeable {
       return;
     }
     contents.check(change);
-    poisoned = true; // until all of this has succeeded
+    poisoned = true; // cleared when the whole write has succeeded
     LogChange written = change;
     if (position == 0 || !fits(change)) {
       written = withAllState(change);
@@ -193,7 +192,7 @@ public final class DurableLog implements LogReader, Closeable {
     }
   }
 
-  /** The first frame of a segment repeats what older segments say, so that they can be deleted. */
+  /** A segment's first frame repeats the hard state and removal mark, so older ones can go. */
   private LogChange withAllState(LogChange change) {
     return new LogChange(
         change.resetTo(),
@@ -207,16 +206,16 @@ public final class DurableLog implements LogReader, Closeable {
     return FrameHeader.frameBytes(FrameBody.encodedBytes(change));
   }
 
-  /** Behind every frame there must be room for the seal. */
+  /** Whether the frame fits into the active segment and leaves room for the seal. */
   private boolean fits(LogChange change) {
     return position + frameBytes(change) + FrameHeader.SEAL_BYTES <= segments.active().bytes();
   }
 
   /**
-   * Goes on in a new segment. It gets its name before the old one is sealed: a seal without a next
-   * segment says that one was lost.
+   * Switches to a new segment. The new file gets its name before the old segment is sealed, so a
+   * seal without a next segment proves that a segment was lost.
    *
-   * @param bytes of its first frame
+   * @param bytes size of the new segment's first frame
    */
   private void beginSegment(long bytes) throws IOException {
     int generation = segments.active().generation() + 1;
@@ -275,7 +274,7 @@ public final class DurableLog implements LogReader, Closeable {
     } finally {
       lock.writeLock().unlock();
     }
-    poisoned = true; // A file that stays would leave a gap when later ones are deleted.
+    poisoned = true; // If a deletion fails, deleting later segments would leave a gap.
     for (Segment segment : dropped) {
       segment.close();
       disk.delete(segment.path());
@@ -321,7 +320,7 @@ public final class DurableLog implements LogReader, Closeable {
     }
   }
 
-  /** Index of the oldest entry. The writing thread, as with the other state below. */
+  /** Index of the oldest entry. Only for the writing thread, like the next three accessors. */
   public long firstIndex() {
     return contents.firstIndex();
   }
@@ -350,7 +349,7 @@ public final class DurableLog implements LogReader, Closeable {
     }
   }
 
-  /** Bytes on the disk behind the entry with this index, up to the newest one; any thread. */
+  /** Bytes on disk of the entries after this index; any thread. */
   public long bytesAfter(long index) {
     lock.readLock().lock();
     try {
@@ -366,10 +365,10 @@ public final class DurableLog implements LogReader, Closeable {
   }
 
   /**
-   * Which entries must go for the segments to take no more than so many bytes; any thread.
+   * Finds the entries to drop so that the segments fit into {@code bytes}; any thread.
    *
-   * @param covered the last entry that may go
-   * @return the last entry of the oldest segments; 0 when none of them has to go, or may
+   * @param covered the last entry that may be dropped
+   * @return the last entry of the segments to delete; 0 if none needs to be or may be deleted
    */
   public long surplus(long bytes, long covered) {
     lock.readLock().lock();

@@ -81,8 +81,8 @@ final class FrameBody {
   /**
    * Reads the whole body.
    *
-   * @throws RuntimeException when the bytes are no body: their checksum is right, so whoever wrote
-   *     them was wrong
+   * @throws RuntimeException when the body is malformed; its checksum is valid, so the writer had a
+   *     bug
    */
   static LogChange decode(ByteBuffer body) {
     var prelude = Prelude.read(body);
@@ -122,7 +122,7 @@ final class FrameBody {
     return entries;
   }
 
-  /** What stands before the entries. */
+  /** The fields that precede the entries. */
   private record Prelude(
       OptionalLong resetTo,
       OptionalLong truncateFrom,

@@ -8,7 +8,7 @@ import java.util.zip.CRC32C;
 /** Puts a frame together in memory that is ready to be written in one piece. */
 final class FrameEncoder {
 
-  /** In one piece: a loop over bytes keeps the compilers of a young node busy. */
+  /** Copied in bulk, because a loop over bytes would keep the JIT compilers busy after startup. */
   private static final byte[] PADDING = padding();
 
   private final UUID identity;
@@ -46,7 +46,7 @@ final class FrameEncoder {
     int bodyLength = frame.position() - FrameHeader.BYTES;
     frame.put(PADDING, 0, (int) Sectors.roundUp(frame.position()) - frame.position()).flip();
     for (int i = 0; i < FrameHeader.BYTES; i += Long.BYTES) {
-      frame.putLong(i, 0); // What an earlier frame left there does not count as dense.
+      frame.putLong(i, 0); // Bits left by an earlier frame must not make the sector look dense.
     }
     int salt = whiten(frame, bodyLength, sequence);
     var crc = new CRC32C();
@@ -56,7 +56,9 @@ final class FrameEncoder {
         .encode(identity, frame);
   }
 
-  /** Makes every sector dense; the first salt that does it, 0 when none is needed. */
+  /**
+   * Makes every sector dense. Returns the first salt that achieves that, or 0 if none is needed.
+   */
   private static int whiten(ByteBuffer frame, int bodyLength, long sequence) {
     int salt = 0;
     while (Sectors.anySparse(frame)) {

@@ -23,7 +23,7 @@ record FrameHeader(
 
   static final int BYTES = 40;
 
-  /** What a seal takes: one sector, so that it is never torn. */
+  /** The size of a seal: one sector, so that it cannot be torn. */
   static final int SEAL_BYTES = Sectors.BYTES;
 
   private static final int MAGIC = 0xD7A5_F10C;

@@ -3,8 +3,8 @@ package sys.storage.raft.node.log;
 import java.util.Arrays;
 
 /**
- * Where the frames lie that hold the live entries: 16 bytes for each frame. Frames are in order of
- * their first entry; a frame's live entries end where the next one's begin.
+ * The locations of the frames that hold live entries, at 16 bytes per frame. Frames are ordered by
+ * their first entry. A frame's live entries end where those of the next frame begin.
  */
 final class FrameIndex {
 

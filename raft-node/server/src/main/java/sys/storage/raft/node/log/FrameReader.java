@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import sys.storage.raft.node.disk.CorruptionException;
 
-/** Reads frames that are known to be there, and checks them again. Any thread. */
+/** Reads frames at known positions, and verifies their checksums again. Thread-safe. */
 final class FrameReader {
 
   private final UUID identity;
@@ -37,14 +37,16 @@ final class FrameReader {
     return body(header, frame);
   }
 
-  /** Whether the frame's bytes behind its header are those that the header stands for. */
+  /** Whether the frame's body and padding match the checksum in its header. */
   static boolean isWhole(FrameHeader header, ByteBuffer frame) {
     var crc = new CRC32C();
     crc.update(frame.slice(FrameHeader.BYTES, (int) header.frameBytes() - FrameHeader.BYTES));
     return (int) crc.getValue() == header.restCrc();
   }
 
-  /** The body of a whole frame, whose bytes may change by this. */
+  /**
+   * Returns the body of a verified frame. Undoes any whitening in place, which modifies the frame.
+   */
   static ByteBuffer body(FrameHeader header, ByteBuffer frame) {
     ByteBuffer body = frame.slice(FrameHeader.BYTES, header.bodyLength());
     Sectors.whiten(body, 0, header.bodyLength(), header.salt(), header.sequence());

@@ -36,7 +36,7 @@ public record LogChange(
     entries = List.copyOf(entries);
   }
 
-  /** What the batch asks of the log; snapshot chunks and compaction are not the log's affair. */
+  /** The part of a batch that goes into a frame, which excludes snapshot chunks and compaction. */
   public static LogChange of(PersistBatch batch) {
     return new LogChange(
         OptionalLong.empty(),
@@ -46,7 +46,7 @@ public record LogChange(
         batch.removed());
   }
 
-  /** An empty log that goes on after {@code index}. */
+  /** An empty log whose next entry follows {@code index}. */
   public static LogChange reset(long index) {
     return new LogChange(
         OptionalLong.of(index),
@@ -85,9 +85,9 @@ public record LogChange(
   }
 
   /**
-   * Fewer changes that do what these do one after the other.
+   * Merges consecutive changes into fewer changes with the same effect.
    *
-   * @param mostBytes of entries in a change that several became
+   * @param mostBytes the limit on the bytes of entries in a merged change
    */
   static List<LogChange> merge(List<LogChange> changes, long mostBytes) {
     var merged = new ArrayList<LogChange>();
@@ -108,7 +108,7 @@ public record LogChange(
     return merged;
   }
 
-  /** One change that does what these do one after the other. */
+  /** Merges consecutive changes into one change with the same effect. */
   private static LogChange merge(List<LogChange> changes) {
     if (changes.size() == 1) {
       return changes.getFirst();
@@ -141,7 +141,9 @@ public record LogChange(
       }
     }
 
-    /** Cuts what this change itself would append, and only then what the log holds already. */
+    /**
+     * Truncates the entries of this merged change first, and the existing log only if none remain.
+     */
     private void truncate(long from) {
       while (!entries.isEmpty() && entries.getLast().index() >= from) {
         entries.removeLast();

@@ -5,7 +5,10 @@ import java.util.OptionalLong;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.HardState;
 
-/** What the frames so far amount to. Writing and recovery both get here by {@link #apply}. */
+/**
+ * The state of the log after all frames so far. Both writing and recovery build it with {@link
+ * #apply}.
+ */
 final class LogContents {
 
   private final FrameIndex frames = new FrameIndex();
@@ -14,7 +17,7 @@ final class LogContents {
   private HardState hardState = HardState.INITIAL;
   private OptionalLong removed = OptionalLong.empty();
 
-  /** An empty log that goes on after {@code lastIndex}. */
+  /** An empty log whose next entry follows {@code lastIndex}. */
   LogContents(long lastIndex) {
     this.firstIndex = lastIndex + 1;
     this.lastIndex = lastIndex;
@@ -36,7 +39,7 @@ final class LogContents {
     }
   }
 
-  /** Takes over a {@linkplain #check checked} change whose frame lies there. */
+  /** Applies a {@linkplain #check checked} change whose frame is at the given location. */
   void apply(LogChange change, FrameIndex.Location location) {
     if (change.resetTo().isPresent()) {
       frames.clear();
@@ -65,7 +68,9 @@ final class LogContents {
     firstIndex = frames.isEmpty() ? lastIndex + 1 : frames.firstEntry();
   }
 
-  /** The segment from which on entries after {@code index} lie; empty when there are none. */
+  /**
+   * The generation of the first segment with entries after {@code index}; empty if there are none.
+   */
   Optional<Integer> generationAfter(long index) {
     return frames.isEmpty() || index >= lastIndex
         ? Optional.empty()

@@ -10,36 +10,46 @@ import java.util.UUID;
 import sys.storage.raft.node.disk.CorruptionException;
 
 /**
- * Reads the log back after a stop of any kind, and tells a write that a crash tore from damage.
+ * Reads the log after any kind of stop, and distinguishes a torn write from corruption.
  *
- * <p>What is known: a frame is written only after the one before is fsynced; a segment was zero,
- * durably, before it got its name; once the next segment has its name, durably, a segment is ended
- * by a seal, a frame of one sector, and only when that is fsynced the next segment gets its first
- * frame; sectors are written whole or not at all, and a frame owns its sectors, so that no write
- * touches a sector of an older one; no whole frame has a zero sector ({@link Sectors}). Therefore
- * at most one frame was ever unconfirmed, the very last, and:
+ * <p>Recovery relies on these guarantees:
+ *
+ * <ul>
+ *   <li>A frame is written only after the previous frame is fsynced.
+ *   <li>A segment is durably zero-filled before it gets its name.
+ *   <li>A segment is ended by a seal, a frame of one sector, once the next segment's name is
+ *       durable. The next segment gets its first frame only after the seal is fsynced.
+ *   <li>A sector is written completely or not at all. Frames share no sectors, so no write touches
+ *       an older frame.
+ *   <li>No complete frame has a zero sector ({@link Sectors}).
+ * </ul>
+ *
+ * <p>Only the last frame can therefore be unconfirmed, and these rules follow:
  *
  * <ol>
- *   <li>A frame with a valid one anywhere behind it was fsynced. If it is bad, that is corruption.
- *   <li>The header lies in one sector, so it is never torn: it is right, or all zero, or corrupt.
- *       Counter-example for a header that may straddle two sectors: half of it is zero, and whether
- *       the missing half or a flip made its checksum wrong cannot be told.
- *   <li>A right header with a wrong body: the header's checked length says which sectors the frame
- *       has. If one of them is all zero, it did not reach the disk: torn, never acknowledged, cut
- *       off. If none is, all of them reached the disk, so the fsync may have succeeded and the
- *       write may be acknowledged: corruption. Cutting it off here would lose it silently.
- *   <li>A zero header: nothing was written, or the first sector of a torn frame is missing. Both
- *       end the log. Where data is behind it, or the frame is torn, the log goes on in a new
- *       segment, and a seal hides the remains. (They are not zeroed: were the fsync of the zeros to
- *       fail, the next process would find zeros in the system's cache and remains after a loss of
- *       power.)
- *   <li>A seal without a next segment, a segment behind one without a seal that holds a frame, a
- *       file of another size than its frames say: a file was lost or cut off. Corruption.
+ *   <li>A frame that is followed by a valid frame was fsynced. Damage to it is corruption.
+ *   <li>A header lies in one sector, so it is never torn: it is valid, all zero, or corrupt. If a
+ *       header could span two sectors and half of it were zero, recovery could not tell whether the
+ *       missing half or a flipped bit had broken its checksum.
+ *   <li>If the header is valid but the body is not, the header's length identifies the frame's
+ *       sectors. If one of them is all zero, the frame is torn and was never acknowledged, so it is
+ *       truncated. Otherwise all sectors reached the disk, and the write may have been fsynced and
+ *       acknowledged. That is corruption, because truncating the frame would lose the write
+ *       silently.
+ *   <li>A zero header means that nothing was written, or that the first sector of a torn frame is
+ *       missing. Both end the log. If data follows the header, or a frame is torn, the log
+ *       continues in a new segment and a seal hides the remains. The remains are not zeroed. If the
+ *       fsync of the zeros failed, the next process would read zeros from the page cache, but the
+ *       remains would reappear after a power loss.
+ *   <li>A lost or truncated file is corruption. The signs are a seal without a next segment, a
+ *       frame in a segment whose predecessor has no seal, or a file size that differs from the size
+ *       in its frames.
  *   <li>Everything else is corruption.
  * </ol>
  *
- * <p>Not covered, as in any log of this kind: a disk that confirms an fsync and forgets the sector
- * all the same; zeros in place of a whole fsynced sector of the last frame look like a torn write.
+ * <p>Like any log of this kind, recovery cannot detect a disk that confirms an fsync and still
+ * loses the sector. If a whole fsynced sector of the last frame turns into zeros, it looks like a
+ * torn write.
  */
 final class LogRecovery {
 
@@ -60,12 +70,12 @@ final class LogRecovery {
   }
 
   /**
-   * @param nextSequence of the next frame
+   * @param nextSequence sequence number of the next frame
    * @param lastFrame position of the last frame of the last segment; {@code end.position} when that
-   *     is empty
-   * @param end of the last segment
-   * @param endBefore of the segment before, when the last is empty and that one must be sealed,
-   *     perhaps again, before it is written to
+   *     segment is empty
+   * @param end the end of the last segment
+   * @param endBefore the end of the previous segment, if the last one is empty. The previous
+   *     segment must then be sealed, perhaps again, before the last one is written to
    */
   record Recovered(
       LogContents contents,
@@ -124,7 +134,7 @@ final class LogRecovery {
         directory.resolve(Segment.name(generation)), 0, "the segment is missing");
   }
 
-  /** A segment is written to when the one before it is sealed, durably. */
+  /** Requires the segment to be empty and the last one, because its predecessor has no seal. */
   private void requireUnwritten(int number, SegmentEnd before) throws IOException {
     Segment segment = segments.get(number);
     boolean last = number == segments.size() - 1;
@@ -137,7 +147,7 @@ final class LogRecovery {
     }
   }
 
-  /** Takes over the frames of the segment and says how they end. */
+  /** Applies the frames of the segment, and returns how the segment ends. */
   private SegmentEnd readFrames(Segment segment) throws IOException {
     var scanner = new SegmentScanner(segment);
     if (segment.bytes() < 2 * Sectors.BYTES || segment.bytes() % Sectors.BYTES != 0) {
@@ -201,7 +211,7 @@ final class LogRecovery {
     return header;
   }
 
-  /** Whether a torn frame is the log's last is looked at when its segment turns out not to be. */
+  /** Throws unless the frame is torn. {@link #run} checks that no later segment holds frames. */
   private static void refuseUnlessTorn(
       Segment segment, SegmentScanner scanner, long position, ByteBuffer frame) throws IOException {
     if (!Sectors.anyZero(frame)) {

@@ -10,9 +10,9 @@ import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.Disk;
 
 /**
- * Reads along with the log of a member that may be running, from outside of its process, and
- * changes nothing: what a member has written is the best witness of what it has done. The last
- * frame may not be fsynced yet. One thread.
+ * Follows the log of a possibly running member from another process, without modifying it. The log
+ * is the most reliable record of what a member has done. The last frame read may not be fsynced
+ * yet. Not thread-safe.
  */
 public final class LogTail {
 
@@ -33,10 +33,11 @@ public final class LogTail {
   }
 
   /**
-   * Takes the frames that were written since the last call, in order, beginning with the oldest
-   * that there is. Nothing while there is no log yet.
+   * Passes on the frames that were written since the last call, in order. The first call starts at
+   * the oldest frame. Does nothing while there is no log.
    *
-   * @throws CorruptionException when a segment that has a successor does not end with a whole frame
+   * @throws CorruptionException when a segment that has a successor does not end with a complete
+   *     frame
    * @throws IOException when a segment cannot be read, or was deleted before it was read to its end
    */
   public void poll(Consumer<LogChange> taker) throws IOException {
@@ -44,7 +45,7 @@ public final class LogTail {
       generation = oldest();
     }
     while (generation.isPresent()) {
-      // Looked for first: what it follows is complete once it is there.
+      // Check for the successor before reading: once it exists, this segment is complete.
       boolean hasSuccessor = disk.exists(path(generation.getAsInt() + 1));
       read(hasSuccessor, taker);
       if (!hasSuccessor) {
@@ -77,7 +78,7 @@ public final class LogTail {
             throw new CorruptionException(
                 segment.path(), position, "a frame is incomplete, although a later segment exists");
           }
-          return; // It is being written.
+          return; // The frame is still being written.
         }
       }
     }

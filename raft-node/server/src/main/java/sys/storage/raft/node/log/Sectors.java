@@ -4,14 +4,15 @@ import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
 /**
- * What a torn write looks like. A disk writes 512-byte sectors whole or not at all, and segments
- * are zero before they are written, so a sector that a crash kept from the disk is all zero.
+ * Makes torn writes recognisable. A disk writes a 512-byte sector completely or not at all, and
+ * segments are zero-filled before use. A sector that a crash kept from the disk is therefore all
+ * zero.
  *
- * <p>That says something only if no sector of a whole frame is zero, or nearly so. Counter-example:
- * a value of 600 zero bytes fills a sector with zeros; when a bit elsewhere in that frame flips,
- * the zero sector would make it look torn, and an acknowledged write would be cut off. So each
- * sector of a frame has at least {@value #MIN_SET_BITS} set bits: a body with a sparser one is
- * whitened, that is combined by XOR with a pseudo-random stream.
+ * <p>A zero sector proves a torn write only if no sector of a complete frame is zero or nearly
+ * zero. For example, a value of 600 zero bytes can fill a sector with zeros. If a bit elsewhere in
+ * that frame flipped, the frame would look torn, and an acknowledged write would be truncated. Each
+ * sector of a frame therefore has at least {@value #MIN_SET_BITS} set bits. A body with a sparser
+ * sector is whitened, that is, XORed with a pseudo-random stream.
  */
 final class Sectors {
 
@@ -74,7 +75,7 @@ final class Sectors {
     }
   }
 
-  /** Counts until it is enough. */
+  /** Counts the set bits of a sector, and stops once the minimum is reached. */
   private static int setBits(ByteBuffer bytes, int sector) {
     int count = 0;
     for (int i = sector; i < sector + BYTES && count < MIN_SET_BITS; i += Long.BYTES) {

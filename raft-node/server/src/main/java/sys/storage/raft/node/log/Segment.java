@@ -37,9 +37,9 @@ record Segment(int generation, Path path, DiskFile file, long bytes) implements 
   }
 
   /**
-   * Makes durable what recovery has read. A process may have been killed between a write and its
-   * fsync: then the last frame came from the system's cache, and no fsync is due for it. The frame
-   * is written again because a new fsync says nothing of pages that an earlier one failed on.
+   * Makes the frame that recovery has read durable. If the previous process was killed between a
+   * write and its fsync, the last frame exists only in the page cache. The frame is written again,
+   * because a new fsync does not cover pages on which an earlier fsync failed.
    */
   void rewrite(long from, long to) throws IOException {
     ByteBuffer frame = ByteBuffer.allocate(Math.toIntExact(to - from));

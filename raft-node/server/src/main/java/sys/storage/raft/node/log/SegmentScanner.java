@@ -20,7 +20,10 @@ final class SegmentScanner {
     this.window = ByteBuffer.allocate((int) Math.min(WINDOW_BYTES, segment.bytes()));
   }
 
-  /** These bytes; valid until the next call. They must lie inside the segment. */
+  /**
+   * Returns a range of the segment, valid until the next call. The range must lie inside the
+   * segment.
+   */
   ByteBuffer at(long position, int length) throws IOException {
     if (position < windowStart || position + length > windowStart + windowLength) {
       if (length > window.capacity()) {

@@ -15,13 +15,14 @@ import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.DiskFile;
 
 /**
- * Makes zero-filled segments: one ahead of need, in the background.
+ * Creates zero-filled segments, and prepares one spare in the background.
  *
- * <p>Zeros and not a hole or {@code fallocate}: overwriting allocated blocks needs no change of the
- * file system's own records at each fsync, and the rule for {@linkplain Sectors torn writes} needs
- * zeros. Old segments are deleted and not recycled: they would have to be zeroed just the same.
+ * <p>Segments are filled with zeros instead of being sparse or using {@code fallocate}. Overwriting
+ * allocated blocks needs no file system metadata update at each fsync, and the detection of
+ * {@linkplain Sectors torn writes} needs zeros. Old segments are deleted instead of recycled,
+ * because they would have to be zeroed anyway.
  *
- * <p>One thread calls; another prepares.
+ * <p>One thread calls the methods, and another thread prepares the spare.
  */
 final class SegmentSupply {
 
@@ -31,10 +32,10 @@ final class SegmentSupply {
   private static final int CHUNK_BYTES = 256 << 10;
   private static final int URGENT_BYTES = 4 << 20;
 
-  /** Bytes written before an fsync: more would hold up the fsyncs of the log beside it. */
+  /** Bytes written between fsyncs. Larger fsyncs would delay the log's own fsyncs. */
   private static final int SYNC_BYTES = 4 << 20;
 
-  /** A spare takes no more than one part in so many of what is free. */
+  /** A spare is prepared only if the free space is at least this multiple of its size. */
   private static final int SPARE_SHARE = 2;
 
   private static final long WAIT_FOR_ROOM_NANOS = 100_000_000;
@@ -70,11 +71,11 @@ final class SegmentSupply {
   }
 
   /**
-   * A new segment, durable under its name: the spare, or a smaller one that is made at once when
-   * the spare is not ready. Nobody waits for a whole spare, neither the first entry of a new member
-   * nor one on a slow disk.
+   * Returns a new segment that is durable under its final name. If the spare is not ready, a
+   * smaller segment is created immediately. No write therefore waits for a full-size spare, even on
+   * a new member or a slow disk.
    *
-   * @param bytes that it must hold at least; a multiple of {@link Sectors#BYTES}
+   * @param bytes the minimum size; a multiple of {@link Sectors#BYTES}
    */
   Segment take(int generation, long bytes) throws IOException {
     Path path = directory.resolve(Segment.name(generation));
@@ -91,8 +92,8 @@ final class SegmentSupply {
   }
 
   /**
-   * Waits while the volume has no room. Nothing is lost by that and nothing is promised: the log is
-   * whole up to here, and what comes next is not acknowledged.
+   * Zero-fills the file, and waits while the volume is full. Waiting is safe, because the log is
+   * intact and the pending write has not been acknowledged.
    */
   private void fillWhenThereIsRoom(Path path, long bytes) throws IOException {
     boolean told = false;
@@ -127,7 +128,10 @@ final class SegmentSupply {
     preparation.ifPresent(running -> running.exceptionally(unfinished -> null).join());
   }
 
-  /** Where the preparation failed, for want of space say, there may be room by now. */
+  /**
+   * Whether the spare is ready. A failed preparation, for example on a full volume, is reset for a
+   * retry.
+   */
   private boolean isSpareReady() {
     if (preparation.filter(CompletableFuture::isCompletedExceptionally).isPresent()) {
       if (preparation.get().exceptionNow() instanceof Error error) {
@@ -150,7 +154,7 @@ final class SegmentSupply {
       try {
         disk.delete(unfinished);
       } catch (IOException stays) {
-        failure.addSuppressed(stays); // It is deleted before the next one is made.
+        failure.addSuppressed(stays); // The file is deleted before the next attempt.
       }
       throw new UncheckedIOException(failure);
     }

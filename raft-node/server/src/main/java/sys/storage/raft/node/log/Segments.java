@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.Disk;
 
-/** The files of the log, oldest first. The log guards them against its readers. */
+/** The files of the log, oldest first. The log's lock guards them against concurrent readers. */
 final class Segments implements Closeable {
 
   private final NavigableMap<Integer, Segment> byGeneration = new TreeMap<>();
 
-  /** Opens the segments of an earlier process; {@link #close} is due even when this fails. */
+  /** Opens the existing segments. The caller must call {@link #close} even if this fails. */
   void openAll(Disk disk, Path directory) throws IOException {
     var generations = new ArrayList<Integer>();
     if (disk.exists(directory)) {
@@ -83,7 +83,10 @@ final class Segments implements Closeable {
     return segments.values().stream().mapToLong(Segment::bytes).sum();
   }
 
-  /** The first of the newest segments that together take no more than so many bytes. */
+  /**
+   * The oldest generation from which on the segments fit into {@code bytes}; at most the active
+   * one.
+   */
   int firstWithin(long bytes) {
     int first = active().generation();
     long taken = active().bytes();

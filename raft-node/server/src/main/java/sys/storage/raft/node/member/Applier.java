@@ -15,14 +15,13 @@ import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
- * Executes committed entries, answers those who proposed them, and lets reads pass that waited for
- * an index.
+ * Executes committed entries, answers their proposers, and releases reads that wait for an index.
  */
 final class Applier implements Work {
 
   private static final long MOST_UNTOLD_BYTES = 64 << 10;
 
-  /** About a round of many clients. */
+  /** The most entries that count as a short task: about one round of commands from many clients. */
   private static final int SHORT_ENTRIES = 64;
 
   private final StateMachine state;
@@ -43,7 +42,7 @@ final class Applier implements Work {
   private long passedIndex;
 
   /**
-   * @param order in which those who wait for the same index came
+   * @param order arrival order among the readers that wait for the same index
    */
   private record Reader(long index, long order, CompletableFuture<Long> passed) {}
 
@@ -61,7 +60,7 @@ final class Applier implements Work {
     this.pending = pending;
     this.mailbox = mailbox;
     this.hashes = hashes;
-    // Half of what the core hands out at most: it always has room for more.
+    // At most half of the core's limit, so that the core can always hand out more entries.
     this.mostUntoldBytes = Math.min(MOST_UNTOLD_BYTES, maxApplyBytes / 2);
     this.passedIndex = state.appliedIndex();
   }
@@ -70,7 +69,10 @@ final class Applier implements Work {
     waiting.add(toApply);
   }
 
-  /** Completes the future when the index is applied, on whatever thread makes it so. */
+  /**
+   * Completes the future when the index is applied: on the applying thread, or now if it already
+   * is.
+   */
   void whenApplied(long index, CompletableFuture<Long> passed) {
     synchronized (readers) {
       if (index > passedIndex) {
@@ -90,7 +92,7 @@ final class Applier implements Work {
     return waiting.restNanos();
   }
 
-  /** A member that catches up is given thousands of entries at once, or a snapshot. */
+  /** False while a member catches up, when it gets thousands of entries at once, or a snapshot. */
   @Override
   public boolean isShort() {
     return waiting.sum(Applier::length) <= SHORT_ENTRIES;
@@ -122,7 +124,10 @@ final class Applier implements Work {
     tell(new Event.Applied(state.appliedIndex()));
   }
 
-  /** The core waits for this when it has handed out as much as it may, and not before. */
+  /**
+   * Reports the applied index. Wakes the loop only if the core might otherwise reach its apply
+   * limit.
+   */
   private void tell(Event.Applied applied) {
     if (untoldBytes > mostUntoldBytes) {
       mailbox.post(applied);
@@ -132,7 +137,7 @@ final class Applier implements Work {
     }
   }
 
-  /** Stops at round indexes to take a hash there. */
+  /** Applies the entries, and takes a state hash at each multiple of the hash interval. */
   private void execute(List<Entry> entries) {
     int from = 0;
     for (int to = 1; to <= entries.size(); to++) {

@@ -14,30 +14,30 @@ import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.Operation;
 
 /**
- * Decides whether a command may add its bytes to what fills up. Each resource is measured now and
- * then; in between, what was let in counts against the last measurement. Commands that write no
- * value are let in always: deletions are the way out. Any thread.
+ * Decides whether the volume and the memory have space for a command. Each resource is measured
+ * periodically. Between measurements, commands count against the last measurement. Commands that
+ * write no value are always admitted, because deletions free space. Thread-safe.
  */
 final class CapacityCheck {
 
-  /** What can be full. */
+  /** A resource that can run out. */
   enum Resource {
     VOLUME,
     MEMORY
   }
 
-  /** What came of a measurement, and whether a command was refused because of it. */
+  /** The result of a measurement, and whether it has caused a command to be refused. */
   private record Allowance(
       AtomicLong bytes, Why why, Supplier<String> refusal, AtomicBoolean refused) {}
 
   private final Map<Resource, Allowance> allowances = new ConcurrentHashMap<>();
 
   /**
-   * Replaces the last measurement; without one a resource has no end.
+   * Replaces the last measurement. A resource that was never measured is unlimited.
    *
-   * @param bytes that may be added until the next one
-   * @param why commands are refused when they are used up
-   * @param refusal says so, and what to do
+   * @param bytes how many bytes may be added until the next measurement
+   * @param why the reason for refusing commands once those bytes are used up
+   * @param refusal the message of the refusal, which says what to do
    * @return whether a command was refused since the last measurement
    */
   boolean measured(Resource resource, long bytes, Why why, Supplier<String> refusal) {
@@ -47,7 +47,7 @@ final class CapacityCheck {
     return before != null && before.refused.get();
   }
 
-  /** Bytes that a resource can still take; not a number before it was measured. */
+  /** Bytes that a resource can still take; NaN before the first measurement. */
   double left(Resource resource) {
     Allowance allowance = allowances.get(resource);
     return allowance == null ? Double.NaN : Math.max(0, allowance.bytes.get());
@@ -61,7 +61,7 @@ final class CapacityCheck {
         .findFirst();
   }
 
-  /** Lets an encoded command in, or says why not. */
+  /** Admits an encoded command, or returns the reason for refusing it. */
   Optional<NodeBusyException> refusal(byte[] command) {
     for (Allowance allowance : allowances.values()) {
       if (allowance.bytes.addAndGet(-command.length) < 0 && writesValues(command)) {

@@ -4,29 +4,29 @@ import java.util.concurrent.CompletableFuture;
 import sys.storage.raft.core.Refusal;
 
 /**
- * How a command ended, for the client who sent it: each API says these three things its own way.
+ * The outcome of a command as its client sees it. Each API encodes the three cases in its own way.
  */
 public sealed interface CommandResult
     permits CommandResult.Executed, NotNow, CommandResult.Unknown {
 
   /**
-   * The end of a command that was committed and executed.
+   * The command was committed and executed.
    *
-   * @param index of its entry in the log
+   * @param index index of its log entry
    * @param reply encoded outcome of the state machine
    */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
+  @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
   record Executed(long index, byte[] reply) implements CommandResult {}
 
-  /** The end of a command that may have taken effect, or may still do so. */
+  /** The command may have taken effect, or may still do so. */
   record Unknown(String why) implements CommandResult {}
 
-  /** Returns what a client has to know of a command, once that is known. */
+  /** Converts a pending proposal into the pending result for the client. */
   static CompletableFuture<CommandResult> of(CompletableFuture<Proposal> proposal) {
     return proposal.handle((end, failure) -> failure == null ? of(end) : NotNow.of(failure));
   }
 
-  /** What a client has to know of what the core and the log have made of a command. */
+  /** Converts the outcome of a proposal into the result for the client. */
   static CommandResult of(Proposal proposal) {
     return switch (proposal) {
       case Proposal.Applied(long index, byte[] reply) -> new Executed(index, reply);

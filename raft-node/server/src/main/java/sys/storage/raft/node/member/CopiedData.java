@@ -10,15 +10,15 @@ import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
- * What a copy of a member's data holds. No member runs on it: it would vote and acknowledge under
- * the identity of the original, which does so as well.
+ * Describes a copy of a member's data directory. No member runs on a copy, because it would vote
+ * and acknowledge under the same identity as the original.
  *
  * @param home where the original runs
- * @param status of the member as it was when the copy was made
+ * @param status the member's status when the copy was made
  */
 public record CopiedData(String home, String here, UUID clusterId, CoreStatus status) {
 
-  /** Looks at the data of a formatted directory, as a member does that starts. */
+  /** Reads a formatted directory in the same way as a starting member. */
   static CopiedData read(
       DataDirectory directory, String home, MemberOptions options, MemberSurroundings around)
       throws IOException {
@@ -41,7 +41,7 @@ public record CopiedData(String home, String here, UUID clusterId, CoreStatus st
     }
   }
 
-  /** What this node is, and what to do. */
+  /** A message that explains why this node is inactive, and what to do. */
   public String text(MemberId self) {
     return "%1$s has a copy of the data of %1$s of Raft cluster %2$s in '%3$s', but runs in '%4$s', so it stays inactive. To turn it into a separate cluster, annotate its RaftCluster with storage.sys/force-new-cluster=%1$s/%2$s"
         .formatted(self.name(), clusterId, home, here);

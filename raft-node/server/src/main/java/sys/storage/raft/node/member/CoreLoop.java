@@ -19,20 +19,20 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 
 /**
- * The work of the loop, which alone touches the core: takes everything that has happened since the
- * last turn, lets the core decide, and carries out what it wants.
+ * The event loop, which is the only code that accesses the core. Each turn takes all events since
+ * the last turn, passes them to the core, and carries out the effects.
  */
 final class CoreLoop implements Work {
 
   private static final Logger log = LoggerFactory.getLogger(CoreLoop.class);
 
-  /** Between two published statuses while nothing remarkable happens. */
+  /** The minimum time between two published statuses, unless a turn has notices or observers. */
   private static final long STATUS_INTERVAL_NANOS = 1_000_000;
 
-  /** After so long a status is published that was passed over. */
+  /** The longest delay before a skipped status update is published. */
   private static final long STATUS_DELAY_NANOS = 5_000_000;
 
-  /** A turn may be late by so much without any trouble. */
+  /** A turn that is delayed by up to this much does not count as late. */
   private static final long USUAL_DELAY_NANOS = 10_000_000;
 
   private final RaftCore core;
@@ -52,7 +52,7 @@ final class CoreLoop implements Work {
   private volatile long lastTurnNanos;
   private long statusNanos;
 
-  /** When the core wants its next turn, whatever happens until then. */
+  /** When the core needs its next turn, even if no event arrives. */
   private long dueNanos;
 
   CoreLoop(
@@ -78,15 +78,16 @@ final class CoreLoop implements Work {
     this.dueNanos = lastTurnNanos;
   }
 
-  /** A few milliseconds behind the core at most. */
+  /** The last published status, which is at most a few milliseconds old. */
   CoreStatus status() {
     return status;
   }
 
   /**
-   * Completes with the status as soon as it is as wanted, or with what it is when time is up.
+   * Completes with the first status that satisfies the predicate, or with the current one on
+   * timeout.
    *
-   * @param nanos for how long it may be waited
+   * @param nanos the timeout
    */
   CompletableFuture<CoreStatus> await(Predicate<CoreStatus> wanted, long nanos) {
     var seen = new CompletableFuture<CoreStatus>();
@@ -155,8 +156,8 @@ final class CoreLoop implements Work {
   }
 
   /**
-   * Whether an event comes all the time, and changes nothing that a caller waits for: a member at
-   * rest should not wake up once more to tell of it.
+   * Whether an event is routine and changes nothing that a caller waits for. An idle member should
+   * not wake up again just to publish the status after such an event.
    */
   private static boolean isUsual(Event event) {
     return event instanceof Event.Tick
@@ -183,7 +184,7 @@ final class CoreLoop implements Work {
     if (!effects.messages().isEmpty()) {
       send.accept(effects.messages());
     }
-    // A waiter must be known before its entry can be executed; nobody sees it earlier than that.
+    // Process replies before applying: a waiter must be registered before its entry is executed.
     for (Reply reply : effects.replies()) {
       pending.answer(reply);
       if (reply instanceof Reply.Proposed(long _, long index, long _)) {

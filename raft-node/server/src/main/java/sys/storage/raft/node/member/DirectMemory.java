@@ -8,12 +8,12 @@ final class DirectMemory {
 
   private static final String OPTION = "MaxDirectMemorySize";
 
-  /** For what is not the state: buffers of connections, segments that are mapped. */
+  /** One part in this many is reserved for other uses: connection buffers and mapped segments. */
   private static final int OTHERS_PART = 16;
 
   private DirectMemory() {}
 
-  /** What the state machine may take. */
+  /** The bytes that the state machine may use. */
   static long forState() {
     var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     long said = Long.parseLong(jvm.getVMOption(OPTION).getValue());

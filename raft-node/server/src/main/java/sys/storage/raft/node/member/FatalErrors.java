@@ -9,14 +9,15 @@ public interface FatalErrors {
   void storageFailed(Throwable cause);
 
   /**
-   * The member is stopped; the next process is the only voter of the new cluster. Returns: the
-   * process ends soon after, so that who asked for it gets an answer.
+   * Ends the process so that the next one starts as the only voter of the new cluster. The member
+   * is already stopped. This method returns, and the process ends shortly afterwards, so that the
+   * requester gets a response.
    */
   void newClusterDecided(UUID newClusterId);
 
   /**
-   * A thread ended by what it threw: without it the node would be half alive. Does not return,
-   * unless the node is ending anyway.
+   * Ends the process after an uncaught exception, because the node cannot work without the thread.
+   * Does not return, unless the node is already shutting down.
    */
   void threadDied(Thread thread, Throwable cause);
 

@@ -1,42 +1,44 @@
 package sys.storage.raft.node.member;
 
 /**
- * Decides how long commands wait for company, so that many share a write, a message to each peer
- * and its answer.
+ * Decides how long to hold commands back, so that many share one disk write, and one message and
+ * response per peer.
  *
  * <ul>
- *   <li>While earlier commands are on their way to a quorum, later ones wait for them, but not for
- *       long.
- *   <li>Clients whose commands were just executed send their next ones a moment later than the
- *       others, who have waited meanwhile. Without a moment's patience there are two groups of
- *       clients that take turns, and each batch has half of them.
+ *   <li>While earlier commands are being replicated to a quorum, later ones wait for a bounded
+ *       time.
+ *   <li>After a round, the loop waits briefly for the next commands of the clients that it has just
+ *       answered. Otherwise the clients would split into two alternating groups, and each batch
+ *       would hold only half of them.
  * </ul>
  *
- * <p>Used by the loop alone.
+ * <p>Only the event loop uses this class.
  */
 final class GroupCommit {
 
-  /** A few rounds on a local network and a fast disk, half of one over a long distance. */
+  /**
+   * The limit on holding commands: a few rounds with a LAN and a fast disk, or half a WAN round.
+   */
   private static final long LONGEST_HOLD_NANOS = 5_000_000;
 
-  /** How long those who were answered may take to come back, as a part of the last round. */
+  /** The wait for answered clients is at most the duration of the last round divided by this. */
   private static final int PATIENCE_PART = 4;
 
   private static final long LONGEST_PATIENCE_NANOS = 500_000;
 
-  /** After clients did not come back in time, so many rounds go without patience at least. */
+  /** The minimum number of rounds that skip the wait after clients failed to return in time. */
   private static final int LEAST_RESIGNATION = 4;
 
   private static final int MOST_RESIGNATION = 256;
 
   private final Mailbox mailbox;
 
-  /** The last command that was put into the log, and when. */
+  /** The index and the time of the last command that was appended to the log. */
   private long proposedIndex;
 
   private long proposedNanos;
 
-  /** Commands of this leader that are on their way. */
+  /** The number of commands that this leader has proposed in the current round. */
   private int proposed;
 
   private long executableIndex;
@@ -52,9 +54,9 @@ final class GroupCommit {
   }
 
   /**
-   * Takes note of what a turn took.
+   * Records whether the awaited commands arrived in time, and backs off if they did not.
    *
-   * @param commands that it took out of the mailbox
+   * @param commands the number of commands that the turn took from the mailbox
    */
   void taken(int commands) {
     if (commands > 0 && awaited > 0) {
@@ -80,7 +82,7 @@ final class GroupCommit {
     executableIndex = index;
   }
 
-  /** Decides after a turn. */
+  /** Decides after each turn how long the mailbox holds commands back. */
   void decide(long nowNanos) {
     if (proposedIndex > executableIndex) {
       mailbox.hold(proposedNanos + LONGEST_HOLD_NANOS, Integer.MAX_VALUE);

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * What waits for a lane, which takes all of it at once. It has no limit: the core bounds what it
- * hands out, and the loop must not wait here, because a leader has to notice that its disk hangs.
- * Any thread.
+ * The queue of a lane, which takes all items at once. The queue is unbounded, because the core
+ * limits what it hands out. The loop must never block here, because a leader has to notice that its
+ * disk hangs. Thread-safe.
  */
 final class Intake<T> {
 
@@ -15,7 +15,7 @@ final class Intake<T> {
   private List<T> items = new ArrayList<>();
 
   /**
-   * @param lane is helped with each item
+   * @param lane {@link Lane#help} is called on it for each added item
    */
   Intake(Lane lane) {
     this.lane = lane;
@@ -34,7 +34,7 @@ final class Intake<T> {
     return all;
   }
 
-  /** Adds up what waits. */
+  /** Sums the weights of the queued items. */
   synchronized int sum(ToIntFunction<T> weight) {
     return items.stream().mapToInt(weight).sum();
   }

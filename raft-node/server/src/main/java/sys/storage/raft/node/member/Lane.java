@@ -1,18 +1,18 @@
 package sys.storage.raft.node.member;
 
-/** A place where one thing is done at a time. */
+/** Runs one {@link Work}, one round at a time. */
 public interface Lane {
 
-  /** Looks after the work from now on. */
+  /** Starts running the work. */
   void begin(Work work);
 
-  /** Lets the lane look at its work soon. Costs next to nothing while it is at work. Any thread. */
+  /** Makes the lane check for work soon. Very cheap while the lane is busy. Any thread. */
   void wake();
 
   /**
-   * The same, and this thread may do the work before it returns. Not for work whose answer makes
-   * the caller ask again: one-member clusters answer reads at once, and the stack would grow with
-   * the number of readers.
+   * Like {@link #wake}, but the calling thread may do the work itself before it returns. Do not use
+   * this if completing the work makes the caller submit more. For example, a one-member cluster
+   * answers reads immediately, so the stack would grow with the number of readers.
    */
   default void help() {
     wake();

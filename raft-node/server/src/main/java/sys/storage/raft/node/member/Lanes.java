@@ -2,7 +2,7 @@ package sys.storage.raft.node.member;
 
 import java.util.concurrent.Executor;
 
-/** What a member runs on: threads and the system's clocks, or the simulator's timeline. */
+/** The lanes and clocks of a member: threads and system clocks, or the simulator's virtual time. */
 public interface Lanes {
 
   /** For the protocol core. */

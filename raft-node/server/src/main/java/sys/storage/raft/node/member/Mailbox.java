@@ -9,15 +9,14 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Event;
 
 /**
- * What waits for the core. The loop takes all of it at once: the more comes in, the larger the
- * turns.
+ * The queue of events for the core. The loop takes all events at once, so turns grow with the load.
  *
- * <p>Three entrances: clients are turned away when too many wait, peers are held up, and the node's
- * own lanes always get in, because the core waits for them (their number is bounded by what the
- * core handed out).
+ * <p>When the mailbox is full, clients are refused and peers are blocked. Events from the node's
+ * own lanes are always accepted, because the core waits for them. Their number is bounded by the
+ * work that the core has handed out.
  *
- * <p>Commands may be {@linkplain #hold held back}, so that those that come meanwhile share a write,
- * a message to each peer and its answer ({@link GroupCommit}).
+ * <p>Commands may be {@linkplain #hold held back}, so that several share one disk write, and one
+ * message and response per peer ({@link GroupCommit}).
  */
 final class Mailbox {
 
@@ -37,7 +36,7 @@ final class Mailbox {
 
   private long heldUntilNanos;
 
-  /** The number of commands that go though the time is not over; 0 while none are held. */
+  /** The number of commands that ends a hold before its deadline; 0 while there is no hold. */
   private int enoughCommands;
 
   /**
@@ -58,7 +57,7 @@ final class Mailbox {
     static final Turn EMPTY = new Turn(List.of(), 0, List.of());
   }
 
-  /** Whether there was room. */
+  /** Queues a client's request. Returns false if the mailbox is full or closed. */
   boolean offerRequest(Event event) {
     lock.lock();
     try {
@@ -75,8 +74,8 @@ final class Mailbox {
   }
 
   /**
-   * Whether there was room. The first of the commands that are held back wakes the loop, which then
-   * keeps the time.
+   * Queues a command. Returns false if the mailbox is full or closed. The first held command wakes
+   * the loop, so that the loop can track the hold's deadline.
    */
   boolean offerCommand(Event.Propose command) {
     boolean wanted;
@@ -96,12 +95,14 @@ final class Mailbox {
     return true;
   }
 
-  /** Waits for room, so that the sender's connection fills up. Drops the message when closed. */
+  /**
+   * Blocks while the mailbox is full, as backpressure on the sender. Drops the message when closed.
+   */
   void putMessage(Event.Received event) throws InterruptedException {
     lock.lock();
     try {
       while (!closed && peerEvents >= peerLimit) {
-        loop.wake(); // This thread may have meant to help it later.
+        loop.wake(); // This thread may have deferred running the loop itself.
         taken.await();
       }
       peerEvents++;
@@ -114,7 +115,7 @@ final class Mailbox {
     loop.help();
   }
 
-  /** From the node's own lanes. */
+  /** Queues an event from one of the node's own lanes, without a limit. */
   void post(Event event) {
     lock.lock();
     try {
@@ -127,7 +128,7 @@ final class Mailbox {
     loop.help();
   }
 
-  /** From the node's own lanes: the loop learns of it with what comes next, or at its next tick. */
+  /** Like {@link #post}, but does not wake the loop. The loop takes the event in its next turn. */
   void note(Event event) {
     lock.lock();
     try {
@@ -151,7 +152,7 @@ final class Mailbox {
   }
 
   /**
-   * Leaves commands where they are, until a time or until there are enough of them.
+   * Holds commands back until a deadline, or until enough of them are queued.
    *
    * @param untilNanos by the clock of the {@link Lanes}
    */

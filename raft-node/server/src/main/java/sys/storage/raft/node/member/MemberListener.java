@@ -9,12 +9,12 @@ import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
 
 /**
- * Hears what a member does, for metrics, logs, and tests that look on. Each call comes on the lane
- * that did it, and must be quick.
+ * Observes a member, for metrics, logs and tests. Each method is called on the lane that did the
+ * work, and must return quickly.
  */
 public interface MemberListener {
 
-  /** The member begins: nothing has happened yet. */
+  /** Called when the member starts, before its first event. */
   default void started(RaftCore core, NodeStorage storage) {}
 
   /** The core has decided; its effects are not carried out yet. */

@@ -1,9 +1,9 @@
 package sys.storage.raft.node.member;
 
 /**
- * What waits in a member at a moment, for metrics.
+ * A member's queue lengths at one moment, for metrics.
  *
- * @param loopSilenceNanos since the loop last began a turn
+ * @param loopSilenceNanos time since the loop last began a turn
  */
 public record MemberLoad(
     int mailbox,

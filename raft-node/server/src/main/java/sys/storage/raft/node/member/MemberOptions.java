@@ -28,7 +28,7 @@ public record MemberOptions(
     int queuedMessages,
     Duration stateComparisonInterval) {
 
-  /** The defaults for what a user chooses. */
+  /** Default options, combined with the settings that a user can choose. */
   public static MemberOptions of(
       long electionTimeoutMillis, Duration snapshotInterval, long historyRevisions) {
     StorageOptions storage = StorageOptions.DEFAULTS;
@@ -44,7 +44,7 @@ public record MemberOptions(
         Duration.ofSeconds(5));
   }
 
-  /** The same in another mode. */
+  /** Returns a copy of these options with another safety mode. */
   public MemberOptions withSafetyMode(SafetyMode mode) {
     return new MemberOptions(
         core.withSafetyMode(mode),
@@ -63,8 +63,8 @@ public record MemberOptions(
   }
 
   /**
-   * Draws the incarnation of a new data directory. In the mode that forgets incarnations it follows
-   * from the name: a blank disk then has the identity of the one that was lost.
+   * Generates the incarnation of a new data directory. In the mode unsafe-identity-reuse, the
+   * incarnation is derived from the name, so a blank disk gets the identity of the lost one.
    */
   public UUID newIncarnation(String memberName) {
     return safetyMode() == SafetyMode.UNSAFE_IDENTITY_REUSE

@@ -7,10 +7,10 @@ import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.state.StateMachine;
 
 /**
- * What a member asks of the world around it.
+ * The dependencies of a member.
  *
- * @param electionTimeouts draws how long it waits for a leader
- * @param state before the first entry
+ * @param electionTimeouts the random source for election timeouts
+ * @param state the state machine, with no entry applied yet
  */
 public record MemberSurroundings(
     Lanes lanes,

@@ -7,9 +7,9 @@ import sys.storage.raft.node.state.MemoryLimit;
 import sys.storage.raft.node.state.StateMachine;
 
 /**
- * Tells {@link CapacityCheck} how much data the state may still take. All members apply the same
- * entries: without a limit before the log they would all run out of memory at the same one. One
- * thread.
+ * Tells {@link CapacityCheck} how much more data fits into the state's memory. The limit must be
+ * enforced before a command enters the log. Otherwise all members would run out of memory at the
+ * same entry. Not thread-safe.
  */
 final class MemoryWatch {
 

@@ -4,17 +4,17 @@ import java.util.concurrent.CompletionException;
 import sys.storage.raft.core.Refusal;
 
 /**
- * A request that no member has acted on: nothing has changed, and nothing will.
+ * A request that was refused: it has had no effect, and never will.
  *
- * @param text says why, to the client
+ * @param text the reason, for the client
  */
 public record NotNow(Why why, String text) implements CommandResult, ReadResult {
 
-  /** What keeps members from acting. */
+  /** Why the request was refused. */
   public enum Why {
     /** Another member leads, or none does. */
     NOT_LEADING,
-    /** Too much waits already. */
+    /** Too many requests or bytes are already waiting. */
     OVERLOADED,
     /** The volume is full, or the memory for keys and values is. */
     FULL,
@@ -27,7 +27,7 @@ public record NotNow(Why why, String text) implements CommandResult, ReadResult 
         refusal instanceof Refusal.Overloaded ? Why.OVERLOADED : Why.NOT_LEADING, refusal.text());
   }
 
-  /** Takes a request that the node did not take for what it is, and throws any other failure. */
+  /** Converts a {@link NodeBusyException} into a refusal, and rethrows any other failure. */
   static NotNow of(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null

@@ -16,9 +16,9 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.ApplyResult;
 
 /**
- * Who waits for what: requests for the core's reply, by request number; commands in the log for
- * their execution, by index and term. An index that is executed with another term than a command
- * had says for certain that the command is lost.
+ * Tracks unanswered requests. A request waits for the core's reply under its request id. A command
+ * in the log waits for its execution under its index and term. If that index is executed with
+ * another term, the command was definitely not committed.
  */
 public final class Pending {
 
@@ -26,13 +26,13 @@ public final class Pending {
   private final Map<Long, Waiting> requests = new ConcurrentHashMap<>();
   private final Map<Long, InLog> commands = new ConcurrentHashMap<>();
 
-  /** The thread that answers commands, while it does. */
+  /** The thread that is currently answering commands; null if there is none. */
   private volatile @Nullable Thread answering;
 
-  /** Whether that thread has one command to answer. */
+  /** Whether the answering thread is answering a batch of exactly one entry. */
   private boolean answersOne;
 
-  /** What that thread does next. */
+  /** Actions that the answering thread runs after it has answered the batch. */
   private final List<Runnable> afterwards = new ArrayList<>();
 
   private sealed interface Waiting {
@@ -43,7 +43,7 @@ public final class Pending {
 
   private record InLog(long term, CompletableFuture<Proposal> outcome) {}
 
-  /** A request that was numbered, and its answer to come. */
+  /** A request with its id and its future answer. */
   public record Numbered<E extends Event, T>(long id, E event, CompletableFuture<T> answer) {}
 
   public Numbered<Event.Propose, Proposal> command(
@@ -61,7 +61,10 @@ public final class Pending {
     return new Numbered<>(id, event.apply(id), reply);
   }
 
-  /** Takes the core's reply. Before the entries of the same turn are handed to the applier. */
+  /**
+   * Handles a reply of the core. Must be called before the applier gets the entries of the same
+   * turn.
+   */
   public void answer(Reply reply) {
     Waiting waiting = requests.remove(reply.requestId());
     if (waiting == null) {
@@ -89,7 +92,7 @@ public final class Pending {
     }
   }
 
-  /** Some entries were executed; one thread at a time. */
+  /** Answers the commands of the executed entries. Only one thread at a time may call this. */
   public void executed(List<ApplyResult> results) {
     answersOne = results.size() == 1;
     answering = Thread.currentThread();
@@ -125,7 +128,10 @@ public final class Pending {
     }
   }
 
-  /** The state was replaced by a snapshot: what happened at the indexes before is not told. */
+  /**
+   * Reports an unknown outcome for commands that a snapshot covers, since it holds no results for
+   * them.
+   */
   public void skipped(long toIndex) {
     commands
         .entrySet()
@@ -144,7 +150,7 @@ public final class Pending {
             });
   }
 
-  /** The mailbox had no room for it. */
+  /** Removes a request that the mailbox did not accept. */
   public void withdraw(Numbered<?, ?> numbered) {
     requests.remove(numbered.id());
   }
@@ -153,7 +159,9 @@ public final class Pending {
     return requests.size() + commands.size();
   }
 
-  /** The node stops, and answers no request any more. */
+  /**
+   * Ends all requests when the node stops: commands get an unknown outcome, others are cancelled.
+   */
   public void abandon(String reason) {
     Map<Long, Waiting> left = new HashMap<>(requests);
     requests.clear();

@@ -2,18 +2,18 @@ package sys.storage.raft.node.member;
 
 import sys.storage.raft.core.Refusal;
 
-/** What came of a command. */
+/** The outcome of a proposed command. */
 public sealed interface Proposal {
 
   /**
-   * It was committed and executed.
+   * The command was committed and executed.
    *
    * @param reply encoded outcome of the state machine
    */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
+  @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
   record Applied(long index, byte[] reply) implements Proposal {}
 
-  /** The core did not take it: nothing has changed. */
+  /** The core refused the command, so nothing has changed. */
   record Refused(Refusal refusal) implements Proposal {}
 
   /** Another leader's entry was committed in its place: it never took effect and never will. */

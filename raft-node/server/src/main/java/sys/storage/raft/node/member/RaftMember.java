@@ -24,9 +24,9 @@ import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
- * A running member: its protocol core, log and state machine, and what passes between them. Methods
- * may be called by any thread. Futures are completed by the member's {@link Lanes}, which may
- * borrow the thread that calls: what depends on them must be quick.
+ * A running member, which connects the protocol core, the log and the state machine. Thread-safe.
+ * Futures are completed by the member's {@link Lanes}, possibly on the calling thread, so their
+ * callbacks must be quick.
  */
 public final class RaftMember implements AutoCloseable {
 
@@ -141,7 +141,7 @@ public final class RaftMember implements AutoCloseable {
     return self;
   }
 
-  /** To ask for figures; only this member writes to it. */
+  /** The state machine, for reading only. Only this member writes to it. */
   public StateMachine state() {
     return state;
   }
@@ -151,12 +151,12 @@ public final class RaftMember implements AutoCloseable {
     return room.full();
   }
 
-  /** Bytes of new data that the volume can still take; not a number before it was measured. */
+  /** Bytes of new data that the volume can still take; NaN before the first measurement. */
   public double volumeRoom() {
     return room.left(CapacityCheck.Resource.VOLUME);
   }
 
-  /** Bytes of new data that the memory can still take; not a number before it was measured. */
+  /** Bytes of new data that the memory can still take; NaN before the first measurement. */
   public double memoryRoom() {
     return room.left(CapacityCheck.Resource.MEMORY);
   }
@@ -199,17 +199,17 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Replicates and executes a small command of the cluster itself, such as the end of a lease.
-   * Clients that write more than the disks take do not keep it out.
+   * Replicates and executes a small internal command, such as the expiry of a lease. The command is
+   * accepted even when clients write faster than the disks allow.
    */
   public CompletableFuture<Proposal> proposeForCluster(byte[] payload) {
     return propose(Entry.Kind.COMMAND, payload, true);
   }
 
   /**
-   * Lets all members go on by other rules. There is no way back from a feature level.
+   * Switches all members to new rules. A feature level cannot be deactivated.
    *
-   * @param rules whose level each member knows
+   * @param rules the new rules, whose level every member must support
    * @return as {@link #propose(byte[])}
    */
   public CompletableFuture<Proposal> changeRules(Rules rules) {
@@ -240,9 +240,9 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Waits until a linearizable read may be answered from {@link #state} of a member that follows.
+   * Waits until a follower may answer a linearizable read from {@link #state}.
    *
-   * @param rounds ask the leader how far that is
+   * @param rounds the rounds that ask the leader for the index to wait for
    */
   public CompletableFuture<ReadResult> readable(ReadRounds<ReadResult> rounds) {
     reads.increment();
@@ -250,8 +250,8 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Lets the other members hear soon how far the log is committed: one that has passed a command on
-   * to this leader waits until it has executed it itself.
+   * Sends the commit index to the other members soon. A member that has forwarded a command to this
+   * leader waits until it has executed the command itself.
    */
   public void tellCommitted() {
     var unused = readRounds.join();
@@ -268,18 +268,18 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Runs the action when all commands that were executed together have been answered: what is sent
-   * then can hold all the answers. The action must be quick.
+   * Runs the action after all commands of the current batch are answered, so that their responses
+   * can be sent together. The action must be quick.
    *
-   * @return false when the calling thread is not the one that answers them: nothing is run then
+   * @return false, without running the action, if the calling thread is not answering commands
    */
   public boolean afterAnswers(Runnable action) {
     return pending.afterAnswers(action);
   }
 
   /**
-   * Whether the calling thread answers a command that was executed alone: what follows is done by
-   * that thread sooner than by another one, which would have to wake up. It must be quick.
+   * Whether the calling thread is answering a command that was executed alone. Follow-up work is
+   * then faster on this thread than on one that has to wake up. That work must be quick.
    */
   public boolean answersOne() {
     return pending.answersOne();
@@ -293,10 +293,10 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Asks the core.
+   * Sends a request to the core.
    *
-   * @param event makes the event of the number that the core's reply will carry
-   * @return fails with {@link NodeBusyException} when it was not taken
+   * @param event creates the event from the request id that the core's reply will carry
+   * @return fails with {@link NodeBusyException} when the request was not accepted
    */
   public CompletableFuture<Reply> request(LongFunction<Event> event) {
     Pending.Numbered<Event, Reply> request = pending.request(event);
@@ -317,17 +317,17 @@ public final class RaftMember implements AutoCloseable {
                 "too many requests are queued at %s: retry later".formatted(self.name())));
   }
 
-  /** An event that has no reply. */
+  /** Sends the core an event that has no reply. */
   public void post(Event event) {
     mailbox.post(event);
   }
 
-  /** At most some milliseconds behind what has happened. */
+  /** The last published status, which is at most a few milliseconds old. */
   public CoreStatus status() {
     return turns.status();
   }
 
-  /** The status after everything that this node has taken in until now. */
+  /** The status after the core has processed the events that are queued now. */
   public CompletableFuture<CoreStatus> freshStatus() {
     var fresh = new CompletableFuture<CoreStatus>();
     mailbox.observe(fresh::complete);
@@ -335,9 +335,9 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Completes with the status as soon as it is as wanted, or with what it is when time is up.
+   * Completes with the first status that satisfies the predicate, or the current one on timeout.
    *
-   * @param wait for how long it may be waited
+   * @param wait the timeout
    */
   public CompletableFuture<CoreStatus> awaitStatus(Predicate<CoreStatus> wanted, Duration wait) {
     return wait.isZero() ? freshStatus() : turns.await(wanted, wait.toNanos());
@@ -353,7 +353,7 @@ public final class RaftMember implements AutoCloseable {
     return storage.holdNewestSnapshot();
   }
 
-  /** What clients asked since the start. */
+  /** The numbers of proposals and reads since the member started. */
   public Counts counts() {
     return new Counts(proposals.sum(), reads.sum());
   }
@@ -361,7 +361,7 @@ public final class RaftMember implements AutoCloseable {
   /** See {@link #counts}. */
   public record Counts(long proposals, long reads) {}
 
-  /** What waits, for metrics. */
+  /** The current queue lengths, for metrics. */
   public MemberLoad load() {
     return new MemberLoad(
         mailbox.size(),
@@ -373,8 +373,8 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Ends the work, that which makes more of it first. Everything taken is answered now, if only by
-   * saying that its outcome is unknown; what comes later is refused.
+   * Stops the lanes, starting with those that produce work for others. Every accepted request is
+   * answered, possibly with an unknown outcome. Later requests are refused.
    */
   public void stop() {
     mailbox.close();
@@ -387,7 +387,7 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Lets go of the files. After {@link #stop}, and when nothing is read any more.
+   * Closes the files. Call this after {@link #stop}, when no thread reads them any more.
    *
    * @throws IOException when they cannot be closed
    */

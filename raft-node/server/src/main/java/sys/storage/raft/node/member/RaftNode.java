@@ -25,11 +25,14 @@ import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.SnapshotRestoration;
 
 /**
- * A node's life. It starts with a data directory. While that is blank the node waits: it becomes a
- * member by {@link #bootstrap}, once in a cluster's life, or by the first message of a leader that
- * has added exactly this name and incarnation. A blank node has nothing to vote with: every other
- * message is dropped. A directory that is at home elsewhere is a copy: its node becomes no member
- * before a new cluster is founded with it. Any thread.
+ * The lifecycle of a node, which starts with a data directory. Thread-safe.
+ *
+ * <p>While the directory is blank, the node waits. It becomes a member through {@link #bootstrap},
+ * which happens once per cluster, or through the first message from a leader that has added this
+ * name and incarnation. A blank node drops every other message, so it never votes.
+ *
+ * <p>A directory that was written in another place is a copy. Its node becomes a member only when a
+ * new cluster is created from the copy.
  */
 public final class RaftNode implements AutoCloseable {
 
@@ -44,13 +47,13 @@ public final class RaftNode implements AutoCloseable {
   private volatile Optional<RaftMember> member = Optional.empty();
   private volatile Optional<CopiedData> copy = Optional.empty();
 
-  /** What came of a bootstrap. */
+  /** The outcome of a bootstrap request. */
   public enum BootstrapResult {
     BORN,
     ALREADY_DONE,
     /** The node belongs to another cluster. */
     OTHER_CLUSTER,
-    /** The node is blank, but not the one that was seen. */
+    /** The node is blank, but is not the incarnation that the caller observed. */
     OTHER_MEMBER
   }
 
@@ -61,7 +64,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Recovers the member that the directory holds, if any. Until this is called the node is deaf.
+   * Recovers the member in the directory, if any. The node ignores messages until this is called.
    *
    * @throws sys.storage.raft.node.disk.CorruptionException when the directory is damaged
    */
@@ -102,7 +105,7 @@ public final class RaftNode implements AutoCloseable {
     return directory.clusterId();
   }
 
-  /** Empty while blank, while the start is not through, and where the data are a copy. */
+  /** The running member; empty while the node is blank or starting, or if its data is a copy. */
   public Optional<RaftMember> member() {
     return member;
   }
@@ -110,11 +113,12 @@ public final class RaftNode implements AutoCloseable {
   /**
    * Makes this node the only voter of a new cluster.
    *
-   * <p>Counter-example without {@code seen}: an operator is held up before it calls; its successor
-   * lets the cluster be born, and replaces the disk of this node; the late call then finds an empty
-   * node under the same name, and a second cluster begins with the identity of the first.
+   * <p>{@code seen} guards against a delayed call. Suppose that an operator stalls before its call,
+   * and its successor bootstraps the cluster and later replaces this node's disk. The delayed call
+   * would find a blank node with the same name, and create a second cluster with the id of the
+   * first.
    *
-   * @param seen the node that was found blank
+   * @param seen the member that the caller observed to be blank
    * @throws IOException when the directory cannot be written
    */
   public synchronized BootstrapResult bootstrap(UUID clusterId, long operatorEpoch, MemberId seen)
@@ -137,7 +141,7 @@ public final class RaftNode implements AutoCloseable {
     return seen.equals(self) ? BootstrapResult.BORN : BootstrapResult.OTHER_MEMBER;
   }
 
-  /** Where a backup is kept that is being brought to this node while it is blank. */
+  /** The file in which a blank node receives a backup. */
   public Path arrivingBackup() {
     return SnapshotRestoration.arriving(directory);
   }
@@ -163,7 +167,7 @@ public final class RaftNode implements AutoCloseable {
     return possible;
   }
 
-  /** A backup may be one of an etcd. */
+  /** Restores a backup, which may come from RaftCluster or from etcd. */
   private static void takeOver(Path file, SnapshotRestoration restoration) throws IOException {
     if (SavedSnapshot.isOne(file) || !EtcdFile.isOne(file)) {
       long bytes = SavedSnapshot.check(file, Progress.UNSEEN);
@@ -176,8 +180,8 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Makes a blank node a member of a cluster, although no leader has added it; nothing when it
-   * belongs to one. Only in the mode unsafe-early-vote, for a list of voters that comes next.
+   * Makes a blank node a member of a cluster, although no leader has added it. Does nothing if the
+   * node is not blank. Only in the mode unsafe-early-vote, before a list of voters is imposed.
    *
    * @throws IOException when the directory cannot be written
    */
@@ -189,11 +193,11 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Stops the member and decides, durably, that the next start makes it the only voter of a new
-   * cluster: from then on it acknowledges nothing for the old one. The process ends.
+   * Stops the member, so that it acknowledges nothing more for the old cluster. Then durably
+   * records that the next start makes it the only voter of a new cluster, and ends the process.
    *
-   * @throws IOException when the decision cannot be written: then the process ends as well, and the
-   *     next one is what this one was
+   * @throws IOException when the decision cannot be written; the process then ends too, and
+   *     restarts as a member of the old cluster
    */
   public synchronized void forceNewCluster(NewClusterDecision decision) throws IOException {
     log.warn(
@@ -212,7 +216,7 @@ public final class RaftNode implements AutoCloseable {
     fatal.newClusterDecided(decision.newClusterId());
   }
 
-  /** What was decided and is carried out at the next start. */
+  /** The recorded decision to create a new cluster at the next start, if any. */
   public Optional<NewClusterDecision> newClusterDecision() throws IOException {
     return directory.newClusterDecision();
   }
@@ -222,7 +226,7 @@ public final class RaftNode implements AutoCloseable {
     return copy;
   }
 
-  /** Where this node runs; empty where nothing tells. */
+  /** The place in which this node runs; empty if none is configured. */
   public Optional<String> place() {
     return directory.place();
   }
@@ -243,8 +247,9 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Only a leader sends these, and only to members of its log. Where identity is reused, a blank
-   * node is taken for the member that it replaces, so that any message is for it.
+   * Whether a message makes a blank node join. Only a leader sends these message types, and only to
+   * members of its configuration. In the mode unsafe-identity-reuse, a blank node passes for the
+   * member that it replaces, so every message counts.
    */
   private boolean concernsBlankNode(Message message) {
     return options.safetyMode() == SafetyMode.UNSAFE_IDENTITY_REUSE
@@ -299,13 +304,13 @@ public final class RaftNode implements AutoCloseable {
     member.ifPresent(running -> running.peerUnreachable(peer));
   }
 
-  /** Ends the member's work; everything taken is answered. */
+  /** Stops the member, and answers every accepted request. */
   public synchronized void stop() {
     closed = true;
     member.ifPresent(RaftMember::stop);
   }
 
-  /** After {@link #stop}, and when no thread reads any more. */
+  /** Closes the files. Call this after {@link #stop}, when no thread reads them any more. */
   @Override
   public synchronized void close() throws IOException {
     try (directory) {

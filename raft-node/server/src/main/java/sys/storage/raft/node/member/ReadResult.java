@@ -6,13 +6,13 @@ import sys.storage.raft.core.Reply;
 public sealed interface ReadResult permits ReadResult.Ready, NotNow {
 
   /**
-   * Permission to answer by a state that has executed the log up to an index.
+   * The read may be answered from a state that has executed the log up to an index.
    *
-   * @param index which the member has executed, unless it says otherwise
+   * @param index that index; the member has executed it, unless the returning method says otherwise
    */
   record Ready(long index) implements ReadResult {}
 
-  /** What a client has to know of the core's reply. */
+  /** Converts the core's reply into the result for the client. */
   static ReadResult of(Reply reply) {
     return switch (reply) {
       case Reply.ReadReady(long _, long index) -> new Ready(index);

@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Lets linearizable reads share the rounds in which the leader makes sure that it still is one.
- * Reads that come during a round wait for the next, because the one that runs may have begun before
- * the write that they have to see. Any thread.
+ * Batches linearizable reads into rounds of leadership confirmation. A read that arrives during a
+ * round waits for the next one, because the running round may have begun before a write that the
+ * read must see. Thread-safe.
  *
- * @param <T> says whether the state may be read
+ * @param <T> the result of a round, which says whether the state may be read
  */
 public final class ReadRounds<T> {
 
@@ -18,7 +18,7 @@ public final class ReadRounds<T> {
   private Optional<CompletableFuture<T>> next = Optional.empty();
 
   /**
-   * @param round begins one; its future says when the state may be read
+   * @param round starts a round, and returns a future that completes when the state may be read
    */
   public ReadRounds(Supplier<CompletableFuture<T>> round) {
     this.round = round;

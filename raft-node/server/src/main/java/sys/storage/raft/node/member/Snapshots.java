@@ -13,20 +13,22 @@ import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
- * Saves snapshots: at intervals, or earlier when the log has grown or the volume is short of room.
- * In between it looks after that room.
+ * Saves snapshots periodically, or earlier when the log has grown or the volume is low on space.
+ * Between snapshots, it monitors the free space.
  */
 final class Snapshots implements Work {
 
   private static final Logger log = LoggerFactory.getLogger(Snapshots.class);
 
-  /** While much is written, or something is short. */
+  /** The time between checks under write load, on low space, or after a failed snapshot. */
   private static final long LOOK_INTERVAL_NANOS = 100_000_000;
 
-  /** While little is written: other programs may fill the volume. */
+  /**
+   * The time between checks when idle. Checks continue because other programs may fill the volume.
+   */
   private static final long IDLE_INTERVAL_NANOS = 1_000_000_000;
 
-  /** Between two looks. */
+  /** The member counts as idle if it writes less than this between two checks. */
   private static final long LITTLE_BYTES = 64 << 10;
 
   private static final long SHORTEST_REST_NANOS = 1_000_000_000;
@@ -41,7 +43,7 @@ final class Snapshots implements Work {
   private final StateHashes hashes;
   private final MemberOptions options;
 
-  /** Those who asked for a snapshot that was not begun. */
+  /** Requests for a snapshot that has not been started yet. */
   private List<CompletableFuture<SnapshotMetadata>> orders = new ArrayList<>();
 
   private boolean stopped;
@@ -137,8 +139,8 @@ final class Snapshots implements Work {
   }
 
   /**
-   * A full volume is tried again and again: deletions free room, and only a snapshot shows how
-   * much.
+   * Whether to take a snapshot now. On a full volume, snapshots are retried repeatedly, because
+   * only a snapshot shows how much space deletions have freed.
    */
   private boolean isDue() {
     long now = lookedNanos;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import sys.storage.raft.node.state.StateHash;
 
 /**
- * Hashes of the state at round indexes, the same on all members: equal logs that gave unequal
- * states are found only by comparing these. Any thread.
+ * Hashes of the state at fixed indexes, which must be equal on all members. Comparing them is the
+ * only way to detect that equal logs have produced different states. Thread-safe.
  */
 public final class StateHashes {
 
@@ -17,7 +17,9 @@ public final class StateHashes {
 
   private static final int KEPT = 256;
 
-  /** Snapshots whose hash is remembered: those kept as files, and some that were never finished. */
+  /**
+   * The number of snapshot hashes to keep: enough for the files on disk and a few unfinished ones.
+   */
   private static final int SNAPSHOTS_KEPT = 4;
 
   private final Deque<StateHash> kept = new ArrayDeque<>();
@@ -39,16 +41,16 @@ public final class StateHashes {
   }
 
   /**
-   * Finds the hash of the state that a snapshot holds: whoever restores it must come to the same.
+   * Finds the hash of the state in a snapshot. Restoring the snapshot must produce the same hash.
    *
-   * @param index of the snapshot
-   * @return empty when it is not one of the latest
+   * @param index index of the snapshot
+   * @return empty when the snapshot is not one of the latest
    */
   public synchronized Optional<StateHash> ofSnapshot(long index) {
     return ofSnapshots.stream().filter(one -> one.appliedIndex() == index).findFirst();
   }
 
-  /** The latest, in order of their indexes. */
+  /** The latest hashes, in index order. */
   public synchronized List<StateHash> latest() {
     return List.copyOf(kept);
   }

@@ -11,30 +11,33 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A lane with a thread of its own, which sleeps while there is nothing to do.
+ * A lane with its own thread, which sleeps while there is no work.
  *
- * <p>Where rounds are short, the thread that brings work to an idle lane does it itself: to wake
- * another costs more than the work, and a write would pass through a dozen threads. One round at a
- * time is done, by whoever holds the lane. What comes meanwhile is seen by the holder. When more
- * comes than a few rounds take, the lane's own thread goes on; it also keeps the time.
+ * <p>If rounds are short, a thread that submits work to an idle lane runs the work itself
+ * ("helps"). Waking another thread would cost more than the work, and a write would pass through a
+ * dozen threads. Only the thread that holds the lane runs rounds, and it also picks up work that
+ * arrives meanwhile. After a few rounds, the lane's own thread takes over. That thread also handles
+ * timers.
  *
- * <p>The lane's thread is never interrupted, and no interrupted one helps out: an interrupt closes
- * the files that are being read or written.
+ * <p>The lane's thread is never interrupted, and an interrupted thread never helps, because an
+ * interrupt closes the files that the thread is reading or writing.
  */
 final class ThreadLane implements Lane {
 
   private static final long END_MILLIS = 5_000;
 
-  /** Rounds that a helping thread does at most: it has work of its own. */
+  /** The most rounds that a helping thread runs before it returns to its own work. */
   private static final int MOST_LENT_ROUNDS = 4;
 
-  /** Time for which a helper is left alone with the lane before its thread looks again. */
+  /**
+   * How long the lane's thread waits before it retries to acquire the lane from a helping thread.
+   */
   private static final long LOOK_AGAIN_NANOS = 1_000_000;
 
   /**
-   * The lanes that a helping thread looks after when it has let go of the one that it holds.
-   * Threads of lanes that take help do not help others: they wake each other, and so work side by
-   * side.
+   * The lanes that a helping thread will run after it releases the lane that it holds. The value is
+   * empty on the thread of a lane that accepts help. Such threads wake other lanes instead of
+   * helping them, so that the lanes run in parallel.
    */
   private static final ThreadLocal<Optional<Queue<ThreadLane>>> AFTERWARDS = new ThreadLocal<>();
 
@@ -42,7 +45,10 @@ final class ThreadLane implements Lane {
   private final FatalErrors fatal;
   private final boolean takesHelp;
 
-  /** The lane is held from the start: before its work begins there is nothing to look for. */
+  /**
+   * Whether a thread holds the lane. Initially true, so that no thread helps before the work is
+   * set.
+   */
   private final AtomicBoolean held = new AtomicBoolean(true);
 
   private volatile Optional<Thread> thread = Optional.empty();
@@ -51,7 +57,7 @@ final class ThreadLane implements Lane {
   private volatile long asleepUntilNanos;
   private volatile boolean ending;
 
-  /** Set once, before the lane is let go of for the first time. */
+  /** Set once, before the lane is first released. */
   private Optional<Work> work = Optional.empty();
 
   /**
@@ -75,7 +81,10 @@ final class ThreadLane implements Lane {
                 .start(this::run));
   }
 
-  /** The holder sees the mark before it lets go or right after; without a holder, work begins. */
+  /**
+   * A holder sees the flag before or just after it releases the lane. Without a holder, the thread
+   * is woken.
+   */
   @Override
   public void wake() {
     woken = true;
@@ -108,7 +117,7 @@ final class ThreadLane implements Lane {
     }
   }
 
-  /** A virtual thread may have to wait for a processor while it holds the lane. */
+  /** Virtual threads do not help, because one might wait for a carrier while it holds the lane. */
   private static boolean mayHelp(Thread thread) {
     return !thread.isVirtual() && !thread.isInterrupted();
   }
@@ -120,8 +129,8 @@ final class ThreadLane implements Lane {
   }
 
   /**
-   * Runs something that brings work to lanes, and only then helps them: what many messages ask for
-   * is done in one round.
+   * Runs code that submits work to lanes, and helps those lanes only afterwards. The work of many
+   * messages is then done in one round.
    */
   static void helpAfter(Runnable bringer) {
     if (AFTERWARDS.get() == null) {
@@ -168,7 +177,7 @@ final class ThreadLane implements Lane {
   }
 
   /**
-   * Does what there is to do now. A lane whose work failed is never let go of.
+   * Runs one round. If the work fails, the lane is never released.
    *
    * @return nanoseconds until there is more to do
    */
@@ -208,7 +217,7 @@ final class ThreadLane implements Lane {
     }
   }
 
-  /** The lane's thread begins as the holder, and keeps the lane for good at the end. */
+  /** The lane's thread holds the lane when it starts, and does not release it when it ends. */
   private void run() {
     if (takesHelp) {
       AFTERWARDS.set(Optional.empty());
@@ -227,7 +236,10 @@ final class ThreadLane implements Lane {
     }
   }
 
-  /** The next holder of the lane must know how long its thread sleeps. */
+  /**
+   * Publishes the wake-up time before releasing the lane, so that a helper can wake the thread
+   * earlier.
+   */
   private void letGoAndSleep(long nanos) {
     asleepUntilNanos = System.nanoTime() + Math.min(nanos, Long.MAX_VALUE / 2);
     asleep = true;

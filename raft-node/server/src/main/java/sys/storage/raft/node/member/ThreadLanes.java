@@ -3,8 +3,8 @@ package sys.storage.raft.node.member;
 import java.util.concurrent.Executor;
 
 /**
- * One thread for each lane. The node cannot do without any of them: it ends when one dies. Turns of
- * the core and the execution of a batch are short enough for {@linkplain ThreadLane help}.
+ * Gives each lane its own thread. The node ends if any of these threads dies. Turns of the core and
+ * the execution of a batch are short enough to run on a {@linkplain ThreadLane helping thread}.
  */
 public final class ThreadLanes implements Lanes {
 
@@ -15,8 +15,8 @@ public final class ThreadLanes implements Lanes {
   }
 
   /**
-   * Runs something that brings work to lanes, and only then helps them: what many messages ask for
-   * is done in one round.
+   * Runs code that submits work to lanes, and helps those lanes only afterwards. The work of many
+   * messages is then done in one round.
    */
   public static void helpAfter(Runnable bringer) {
     ThreadLane.helpAfter(bringer);

@@ -1,14 +1,16 @@
 package sys.storage.raft.node.member;
 
 /**
- * Hands on what futures, executors and servers keep to themselves: after an {@link Error} nobody
- * knows what is broken, and the node must not go on. Any thread.
+ * Reports errors that futures, executors and servers would swallow. After an {@link Error}, the
+ * state of the process is unknown, so the node must stop. Thread-safe.
  */
 public final class Uncaught {
 
   private Uncaught() {}
 
-  /** Treats the thread as dead when an {@link Error} is, or caused, what was caught. */
+  /**
+   * Calls the thread's uncaught exception handler if the throwable or a cause is an {@link Error}.
+   */
   public static void report(Throwable caught) {
     for (Throwable cause = caught; cause != null; cause = cause.getCause()) {
       if (cause instanceof Error error) {
@@ -19,7 +21,7 @@ public final class Uncaught {
     }
   }
 
-  /** The same work for an executor that keeps what its tasks throw. */
+  /** Wraps a task so that its errors are reported even if the executor swallows them. */
   public static Runnable reporting(Runnable work) {
     return () -> {
       try {

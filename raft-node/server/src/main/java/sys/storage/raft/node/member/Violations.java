@@ -7,7 +7,10 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What this node saw that must never be. Shown in the status, counted, logged once. Any thread. */
+/**
+ * The safety violations that this node has observed. Each is shown in the status, counted and
+ * logged once. Thread-safe.
+ */
 public final class Violations {
 
   private static final Logger log = LoggerFactory.getLogger(Violations.class);

@@ -10,15 +10,15 @@ import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.VolumeUse;
 
 /**
- * Keeps room on the volume: gives up older snapshots and entries when it is short, asks for a
- * snapshot when that frees some, and tells {@link CapacityCheck} how much data may still come. One
- * thread.
+ * Keeps free space on the volume. When space is low, it drops older snapshots and log entries, and
+ * asks for a snapshot if that would free space. It also tells {@link CapacityCheck} how much more
+ * data fits. Not thread-safe.
  */
 final class VolumeWatch {
 
   private static final Logger log = LoggerFactory.getLogger(VolumeWatch.class);
 
-  /** Share of the volume below which its room counts as used up, and above which as back. */
+  /** The volume is full below 1/USED_UP of its capacity in free space, and recovers at 1/BACK. */
   private static final int USED_UP = 64;
 
   private static final int BACK = 32;
@@ -28,7 +28,7 @@ final class VolumeWatch {
   private final Mailbox mailbox;
   private final CapacityCheck room;
 
-  /** The last entry that the core was told to give up. */
+  /** The last entry that the core was told to drop. */
   private long givenUp;
 
   private boolean full;
@@ -45,7 +45,7 @@ final class VolumeWatch {
   }
 
   /**
-   * Measures, and gives up what is in the way.
+   * Measures the volume, and frees space if necessary.
    *
    * @param snapshotsFail whether the last snapshot could not be written
    */
@@ -59,7 +59,7 @@ final class VolumeWatch {
       boolean logShrinks = surplus > givenUp;
       givenUp = Math.max(givenUp, surplus);
       if (use.isShort() && !logShrinks) {
-        // Last, as a peer may be receiving an older one, and would have to begin anew.
+        // A last resort, because a peer that is receiving an older snapshot has to start over.
         storage.keepNewestSnapshot();
       }
       judge(use, logShrinks, snapshotsFail);
@@ -96,7 +96,7 @@ final class VolumeWatch {
               ? refusal(use)
               : "the volume of %s has free space again: writes are accepted".formatted(member));
     }
-    // A write that was refused waits for a snapshot, however much room there is for smaller ones.
+    // A refused write triggers a snapshot, even if there is still space for smaller writes.
     shortOfRoom = usedUp || refused;
     unsavedBytes = use.unsavedBytes();
     logIsLong = use.unsavedBytes() > use.shareBytes() || (usedUp && snapshotHelps);
@@ -119,12 +119,14 @@ final class VolumeWatch {
             : String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1 << 30));
   }
 
-  /** Whether data is refused until something is freed: a snapshot may show that it was. */
+  /**
+   * Whether writes are refused for lack of space. A snapshot may show that space has been freed.
+   */
   boolean isShortOfRoom() {
     return shortOfRoom;
   }
 
-  /** Whether the log has grown by the share of the volume that a snapshot is due for. */
+  /** Whether the log has grown by enough of the volume that a snapshot is due. */
   boolean isLogLong() {
     return logIsLong;
   }

@@ -3,8 +3,8 @@ package sys.storage.raft.node.member;
 import java.io.IOException;
 
 /**
- * What a {@linkplain Lane lane} does: it takes what waits, and then does it. Time may pass in
- * between; what comes meanwhile waits for the next round.
+ * The task of a {@linkplain Lane lane}. Each round takes the queued items and then processes them.
+ * Time may pass between the two steps. Items that arrive meanwhile wait for the next round.
  */
 public interface Work {
 
@@ -12,7 +12,7 @@ public interface Work {
   long UNTIL_WOKEN = Long.MAX_VALUE;
 
   /**
-   * Nanoseconds until there is something to take, though nothing wakes the lane; at most 0: now.
+   * Nanoseconds until there is work even if the lane is not woken; at most 0 if there is work now.
    */
   long restNanos();
 
@@ -31,8 +31,8 @@ public interface Work {
   void carryOut() throws IOException;
 
   /**
-   * Whether what there is to do now is over soon, so that the thread that brought it may do it. A
-   * thread that brings work has some of its own: it writes the log, say, or hears the leader.
+   * Whether the queued work is short enough for the submitting thread to run it. That thread has
+   * its own duties, such as writing the log or reading the leader's messages.
    */
   default boolean isShort() {
     return true;

@@ -1,8 +1,8 @@
 /**
- * A member of a cluster, from blank to removed. Its parts have no threads of their own: the loop
- * lets the protocol core decide, others write the log, execute what is committed and save
- * snapshots, each on a {@linkplain sys.storage.raft.node.member.Lane lane}. Lanes are threads here,
- * and a virtual clock in the simulator, which so runs this very code.
+ * A cluster member, from blank to removed. The event loop, the log writer, command execution and
+ * snapshotting own no threads. Each runs on a {@linkplain sys.storage.raft.node.member.Lane lane}.
+ * A lane is a thread in a real member and runs on a virtual clock in the simulator, so the
+ * simulator runs the same code.
  */
 @NullMarked
 package sys.storage.raft.node.member;

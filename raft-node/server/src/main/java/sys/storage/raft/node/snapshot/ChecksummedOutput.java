@@ -11,7 +11,7 @@ final class ChecksummedOutput extends OutputStream {
 
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** Bytes written before an fsync: more would hold up the fsyncs of the log beside it. */
+  /** Bytes written between fsyncs. Larger fsyncs would delay the log's own fsyncs. */
   private static final long SYNC_BYTES = 512 << 10;
 
   private final DiskFile file;

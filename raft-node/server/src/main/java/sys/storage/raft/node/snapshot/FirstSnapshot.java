@@ -11,8 +11,8 @@ import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.DiskFile;
 
 /**
- * Puts a snapshot into the directory of a member that belongs to no cluster yet. What lies there
- * was left by an attempt that was broken off, and goes.
+ * Puts a snapshot into the directory of a member that belongs to no cluster yet. Existing files in
+ * the directory are left over from an interrupted attempt, and are deleted.
  */
 public final class FirstSnapshot {
 
@@ -27,15 +27,15 @@ public final class FirstSnapshot {
   }
 
   /**
-   * @param clusterId whose snapshot it is
+   * @param clusterId the cluster that the snapshot belongs to
    */
   public record Adopted(UUID clusterId, SnapshotMetadata metadata) {}
 
   /**
-   * Takes over a snapshot from a file elsewhere, durably.
+   * Durably copies a snapshot from an external file.
    *
-   * @param bytes with which the file begins and that are the snapshot
-   * @throws IOException when it is damaged, or cannot be written
+   * @param bytes the length of the snapshot, which is at the start of the file
+   * @throws IOException when the snapshot is damaged, or cannot be written
    */
   public Adopted adopt(Path file, long bytes, Progress progress) throws IOException {
     Path temporary = cleared();

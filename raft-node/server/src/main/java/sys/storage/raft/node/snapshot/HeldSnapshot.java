@@ -8,10 +8,9 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.disk.DiskFile;
 
 /**
- * The file of a snapshot, kept open: it can be read to its end also when newer ones have taken its
- * place. Any thread.
+ * An open snapshot file, which stays readable even after newer snapshots replace it. Thread-safe.
  *
- * @param bodyAt where the body begins
+ * @param bodyAt the offset of the body
  */
 public record HeldSnapshot(SnapshotMetadata metadata, DiskFile file, long bodyAt)
     implements Closeable {

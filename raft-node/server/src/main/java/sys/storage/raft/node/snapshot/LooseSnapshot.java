@@ -19,7 +19,7 @@ public final class LooseSnapshot {
 
   private LooseSnapshot() {}
 
-  /** Takes off what stands behind the snapshot in a saved file. */
+  /** Truncates a saved file to the snapshot, removing the trailer. */
   public static void cut(Path file, long bytes) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(bytes);
@@ -41,7 +41,7 @@ public final class LooseSnapshot {
     };
   }
 
-  /** Writes a new file, with what {@link SavedSnapshot} has behind a snapshot. */
+  /** Writes a new file with a snapshot and the trailer that {@link SavedSnapshot} describes. */
   public static void save(
       Path file, UUID clusterId, SnapshotMetadata metadata, SnapshotContent content)
       throws IOException {

@@ -1,14 +1,14 @@
 package sys.storage.raft.node.snapshot;
 
-/** Is told how far long work is, often: it must be quick. */
+/** Receives progress reports of a long task. It is called often, so it must be quick. */
 @FunctionalInterface
 public interface Progress {
 
   Progress UNSEEN = (_, _, _) -> {};
 
   /**
-   * @param work what is being done: "reading the keys"
-   * @param total what {@code done} comes close to
+   * @param work the current activity, for example "reading the keys"
+   * @param total the approximate final value of {@code done}
    */
   void at(String work, long done, long total);
 }

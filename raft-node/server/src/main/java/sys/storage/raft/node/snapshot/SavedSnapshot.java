@@ -10,9 +10,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * What {@code etcdctl snapshot save} keeps: the snapshot file of a member, zeros, the length of the
- * snapshot (8), and the SHA-256 of all that (32). It is as long as {@code etcdctl} expects of a
- * whole file: some blocks of 512 bytes and the hash.
+ * The file that {@code etcdctl snapshot save} stores: a member's snapshot file, zero padding, the
+ * length of the snapshot (8), and the SHA-256 of all that (32). The padding gives the file the size
+ * that {@code etcdctl} expects: a multiple of 512 bytes, plus the hash.
  */
 public final class SavedSnapshot {
 
@@ -24,14 +24,14 @@ public final class SavedSnapshot {
 
   private SavedSnapshot() {}
 
-  /** What comes between the snapshot and the hash. */
+  /** The padding and the length field between the snapshot and the hash. */
   public static byte[] filling(long snapshotBytes) {
     int beyond = (int) ((snapshotBytes + Long.BYTES) % BLOCK_BYTES);
     int zeros = beyond == 0 ? 0 : BLOCK_BYTES - beyond;
     return ByteBuffer.allocate(zeros + Long.BYTES).putLong(zeros, snapshotBytes).array();
   }
 
-  /** The hash at the end. */
+  /** Creates a digest for the hash at the end of the file. */
   public static MessageDigest newHash() {
     try {
       return MessageDigest.getInstance("SHA-256");
@@ -51,7 +51,7 @@ public final class SavedSnapshot {
             .formatted(file, at, finding, SAVE));
   }
 
-  /** Whether a file begins as the snapshot of a member does. */
+  /** Whether a file starts with the magic number of a member's snapshot. */
   public static boolean isOne(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] beginning = in.readNBytes(Long.BYTES);
@@ -66,9 +66,9 @@ public final class SavedSnapshot {
   }
 
   /**
-   * Reads a file that ends with the hash of what comes before.
+   * Verifies the hash at the end of a file against the bytes before it.
    *
-   * @throws IOException when the hash is another one
+   * @throws IOException when the hash does not match
    */
   public static void checkHash(Path file, Progress progress) throws IOException {
     long covered = Files.size(file) - HASH_BYTES;
@@ -90,10 +90,10 @@ public final class SavedSnapshot {
   }
 
   /**
-   * Checks a file that a member of a RaftCluster has given.
+   * Checks a file that was saved from a RaftCluster member.
    *
-   * @return the length of the snapshot, with which it begins
-   * @throws IOException when it cannot be read, or is not whole
+   * @return the length of the snapshot at the start of the file
+   * @throws IOException when the file cannot be read, or is incomplete or damaged
    */
   public static long check(Path file, Progress progress) throws IOException {
     long covered = Files.size(file) - HASH_BYTES;

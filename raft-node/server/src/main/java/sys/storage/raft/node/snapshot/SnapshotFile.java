@@ -19,7 +19,7 @@ final class SnapshotFile {
 
   private SnapshotFile() {}
 
-  /** What came of a check. */
+  /** The result of checking a file. */
   sealed interface Checked {
 
     record Whole(SnapshotMetadata metadata) implements Checked {}
@@ -43,9 +43,9 @@ final class SnapshotFile {
   }
 
   /**
-   * The cluster that a file names, which is not checked yet.
+   * Reads the cluster id from a file that has not been checked yet.
    *
-   * @throws IOException when it is too short to name any
+   * @throws IOException when the file cannot be read
    */
   static UUID clusterId(Disk disk, Path path) throws IOException {
     try (DiskFile file = disk.open(path)) {
@@ -92,7 +92,7 @@ final class SnapshotFile {
     }
   }
 
-  /** Opens a file that has been checked, to be read as it is. */
+  /** Opens a checked file for reading its raw bytes. */
   static HeldSnapshot hold(Disk disk, Path path, UUID clusterId) throws IOException {
     DiskFile file = disk.open(path);
     try {

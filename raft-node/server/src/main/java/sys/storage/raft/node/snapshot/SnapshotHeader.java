@@ -15,7 +15,7 @@ import sys.storage.raft.core.log.SnapshotMetadata;
  */
 final class SnapshotHeader {
 
-  /** Bytes before the part whose length the header tells. */
+  /** Size of the fixed part of the header, which states the length of the rest. */
   static final int FIXED_BYTES = 16;
 
   static final long MAGIC = 0x52_41_46_54_53_4E_41_50L; // RAFTSNAP

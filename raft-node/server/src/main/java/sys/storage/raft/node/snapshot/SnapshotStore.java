@@ -23,16 +23,16 @@ import sys.storage.raft.node.disk.DiskFile;
 import sys.storage.raft.node.disk.DiskTrouble;
 
 /**
- * The snapshots of one member. A file is written under a temporary name, fsynced, renamed, and its
- * directory fsynced; the newest two are kept, so that a peer can finish receiving the older one,
- * unless its room is needed.
+ * The snapshots of one member. A file is written under a temporary name, fsynced and renamed, and
+ * then its directory is fsynced. The newest two are kept unless space is low, so that a peer can
+ * finish receiving the older one.
  *
- * <p>One thread saves and one receives, at the same time if need be; any thread reads.
+ * <p>One thread saves and one thread receives, possibly concurrently. Any thread may read.
  *
- * <p>When the newest snapshot is damaged, the member does not start, even where an older snapshot
- * and the log would give the same state: that is rare, as the log is compacted behind the newest
- * one, and replacing a member is a path that is used every day, while that fallback would be used
- * never.
+ * <p>If the newest snapshot is damaged, the member does not start, even if an older snapshot and
+ * the log would give the same state. That case is rare, because the log is compacted up to the
+ * newest snapshot. Such a fallback would hardly ever be exercised, whereas replacing a member is
+ * routine.
  */
 public final class SnapshotStore implements SnapshotReader, Closeable {
 
@@ -73,7 +73,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
     store.findFiles();
     if (!store.files.isEmpty()) {
       store.newest = store.checkNewest();
-      // The process before may have been killed between a rename and this.
+      // The previous process may have been killed between a rename and the directory's fsync.
       disk.syncDirectory(directory);
     }
     return store;
@@ -89,10 +89,11 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
   }
 
   /**
-   * Makes the newest snapshot one of another cluster, and deletes the others. Repeatable after a
-   * crash at any point: until it is done, the newest is of the one cluster or of the other.
+   * Reassigns the newest snapshot to another cluster, and deletes the other snapshots. Can be
+   * repeated after a crash at any point, because the newest snapshot always belongs to one of the
+   * two clusters.
    *
-   * @throws CorruptionException when it is damaged, or of a third cluster
+   * @throws CorruptionException when the snapshot is damaged, or belongs to a third cluster
    */
   public static void move(Disk disk, Path directory, UUID from, UUID to) throws IOException {
     disk.createDirectories(directory);
@@ -140,9 +141,9 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
   }
 
   /**
-   * Whether an fsync of the directory failed. Nothing is known then of the names in it, and a later
-   * fsync may lie: the process must end. (After a failed fsync of a file under a temporary name it
-   * goes on: that file is deleted.) Any thread.
+   * Whether an fsync of the directory failed. The directory's contents on disk are then unknown,
+   * and a later fsync may falsely succeed, so the process must end. A failed fsync of a temporary
+   * file is not fatal, because that file is deleted. Any thread.
    */
   public boolean failed() {
     return failed;
@@ -180,7 +181,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
       try {
         bytes += size(path);
       } catch (NoSuchFileException deletedMeanwhile) {
-        // An empty file takes nothing any more.
+        // A deleted file takes no space.
       }
     }
     return bytes;
@@ -196,8 +197,8 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
   /**
    * Saves a snapshot, durably.
    *
-   * @param metadata its size is not looked at
-   * @return the metadata with its size; that of the newest when a newer one was received meanwhile
+   * @param metadata its size field is ignored
+   * @return the metadata with its size, or that of a newer snapshot that was received meanwhile
    */
   public SnapshotMetadata save(SnapshotMetadata metadata, SnapshotContent content)
       throws IOException {
@@ -209,7 +210,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
       try {
         disk.delete(temporary);
       } catch (IOException stays) {
-        failure.addSuppressed(stays); // It is deleted before the next one is written.
+        failure.addSuppressed(stays); // The file is deleted before the next attempt.
       }
       throw failure;
     }
@@ -244,7 +245,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
         return reason;
       }
     } catch (IOException failure) {
-      // Nothing relies on this file yet; a full disk, say, is no reason to stop.
+      // Nothing relies on this file yet, so a failure such as a full disk need not stop the node.
       abandonIncoming();
       return Optional.of("it cannot be written: " + DiskTrouble.of(failure));
     }
@@ -283,7 +284,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
     try {
       disk.syncDirectory(directory);
     } catch (IOException failure) {
-      failed = true; // Not before: the log is written to meanwhile.
+      failed = true; // Set only on failure, because the log is written concurrently.
       throw failure;
     }
     files.put(metadata.index(), path);

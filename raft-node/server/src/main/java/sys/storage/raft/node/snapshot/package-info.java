@@ -1,6 +1,6 @@
 /**
- * Snapshot files: written, received, checked, read back in chunks. What the body means is the state
- * machine's affair.
+ * Writes, receives and checks snapshot files, and reads them back in chunks. The state machine
+ * defines the format of the body.
  */
 @NullMarked
 package sys.storage.raft.node.snapshot;
