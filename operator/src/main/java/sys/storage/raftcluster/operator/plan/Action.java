@@ -9,10 +9,10 @@ import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
-/** The one thing to do next. */
+/** The next action of the operator. */
 public sealed interface Action {
 
-  /** The step of a membership change that the status shows; empty leaves it as it is. */
+  /** The step of a membership change to show in the status; empty keeps the current step. */
   default Optional<ReconfigStep> step() {
     return Optional.empty();
   }
@@ -22,7 +22,7 @@ public sealed interface Action {
     return false;
   }
 
-  /** Everything is as it should be. */
+  /** The cluster matches the spec, so there is nothing to do. */
   record Settled() implements Action {
     @Override
     public Optional<ReconfigStep> step() {
@@ -31,13 +31,13 @@ public sealed interface Action {
   }
 
   /**
-   * Nothing can or may be done now.
+   * The operator has to wait.
    *
-   * @param text a sentence that a person can act on
+   * @param text an explanation that a user can act on
    */
   record Hold(Reason reason, String text, Optional<ReconfigStep> step) implements Action {
 
-    /** A hold that knows nothing new about a change: the shown step stays. */
+    /** A hold that keeps the step that the status currently shows. */
     static Hold asBefore(Reason reason, String text) {
       return new Hold(reason, text, Optional.empty());
     }
@@ -51,9 +51,9 @@ public sealed interface Action {
   // ---- One write to Kubernetes -------------------------------------------------------------
 
   /**
-   * Writes the identity of the Raft cluster into the status.
+   * Writes the id of the Raft cluster into the status.
    *
-   * @param adopted identity that the nodes have already; empty: draw one
+   * @param adopted the id that the nodes already have; empty to generate a new one
    */
   record RecordClusterId(Optional<UUID> adopted) implements Action {}
 
@@ -61,9 +61,9 @@ public sealed interface Action {
   record Apply(ManagedObject piece, int replicas, int maxUnavailable) implements Action {}
 
   /**
-   * Writes one of the Secrets for TLS, or deletes it where there should be none.
+   * Writes one of the TLS Secrets, or deletes it if it should not exist.
    *
-   * @param stage that the members are to be at
+   * @param stage the TLS stage that the members should reach
    */
   record KeepCertificates(TlsSecret secret, TlsStage stage) implements Action {}
 
@@ -73,44 +73,45 @@ public sealed interface Action {
   record LimitDisruption(int maxUnavailable) implements Action {}
 
   /**
-   * @param uid the claim is deleted only if it is still this one
+   * @param uid the claim is deleted only if it still has this UID
    */
   record DeleteClaim(String claim, String uid, String why) implements Action {}
 
   /**
-   * @param uid the pod is deleted only if it is still this one
-   * @param keptClaim name of the claim that the next pod is to find again: with it on its way out,
-   *     the pod is left alone; empty: the disk may go with the pod
+   * @param uid the pod is deleted only if it still has this UID
+   * @param keptClaim name of the claim that the next pod must reuse. If that claim is being
+   *     deleted, the pod is not deleted. Empty if the disk may be deleted with the pod
    */
   record DeletePod(String pod, String uid, Optional<String> keptClaim, String why)
       implements Action {}
 
   /**
-   * Sets an annotation of the RaftCluster, if it is still the one that was read.
+   * Sets an annotation of the RaftCluster, unless the resource has changed since it was read.
    *
-   * @param value empty: the annotation is removed
-   * @param reason of the event that tells it
-   * @param text what it is for, as a sentence
+   * @param value empty to remove the annotation
+   * @param reason the reason of the Kubernetes event that reports the change
+   * @param text the purpose of the change, as a sentence
    */
   record Annotate(String annotation, Optional<String> value, String reason, String text)
       implements Action {}
 
   /**
-   * @param version the claim grows only if it is still the one that was read
+   * @param version the claim is expanded only if it still has this resource version
    */
   record GrowClaim(String claim, String version, long bytes) implements Action {}
 
   /**
-   * Marks a claim as the RaftCluster's, and lets the garbage collector take it with nothing.
+   * Marks a claim as belonging to the RaftCluster, and ensures that it is not garbage-collected
+   * with an owner.
    *
-   * @param version the claim is changed only if it is still the one that was read
+   * @param version the claim is changed only if it still has this resource version
    */
   record OwnClaim(String claim, String version) implements Action {}
 
   /**
-   * Puts the label back by which the StatefulSet and the Services find a pod.
+   * Restores the label by which the StatefulSet and the Services select a pod.
    *
-   * @param version the pod is changed only if it is still the one that was read
+   * @param version the pod is changed only if it still has this resource version
    */
   record LabelPod(String pod, String version) implements Action {}
 
@@ -125,21 +126,21 @@ public sealed interface Action {
   record Addressee(String pod, String address, UUID clusterId, long configurationIndex) {}
 
   /**
-   * @param member the node that was seen blank
+   * @param member the member that was observed to be blank
    */
   record Bootstrap(Addressee node, MemberId member) implements Action {}
 
   /**
-   * Lets a pod bring a backup to the first node, which founds the cluster with it.
+   * Has a pod deliver a backup to the first node, which creates the cluster from it.
    *
-   * @param member the node that was seen blank
+   * @param member the member that was observed to be blank
    */
   record Restore(Addressee node, MemberId member) implements Action {}
 
   /**
-   * Lets one member found a new cluster alone.
+   * Makes one member the only voter of a new cluster.
    *
-   * @param survivor the member, with the end of its log, for people
+   * @param survivor a description of the member and the end of its log, for messages
    */
   record ForceNewCluster(Addressee node, UUID newClusterId, String survivor) implements Action {}
 
@@ -150,7 +151,7 @@ public sealed interface Action {
     }
   }
 
-  /** Lets a node without data follow the log for good. */
+  /** Adds a blank node as a permanent learner. */
   record AddReadReplica(Addressee leader, MemberId member) implements Action {}
 
   record RemoveLearner(Addressee leader, MemberId member) implements Action {}
@@ -163,7 +164,8 @@ public sealed interface Action {
   }
 
   /**
-   * @param partOfChange false when a pod is to be restarted
+   * @param partOfChange false when leadership is transferred only to restart or replace the
+   *     leader's pod
    */
   record TransferLeader(
       Addressee leader, MemberId target, boolean partOfChange, boolean startsChange)
@@ -190,7 +192,7 @@ public sealed interface Action {
   }
 
   /**
-   * @param removed members to be told that they are out
+   * @param removed members to notify of their removal
    * @param waitingFor members that are known not to have confirmed yet
    */
   record LeaveJoint(Addressee leader, SortedSet<MemberId> removed, SortedSet<MemberId> waitingFor)
@@ -204,9 +206,9 @@ public sealed interface Action {
   // ---- What an unsafe mode does in place of the steps above -----------------------------------
 
   /**
-   * Gives one node the list of voters that it is to go by.
+   * Imposes a list of voters on one node.
    *
-   * @param node any node that lacks it, whether or not it leads
+   * @param node any node that lacks the list, whether or not it is the leader
    */
   record UnsafePeers(Addressee node, SortedSet<MemberId> voters, boolean startsChange)
       implements Action {
@@ -216,7 +218,7 @@ public sealed interface Action {
     }
   }
 
-  /** Goes to the new voters without a joint configuration. */
+  /** Switches to the new voters without a joint configuration. */
   record UnsafeConfiguration(Addressee leader, SortedSet<MemberId> voters, boolean startsChange)
       implements Action {
     @Override

@@ -8,16 +8,16 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.Seen;
 
 /**
- * A cluster is born once, with one voter: the node at ordinal 0. It grows from there by the same
- * path as any scale-out. Its identity is recorded first, so that a repeated bootstrap is the same
- * one. (Pravega's ZooKeeper operator bootstrapped a second ensemble on an empty disk by guess: here
- * an empty disk alone never causes a birth.)
+ * Bootstraps a cluster, once, with the node at ordinal 0 as its only voter. The cluster then grows
+ * like any scale-out. The cluster id is recorded first, so a repeated bootstrap creates the same
+ * cluster. An empty disk alone never triggers a bootstrap. (Pravega's ZooKeeper operator
+ * bootstrapped a second ensemble when it found an empty disk.)
  */
 final class Birth {
 
   private Birth() {}
 
-  /** Empty when the cluster has been born. */
+  /** The next step of the bootstrap; empty once the cluster exists. */
   static Optional<Action> plan(Desired desired, Observation seen) {
     if (seen.recorded().born() || belongsToACluster(seen)) {
       return Optional.empty();
@@ -31,7 +31,7 @@ final class Birth {
           Action.Hold.atRest(
               Reason.HIBERNATED, "spec.replicas is 0: raise it to bootstrap the cluster"));
     }
-    // What former claims hold decides who this cluster is: their nodes speak first.
+    // Inherited claims may hold an existing cluster, so wait for their nodes to report first.
     return formerData(desired, seen)
         .or(
             () ->
@@ -44,7 +44,9 @@ final class Birth {
     return seen.answering().anyMatch(node -> node.clusterId().isPresent());
   }
 
-  /** A claim older than the resource may hold a former cluster: its node has to say first. */
+  /**
+   * Waits for the node of each claim that predates the resource, as it may hold a former cluster.
+   */
   private static Optional<Action> formerData(Desired desired, Observation seen) {
     return seen.claims().headMap(desired.replicas()).values().stream()
         .filter(ObservedClaim::inherited)
@@ -96,8 +98,8 @@ final class Birth {
   }
 
   /**
-   * Whether the claim of pod 0 exists and stays: bootstrapped on one that is being deleted, the
-   * cluster would lose its only voter.
+   * Whether the claim of pod 0 exists and is not being deleted. A cluster that was bootstrapped on
+   * a terminating claim would lose its only voter.
    */
   private static boolean diskStays(Observation seen) {
     ObservedClaim claim = seen.claims().get(0);

@@ -9,15 +9,17 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * What has to be true, or to be done, before the voters change. Each method returns the action that
- * comes first, or nothing where the change may begin.
+ * The preconditions for changing the voters. Each method returns the hold or the action that must
+ * come first, or empty if the change may begin.
  */
 final class ChangeConditions {
 
   private ChangeConditions() {}
 
   /**
-   * @param others whom the leader need not have heard from
+   * Refuses a change after which the healthy voters would not be a majority.
+   *
+   * @param others members that count as healthy even if the leader has not heard from them
    */
   static Optional<Action> refused(
       Situation situation, SortedSet<MemberId> next, Collection<MemberId> others) {
@@ -39,7 +41,7 @@ final class ChangeConditions {
                     situation.configuration().voters().size())));
   }
 
-  /** Eviction must respect the smaller majority before the joint configuration begins. */
+  /** Tightens the disruption budget first, if the next configuration tolerates fewer evictions. */
   static Optional<Action> limitDisruption(Situation situation, SortedSet<MemberId> next) {
     Configuration before = situation.configuration();
     Configuration after =
@@ -57,9 +59,9 @@ final class ChangeConditions {
   }
 
   /**
-   * A leader that is to go hands over first, to the voter that stays and holds most of the log
-   * (tidb-operator #3341 had the transferee hard-wired; coreos etcd-operator #1191 had none). Where
-   * every voter that stays is new, the leader sees the change through and steps down with it.
+   * Transfers leadership before the leader is removed, to the remaining voter with the longest log.
+   * (tidb-operator #3341 hard-coded the target, and coreos etcd-operator #1191 had no transfer.) If
+   * all remaining voters are new, the leader completes the change and then steps down.
    */
   static Optional<Action> transferLeader(Situation situation, SortedSet<MemberId> next) {
     var staying = new TreeSet<>(next);
@@ -83,7 +85,7 @@ final class ChangeConditions {
                             .formatted(situation.leader().member().name()))));
   }
 
-  /** The rate limit holds back the start of a change, never the rest of one. */
+  /** Applies the rate limit, which delays the start of a change but never its later steps. */
   static Optional<Action> tooEarly(Situation situation) {
     if (situation.changeUnderWay()) {
       return Optional.empty();
@@ -93,7 +95,7 @@ final class ChangeConditions {
             .seen()
             .recorded()
             .lastStart()
-            // A stamp of the future is that of a clock that was wrong.
+            // Ignore a timestamp in the future, which came from a wrong clock.
             .filter(last -> !last.isAfter(situation.now()))
             .map(last -> last.plus(situation.desired().startInterval()));
     return next.filter(time -> time.isAfter(situation.now()))

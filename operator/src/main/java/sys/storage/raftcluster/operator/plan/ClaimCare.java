@@ -6,20 +6,21 @@ import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 
 /**
- * What is put right about claims in any state of the cluster, with or without a leader: whom they
- * belong to, their storage class as long as they have no volume, and their size. A full volume may
- * be what keeps a leader away.
+ * Corrects claims in any state of the cluster: their ownership, their size, and their storage class
+ * while they have no volume. No leader is required, because a full volume may be the reason that
+ * there is none.
  *
- * <p>Claims of ordinals that no member has or gets are left as they are: when others scale the
- * StatefulSet to thirty pods, 27 disks must not grow, and what is deleted next needs no owner.
+ * <p>Claims at ordinals that no current or future member uses are left alone. If a user scales the
+ * StatefulSet of three members to thirty pods, the 27 surplus disks must not grow. A claim that is
+ * about to be deleted needs no owner either.
  */
 final class ClaimCare {
 
   private ClaimCare() {}
 
   /**
-   * Once the API server has refused to let a claim grow, that is tried again when nothing else is
-   * to be done.
+   * The next correction. If the API server has refused to expand a claim, {@link Housekeeping}
+   * retries that when there is nothing else to do.
    */
   static Optional<Action> next(Desired desired, Observation seen) {
     return own(desired, seen)
@@ -35,7 +36,7 @@ final class ClaimCare {
         .map(claim -> new Action.GrowClaim(claim.name(), claim.version(), desired.storageBytes()));
   }
 
-  /** Former releases gave claims an owner, with which the garbage collector takes them. */
+  /** Removes the owner that earlier releases gave to claims, so they are not garbage-collected. */
   static Optional<Action> free(Observation seen) {
     return seen.claims().values().stream()
         .filter(claim -> claim.collected() && !claim.terminating() && !claim.inherited())
@@ -43,7 +44,10 @@ final class ClaimCare {
         .map(claim -> new Action.OwnClaim(claim.name(), claim.version()));
   }
 
-  /** The pod goes as well where it holds the claim. */
+  /**
+   * Recreates an unbound claim of the wrong storage class, and deletes its pod if that holds the
+   * claim.
+   */
   private static Optional<Action> makeAnew(Observation seen) {
     return seen.claims().values().stream()
         .filter(claim -> claim.misplaced() && !claim.inherited())
@@ -69,7 +73,10 @@ final class ClaimCare {
         .map(claim -> new Action.OwnClaim(claim.name(), claim.version()));
   }
 
-  /** The first ordinal without a member; above all claims while no node knows the members. */
+  /**
+   * The first ordinal above all current and desired members; unlimited if no node knows the
+   * members.
+   */
   private static int used(Desired desired, Observation seen) {
     return seen.leaderOrLatest()
         .map(status -> Pods.inUse(desired, status.configuration().configuration()))
@@ -77,7 +84,9 @@ final class ClaimCare {
         .orElse(Integer.MAX_VALUE);
   }
 
-  /** A claim that a former RaftCluster left becomes this one's when its node says so. */
+  /**
+   * Whether a claim's node reports this cluster's id, so that an inherited claim may be adopted.
+   */
   private static boolean isOfThisCluster(Observation seen, ObservedClaim claim) {
     return seen.node(claim.ordinal())
         .filter(node -> node.clusterId().isPresent())

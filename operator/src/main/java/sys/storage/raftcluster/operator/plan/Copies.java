@@ -9,17 +9,17 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 
 /**
- * A backup that was restored in another namespace. Its nodes know that their disks are copies, and
- * take part in nothing: the originals may run. They are told to found a cluster of their own as the
- * last member of a lost majority is, by {@link Recovery}.
+ * Handles a backup that was restored in another namespace. Its nodes know that their disks are
+ * copies, and stay inactive because the originals may be running. {@link Recovery} turns them into
+ * a separate cluster, in the same way as the survivor of a lost majority.
  */
 public final class Copies {
 
   private Copies() {}
 
   /**
-   * Says that the disks are copies and what a user can do; empty where they are none, or where one
-   * of them has a new cluster already.
+   * A message that says that the disks are copies, and what a user can do. Empty if they are not
+   * copies, or if one of them already leads a new cluster.
    */
   public static Optional<String> description(Desired desired, Observation seen) {
     if (seen.leader().asOptional().isPresent()) {
@@ -47,7 +47,7 @@ public final class Copies {
     return description(desired, seen).map(text -> Action.Hold.asBefore(Reason.COPIED_DATA, text));
   }
 
-  /** The cluster of the originals, where every node that answers has a copy. */
+  /** The cluster id of the originals, if every node that answers has a copy. */
   static Optional<UUID> clusterId(Observation seen) {
     return seen.answering().allMatch(Copies::isCopy)
         ? latest(seen).flatMap(NodeStatus::clusterId)
@@ -55,9 +55,9 @@ public final class Copies {
   }
 
   /**
-   * Pods are restored word for word. Those of the other namespace's template give way to new ones
-   * although their nodes answer: they are members of nothing here, and may look for their peers
-   * there.
+   * Replaces pods that were restored unchanged from the other namespace's template, even if their
+   * nodes answer. Those nodes belong to no cluster here, and may look for their peers in the other
+   * namespace.
    */
   static Optional<Action> renewPods(Observation seen) {
     return seen.pods().values().stream()
@@ -75,7 +75,7 @@ public final class Copies {
     return node.state().equals(NodeStatus.COPY);
   }
 
-  /** The copy that holds most: what it lacks is lost. */
+  /** The copied voter with the most up-to-date log. Writes that this copy lacks are lost. */
   private static Optional<NodeStatus> latest(Observation seen) {
     return seen.answering()
         .filter(Copies::isCopy)

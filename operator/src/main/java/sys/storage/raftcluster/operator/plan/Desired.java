@@ -5,16 +5,16 @@ import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /**
- * What the resource asks for, as far as decisions depend on it.
+ * The parts of the resource that decisions depend on.
  *
- * @param replicas wanted voters, 1 to 9; 0: the cluster is to hibernate
+ * @param replicas desired voters, 1 to 9, or 0 to hibernate
  * @param maxParallel learners that may catch up at once
- * @param startInterval least time between the starts of two membership changes
- * @param storageBytes size that each claim should have at least
+ * @param startInterval minimum time between the starts of two membership changes
+ * @param storageBytes minimum size of each claim
  * @param retainStorage never delete a claim
- * @param restores whether the cluster is to begin with a backup
- * @param orders what was ordered by annotations
- * @param readReplicas wanted members that never vote
+ * @param restores whether the cluster is created from a backup
+ * @param orders the requests that were made through annotations
+ * @param readReplicas desired members that never vote
  */
 public record Desired(
     Names names,
@@ -29,7 +29,7 @@ public record Desired(
     Orders orders,
     int readReplicas) {
 
-  /** What is asked for of a cluster without read replicas. */
+  /** The desired state of a cluster without read replicas. */
   public Desired(
       Names names,
       int replicas,

@@ -11,16 +11,18 @@ import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /**
- * The mode unsafe-early-vote, once the cluster has grown from its first voter: the wanted voters
- * are a list, which each node that answers is given by itself. No entry of the log, no learner and
- * no majority is asked for; that is the rule that the mode breaks. How far it has come is seen from
- * what each node says it goes by.
+ * Changes the voters in the mode unsafe-early-vote, once the cluster has grown beyond its first
+ * voter. The operator sends the list of desired voters to each reachable node separately. The mode
+ * deliberately uses no log entry, no learner and no majority. The operator derives its progress
+ * from the list that each node reports.
  */
 final class EarlyVote {
 
   private EarlyVote() {}
 
-  /** Gives the next node the list; empty when all that answer have it, or pods are missing. */
+  /**
+   * Sends the list to the next node. Holds while pods are missing; empty when the change is done.
+   */
   static Optional<Action> next(Situation situation) {
     SortedSet<MemberId> next = NextVoters.of(situation);
     boolean begins = !next.equals(situation.configuration().voters());
@@ -48,8 +50,8 @@ final class EarlyVote {
   }
 
   /**
-   * The lists that were given out may leave no majority that answers. Whoever began to give them
-   * out goes on all the same: a list needs no leader.
+   * Continues a change that has begun, even without a leader. The lists sent so far may leave no
+   * reachable majority, but sending a list needs no leader.
    */
   static Optional<Action> goOnWithoutLeader(Desired desired, Observation seen, Instant now) {
     return seen.active()
@@ -63,7 +65,9 @@ final class EarlyVote {
         .filter(action -> action instanceof Action.UnsafePeers);
   }
 
-  /** Empty nodes first, the leader last: it may have to step down by its list. */
+  /**
+   * The next node that lacks the list: blank nodes first, and the leader last, as it may step down.
+   */
   private static Optional<NodeStatus> lacking(Situation situation, SortedSet<MemberId> next) {
     return situation
         .seen()
@@ -91,7 +95,7 @@ final class EarlyVote {
     return node.member().equals(situation.leader().member()) ? 2 : 1;
   }
 
-  /** Whether some node goes by the list already. */
+  /** Whether any node already uses the list. */
   private static boolean isUnderWay(Situation situation, SortedSet<MemberId> next) {
     return situation
         .seen()

@@ -4,22 +4,26 @@ import java.util.Optional;
 import sys.storage.raftcluster.operator.observe.Observation;
 
 /**
- * No replicas are wanted: pods go, claims and Raft's configuration stay. That is no change of the
- * members, and takes no majority into account; only a joint configuration is completed before,
- * while there is a leader to do it. To wake up, as many pods come as there are disks of members
- * ({@link MissingPods}), and whatever else is wanted follows as in a cluster that never slept.
+ * Handles {@code replicas: 0}: the pods are stopped, and the claims and the Raft configuration are
+ * kept. Hibernation is not a membership change, so it needs no majority. A joint configuration is
+ * completed first, while there is still a leader. To resume, {@link MissingPods} starts a pod for
+ * each member's disk. Any other change then proceeds as usual.
  */
 public final class Hibernation {
 
   private Hibernation() {}
 
-  /** Whether the cluster has been told to sleep: pods may still be stopping. */
+  /**
+   * Whether the StatefulSet has been scaled to zero for hibernation. Pods may still be stopping.
+   */
   public static boolean hasBegun(Desired desired, Observation seen) {
     return desired.replicas() == 0
         && seen.workload().replicas().filter(replicas -> replicas == 0).isPresent();
   }
 
-  /** What is to be done, or awaited, without a leader; empty when one has to be asked first. */
+  /**
+   * The hibernation step that needs no leader; empty if none applies or a leader must act first.
+   */
   static Optional<Action> plan(Desired desired, Observation seen) {
     if (hasBegun(desired, seen)) {
       return Optional.of(sleep(seen));
@@ -35,14 +39,14 @@ public final class Hibernation {
                 : stop(seen));
   }
 
-  /** What is to be done once the leader has nothing left to finish. */
+  /** The hibernation step once the leader has no change left to finish. */
   static Optional<Action> plan(Situation situation) {
     return situation.desired().replicas() == 0
         ? Optional.of(stop(situation.seen()))
         : Optional.empty();
   }
 
-  /** A voter whose claim was deleted under its pod would lose its disk, not sleep. */
+  /** Stops all pods, unless that would destroy the disk of a voter whose claim was deleted. */
   private static Action stop(Observation seen) {
     return seen.pods().values().stream()
         .filter(pod -> Pods.endsItsDisk(seen, pod))

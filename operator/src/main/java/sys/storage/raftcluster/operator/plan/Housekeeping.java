@@ -8,7 +8,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.Readiness;
 
-/** What is left over or outdated while the members are as they are. */
+/** Cleans up surplus and outdated objects, without changing the membership. */
 final class Housekeeping {
 
   private Housekeeping() {}
@@ -28,7 +28,7 @@ final class Housekeeping {
         : ClaimCare.grow(situation.desired(), situation.seen()).or(() -> restart);
   }
 
-  /** Pods go only after every configuration has let go of them. */
+  /** Scales down only past pods that no active configuration contains. */
   private static Optional<Action> shrink(Situation situation) {
     int replicas = situation.seen().workload().replicas().orElse(0);
     int needed =
@@ -39,8 +39,8 @@ final class Housekeeping {
   }
 
   /**
-   * The claim of an ordinal that is not used any more, once its pod is gone. An inherited one is
-   * left alone: a user kept it on purpose.
+   * Deletes the claim of an unused ordinal once its pod is gone. An inherited claim is left alone,
+   * because a user kept it on purpose.
    */
   private static Optional<Action> deleteSurplusClaim(Situation situation) {
     if (situation.desired().retainStorage()) {
@@ -73,8 +73,8 @@ final class Housekeeping {
   }
 
   /**
-   * One pod at a time: the unhealthy first, then those that do not vote, followers, the leader last
-   * and only after it has handed over.
+   * Restarts outdated pods one at a time: unready pods and non-voters first, then followers. The
+   * leader is last, and transfers leadership first.
    */
   private static Optional<Action> restartOutdated(Situation situation) {
     Configuration configuration = situation.configuration();
@@ -121,10 +121,12 @@ final class Housekeeping {
   }
 
   /**
-   * Other voters without a pod that serves, while this one does. The leader may still count a
-   * member as healthy whose pod has just been restarted; and a member may take part in a pod that
-   * Kubernetes sends no clients to, because a container that others have added does not run. A pod
-   * has to be ready for good: such a container is ready from each start to its end.
+   * The other voters whose pods are not steadily ready; empty if the candidate itself is not ready.
+   *
+   * <p>The leader's view is not enough. The leader may still count a member as healthy whose pod
+   * has just restarted. A member may also be active in a pod that gets no clients, because an
+   * injected container is not running. Readiness must be steady, because a crashing container is
+   * ready from each start until it exits.
    */
   private static List<String> notServing(Situation situation, ObservedPod candidate) {
     return candidate.ready()

@@ -11,14 +11,16 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /**
- * From the voters that are to the voters that are wanted: learners first, then one joint
- * configuration for all of them, which always completes once it is entered.
+ * Changes the current voters into the desired ones. New members first join as learners. One joint
+ * configuration then changes all voters at once, and is always completed after it is entered.
  */
 final class MembershipChange {
 
   private MembershipChange() {}
 
-  /** What completes a change that has passed the point of no return; empty when there is none. */
+  /**
+   * The next step of a change that can no longer be abandoned; empty if there is no such change.
+   */
   static Optional<Action> finish(Situation situation) {
     Configuration configuration = situation.configuration();
     if (!situation.leader().configuration().committed()) {
@@ -47,7 +49,7 @@ final class MembershipChange {
         : Optional.empty();
   }
 
-  /** What brings the cluster nearer to the wanted members; empty when they are there. */
+  /** The next step towards the desired members; empty once they are reached. */
   static Optional<Action> next(Situation situation) {
     if (situation.goesByLists()) {
       return grow(situation).or(() -> wipe(situation)).or(() -> EarlyVote.next(situation));
@@ -85,7 +87,9 @@ final class MembershipChange {
         .map(learner -> new Action.RemoveLearner(situation.addressee(), learner));
   }
 
-  /** The claim first, then the pod that keeps it alive: the other order would revive the disk. */
+  /**
+   * Wipes a stale disk. The claim is deleted before its pod, or the next pod would reuse the disk.
+   */
   private static Optional<Action> wipe(Situation situation) {
     for (Seat seat : situation.wantedSeats()) {
       switch (seat) {
@@ -187,7 +191,7 @@ final class MembershipChange {
         : new Action.EnterJoint(situation.addressee(), next, situation.startsChange());
   }
 
-  /** Each new voter has been seen to be caught up by this change itself. */
+  /** Requires a catch-up step in this change before any learner is promoted. */
   private static Optional<Action> confirmCaughtUp(Situation situation, SortedSet<MemberId> next) {
     var learners = new TreeSet<>(next);
     learners.retainAll(situation.configuration().learners());

@@ -10,9 +10,9 @@ final class MissingPods {
   private MissingPods() {}
 
   /**
-   * Returns the action that brings the pods back. If no leader is left to ask, the latest
-   * configuration that any node remembers tells; if no node answers, every disk of a member that
-   * the status names gets its pod, and every disk when it names none.
+   * Returns the action that brings the pods back. Without a leader, the latest configuration that
+   * any node reports determines the members. If no node answers, each claim of a member listed in
+   * the status gets a pod. If the status lists no members, every claim gets one.
    */
   static Optional<Action> restore(Desired desired, Observation seen) {
     if (desired.replicas() == 0
@@ -29,7 +29,9 @@ final class MissingPods {
         .map(replicas -> new Action.Scale(replicas, needed));
   }
 
-  /** Retained claims of members that have left need no pods. */
+  /**
+   * The number of pods that the members' claims need. Retained claims of removed members need none.
+   */
   private static int disks(Desired desired, Observation seen) {
     Set<String> members = seen.recorded().members();
     return !seen.recorded().born()

@@ -8,12 +8,12 @@ import java.util.TreeSet;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * The voters of the next configuration.
+ * Computes the voters of the next configuration.
  *
- * <p>New seats join all at once, when all of them are ready: a cluster on its way from 3 to 5 gains
- * nothing from 4. A voter whose disk was wiped is swapped as soon as its successor is ready, and
- * voters that are not wanted any more leave, whether or not anything else is ready: an unhealthy
- * member never blocks its own replacement, nor the removal of another one.
+ * <p>New members join together once all of them are ready, because a cluster that grows from 3 to 5
+ * gains nothing from 4 voters. A voter whose disk was wiped is swapped as soon as its successor is
+ * ready. Surplus voters leave regardless of the other members' readiness. An unhealthy member
+ * therefore never blocks its own replacement or the removal of another member.
  */
 final class NextVoters {
 
@@ -48,7 +48,10 @@ final class NextVoters {
     return next;
   }
 
-  /** Which seats are not ready, as a sentence; empty when all are taken by voters. */
+  /**
+   * A message that lists the ordinals that are not ready; empty if all hold a voter or a ready
+   * learner.
+   */
   static Optional<String> missing(Situation situation) {
     String text =
         situation.wantedSeats().stream()

@@ -3,14 +3,14 @@ package sys.storage.raftcluster.operator.plan;
 import java.util.Optional;
 
 /**
- * What people order once, by annotations, as they wrote it.
+ * The one-time requests that users make through annotations, as unparsed text.
  *
  * @param replaceMember see {@link sys.storage.raftcluster.api.Annotations#REPLACE_MEMBER}
- * @param replacement what the operator noted on it, see {@link
- *     sys.storage.raftcluster.api.Annotations#REPLACEMENT}; empty for an order that no file
+ * @param replacement the operator's record of the replacement's progress, see {@link
+ *     sys.storage.raftcluster.api.Annotations#REPLACEMENT}; empty for a request that no manifest
  *     declares
- * @param declared whether a file declares the replacement: it would be back at once if it were
- *     removed here
+ * @param declared whether an applied manifest declares the replacement, so that the annotation
+ *     would reappear if the operator removed it
  * @param forceNewCluster see {@link sys.storage.raftcluster.api.Annotations#FORCE_NEW_CLUSTER}
  */
 public record Orders(

@@ -1,24 +1,26 @@
 package sys.storage.raftcluster.operator.plan;
 
-/** What came of an {@link Action}: the plan does not see it, the report does. */
+/** The result of an {@link Action}. Only the report uses it; planning does not. */
 public sealed interface Outcome {
 
-  /** Not carried out: there was nothing to carry out, or not yet. */
+  /** The action was not carried out, because there was nothing to do yet. */
   record Pending() implements Outcome {}
 
   /**
-   * @param complete false when it has to be repeated until others are ready
+   * @param complete false when the action has to be repeated until other members are ready
    */
   record Done(boolean complete) implements Outcome {}
 
-  /** Refused for now, or no answer: the next observation shows what to do. */
+  /**
+   * The action was temporarily refused or got no answer. The next observation decides what to do.
+   */
   record TryAgain(String why) implements Outcome {}
 
   /**
-   * Will not succeed by being repeated alone.
+   * The action failed, and a retry alone will not help.
    *
-   * @param reason in the spelling of Kubernetes
-   * @param why a sentence that a person can act on
+   * @param reason the reason in Kubernetes' CamelCase form
+   * @param why an explanation that a user can act on
    */
   record Failed(String reason, String why) implements Outcome {}
 }

@@ -13,36 +13,37 @@ import sys.storage.raftcluster.operator.observe.Workload;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
- * The order of decisions; the first that applies is the action:
+ * Chooses the next action. The first rule that applies wins:
  *
  * <ol>
- *   <li>paused: hold, once no disk can go with another object
- *   <li>a former resource of this name is not gone yet: hold
- *   <li>an object that is not the cluster's has a name that it cannot do without: hold
- *   <li>a certificate is missing or runs out, or members are ready for the next stage of TLS: write
- *       its Secret ({@link TlsCare})
- *   <li>an object is missing or was altered: apply it
- *   <li>a pod has lost the label by which it is found: put it back
- *   <li>a claim does not belong to the resource, waits for a volume of another storage class, or is
- *       smaller than asked for: {@link ClaimCare}
- *   <li>a member has no pod: bring the pod back ({@link MissingPods})
- *   <li>a pod that has not become ready is of an outdated template: replace it
- *   <li>so is one that was restored from another namespace: replace it ({@link Copies})
- *   <li>not born: {@link Birth}
- *   <li>no replicas are wanted: stop the pods, once nothing is joint ({@link Hibernation})
- *   <li>no leader: hold ({@link EarlyVote} alone goes on, and {@link Recovery} when it is ordered,
- *       also where the disks are copies)
- *   <li>joint: finish it ({@link MembershipChange#finish})
- *   <li>a member is to be replaced: give its disk up ({@link Replacement})
- *   <li>a new cluster was founded: give the former one's disks up ({@link Recovery})
- *   <li>members are missing or too many: {@link MembershipChange#next}
- *   <li>read replicas are missing or too many: {@link ReadReplicas}
- *   <li>what is left over or outdated: {@link Housekeeping}
- *   <li>the pod of a member ends: hold
- *   <li>members have to get ready for TLS, or for plain text: hold
+ *   <li>The cluster is paused: hold, once no claim can be garbage-collected with an owner.
+ *   <li>Objects of a former resource with this name still exist: hold.
+ *   <li>A foreign object has a name that the cluster needs: hold.
+ *   <li>A certificate is missing or about to expire, or the members are ready for the next TLS
+ *       stage: write the Secret ({@link TlsCare}).
+ *   <li>An object is missing or was altered: apply it.
+ *   <li>A pod has lost its selector label: restore the label.
+ *   <li>A claim does not belong to the resource, waits for a volume of another storage class, or is
+ *       too small: {@link ClaimCare}.
+ *   <li>A member has no pod: bring the pod back ({@link MissingPods}).
+ *   <li>A pod has not become ready and has an outdated template: replace it.
+ *   <li>An outdated pod was restored from another namespace: replace it ({@link Copies}).
+ *   <li>The cluster is not bootstrapped: {@link Birth}.
+ *   <li>The spec asks for no replicas: stop the pods once the configuration is not joint ({@link
+ *       Hibernation}).
+ *   <li>There is no leader: hold. The exceptions are {@link EarlyVote} and a requested {@link
+ *       Recovery}, which also applies to copied disks.
+ *   <li>The configuration is joint: finish the change ({@link MembershipChange#finish}).
+ *   <li>A member is to be replaced: delete its disk ({@link Replacement}).
+ *   <li>Recovery has created a new cluster: delete the former cluster's disks ({@link Recovery}).
+ *   <li>There are too few or too many members: {@link MembershipChange#next}.
+ *   <li>There are too few or too many read replicas: {@link ReadReplicas}.
+ *   <li>Objects are surplus or outdated: {@link Housekeeping}.
+ *   <li>A member's pod is terminating: hold.
+ *   <li>The members are not yet ready for TLS, or for plain text: hold.
  * </ol>
  *
- * An operator that is killed anywhere goes on from what the next one sees.
+ * <p>If the operator is killed at any point, its successor resumes from what it observes.
  */
 public final class Planner {
 
@@ -90,7 +91,9 @@ public final class Planner {
         .orElseGet(() -> change(situation));
   }
 
-  /** What has to wait does not keep the rest from being done, or tidied up. */
+  /**
+   * Returns the first action that is not a hold, so that a waiting step does not block the others.
+   */
   private static Action change(Situation situation) {
     Optional<Action> ordered = Recovery.led(situation).or(() -> Replacement.next(situation));
     if (ordered.filter(Planner::acts).isPresent()) {
@@ -117,7 +120,10 @@ public final class Planner {
     return ordered.map(hold -> inPlaceOf(rest, hold)).orElse(rest);
   }
 
-  /** A cluster is not settled while a member is away, even if only Kubernetes can bring it back. */
+  /**
+   * Holds while a member's pod terminates: the cluster is not settled until Kubernetes recreates
+   * it.
+   */
   private static Optional<Action> endingPod(Situation situation) {
     return situation.seen().pods().values().stream()
         .filter(ObservedPod::terminating)
@@ -135,14 +141,16 @@ public final class Planner {
     return !(action instanceof Action.Hold);
   }
 
-  /** Shows the hold; the step is that of the rest. */
+  /** Combines the reason and text of {@code hold} with the step of {@code rest}. */
   private static Action inPlaceOf(Action rest, Action hold) {
     return hold instanceof Action.Hold(Reason reason, String text, var _)
         ? new Action.Hold(reason, text, rest.step())
         : rest;
   }
 
-  /** They are on their way out with their owner: what they hold must not come into this cluster. */
+  /**
+   * Holds while a former resource's objects are being deleted, so this cluster cannot inherit them.
+   */
   private static Optional<Action> formerObjects(Observation seen) {
     return seen.workload().former().isEmpty()
         ? Optional.empty()
@@ -154,8 +162,8 @@ public final class Planner {
   }
 
   /**
-   * Without its StatefulSet there is no cluster, without the secret of its members nothing can be
-   * asked of them, and without the names of its peers there is no birth.
+   * Holds if a foreign object has the name of an essential one. The cluster needs its StatefulSet
+   * to run, the admin Secret for calls to its members, and the peer Service to bootstrap.
    */
   private static Optional<Action> namesTaken(Observation seen) {
     Map<ManagedObject, String> taken = seen.workload().taken();
@@ -191,10 +199,10 @@ public final class Planner {
   }
 
   /**
-   * A pod that a new template may cure is replaced even when there is no leader: otherwise a wrong
-   * image, or a wrong unit of memory, could never be corrected. One whose node runs and has served
-   * is left to the roll, and so is one that has just started, or whose node answers: it may be
-   * needed for the next majority.
+   * Replaces a broken pod that a newer template may fix, even without a leader. Otherwise a wrong
+   * image or memory unit could never be corrected. A pod is left to the rolling update if its node
+   * is running and has been ready before, has just started, or answers. Such a pod may be needed
+   * for the next majority.
    */
   private static Optional<Action> replaceHopeless(Observation seen) {
     return seen.pods().values().stream()
@@ -216,7 +224,8 @@ public final class Planner {
     return switch (pod.readiness()) {
       case DOWN -> !answers;
       case STARTING -> !answers && !seen.recorded().born();
-      // Members may answer the operator, and not find each other: no leader will ever restart them.
+      // Members may answer the operator but not reach each other. Without a leader, the rolling
+      // update would never restart them.
       case OVERDUE -> !answers || seen.leader().asOptional().isEmpty();
       case LOST, READY, STEADY -> false;
     };
@@ -239,7 +248,7 @@ public final class Planner {
       return Optional.empty();
     }
     if (!situation.seen().recorded().born() && isOneCluster(situation)) {
-      // The claims of a former resource: their cluster goes on under this one.
+      // The claims come from a former resource, so this resource adopts their cluster.
       return Optional.of(new Action.RecordClusterId(Optional.of(situation.clusterId())));
     }
     return Optional.of(

@@ -7,7 +7,7 @@ import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
-/** What a pod means for the disk of its member, and how many pods the members need. */
+/** Determines how deleting a pod affects its member's disk, and how many pods the members need. */
 final class Pods {
 
   private Pods() {}
@@ -23,8 +23,9 @@ final class Pods {
   }
 
   /**
-   * Returns true when the pod is all that keeps a voter's deleted claim alive. Whether the pod may
-   * go is then a question of quorum arithmetic ({@link Replacement}).
+   * Whether deleting the pod would destroy a voter's disk, because the claim is terminating and
+   * only the pod keeps it. {@link Replacement} then decides by quorum arithmetic whether the pod
+   * may be deleted.
    */
   static boolean endsItsDisk(Observation seen, ObservedPod pod) {
     ObservedClaim claim = seen.claims().get(pod.ordinal());
@@ -43,8 +44,8 @@ final class Pods {
   }
 
   /**
-   * The voter's disk is gone, and the one in its place belongs to a learner. Only a leader can
-   * tell: by what another node remembers as a learner, it may vote by now.
+   * Whether the pod's disk belongs to a learner that replaces the voter of that name. Only the
+   * leader's view counts, because a learner in another node's configuration may be a voter by now.
    */
   private static boolean isSuccessors(Observation seen, ObservedPod pod) {
     return seen.leader()
@@ -54,7 +55,7 @@ final class Pods {
         .isPresent();
   }
 
-  /** The next pod goes on with the disk, unless that is on its way out already. */
+  /** Deletes the pod. The next pod reuses the disk, unless the claim is already being deleted. */
   static Action restart(Observation seen, ObservedPod pod, String why) {
     Optional<String> claim =
         Optional.ofNullable(seen.claims().get(pod.ordinal()))
@@ -63,7 +64,7 @@ final class Pods {
     return new Action.DeletePod(pod.name(), pod.uid(), claim, why);
   }
 
-  /** The disk goes with the pod. */
+  /** Deletes the pod, and allows its disk to be deleted with it. */
   static Action giveUp(ObservedPod pod, String why) {
     return new Action.DeletePod(pod.name(), pod.uid(), Optional.empty(), why);
   }

@@ -9,16 +9,16 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * What may be taken away from a set of voters. Alone in a file, because everything that the
- * operator removes, restarts or lets be evicted rests on it.
+ * Computes which voters a cluster can spare. Every removal, restart and eviction that the operator
+ * allows relies on this class.
  *
- * <p>The invariant: in <em>each</em> active configuration (two of them while joint), the healthy
- * voters that stay are a majority of <em>all</em> its voters. Unhealthy voters count in the size
- * and never in the majority.
+ * <p>The invariant: in <em>each</em> active configuration (two of them while joint), the remaining
+ * healthy voters are a majority of <em>all</em> its voters. Unhealthy voters count towards the
+ * size, but never towards the majority.
  */
 public final class QuorumArithmetic {
 
-  /** The largest number of voters that can spare none. */
+  /** The largest number of voters at which losing one loses the majority. */
   private static final int FEW = 2;
 
   private QuorumArithmetic() {}
@@ -40,10 +40,12 @@ public final class QuorumArithmetic {
   /**
    * Whether a voter's pod may be restarted.
    *
-   * <p>An unhealthy one always: it counts nowhere, and a restart may cure it. A healthy one only
-   * while every other voter is healthy, so that a pod that was restarted before has joined again,
-   * and while the others hold each majority. One or two voters can not be restarted without a pause
-   * of writes; as no other order would spare it, they are restarted one after the other.
+   * <p>An unhealthy voter may always be restarted, because it contributes to no majority and a
+   * restart may fix it. A healthy voter may be restarted only if all other voters are healthy,
+   * which shows that the previously restarted pod has rejoined. The other voters must also form a
+   * majority of each active configuration.
+   *
+   * <p>With one or two voters, any restart pauses writes. They are restarted one at a time anyway.
    */
   public static boolean mayRestart(
       Configuration configuration, Set<MemberId> healthy, MemberId member) {
@@ -58,7 +60,10 @@ public final class QuorumArithmetic {
                 healthy.containsAll(voters) && (voters.size() <= FEW || holds(voters, others)));
   }
 
-  /** How many healthy voters may fail before writes stop: the worse of the active halves. */
+  /**
+   * How many healthy voters may fail before writes stop: the minimum over the active
+   * configurations.
+   */
   public static int tolerance(Configuration configuration, Set<MemberId> healthy) {
     return active(configuration)
         .mapToInt(
@@ -70,16 +75,17 @@ public final class QuorumArithmetic {
   }
 
   /**
-   * How many pods an eviction may take away: {@code min over the active configurations of
-   * floor((voters - 1) / 2)}. It is a maximum of unavailable pods and not a minimum of available
-   * ones, because with {@code minAvailable} learners would count as available, and in a joint
-   * {0,1,2}/{0..4} the pods 0, 3, 4 would satisfy it while the old majority is lost.
+   * How many pods may be evicted at once: {@code min over the active configurations of
+   * floor((voters - 1) / 2)}. The budget does not use {@code minAvailable}, because learners would
+   * count as available. In a joint {0,1,2}/{0..4}, the pods 0, 3 and 4 would also satisfy it while
+   * the old majority is lost.
    *
-   * <p>While a voter is swapped for its successor, which has its pod, the old half has lost it
-   * already, and no pod that is not ready tells Kubernetes so: it is taken off.
+   * <p>A voter that is being swapped for its successor is subtracted. The old configuration has
+   * already lost that voter, but Kubernetes cannot tell, because the successor's pod is ready.
    *
-   * <p>One or two voters could never be evicted so, and would stop every drain for good. While they
-   * are not being changed, one may go: writes pause until its pod is back, and its disk stays.
+   * <p>With one or two voters, the formula would block every drain forever. One eviction is
+   * therefore allowed unless the configuration is joint. Writes pause until the pod is back, and
+   * its disk is kept.
    */
   public static int maxUnavailable(Configuration configuration) {
     if (!configuration.isJoint() && configuration.voters().size() <= FEW) {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code spec.reconfig.rateLimit}: so many starts of changes per second, minute or hour. */
+/** {@code spec.reconfig.rateLimit}: how many changes may start per second, minute or hour. */
 public record RateLimit(int starts, Duration per) {
 
   private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,3})/(s|min|h)");
@@ -29,7 +29,7 @@ public record RateLimit(int starts, Duration per) {
     return new RateLimit(Integer.parseInt(matcher.group(1)), per);
   }
 
-  /** The starts are spread evenly: the least time from one to the next. */
+  /** The minimum time between two starts, which spreads the starts evenly. */
   public Duration interval() {
     return per.dividedBy(starts);
   }

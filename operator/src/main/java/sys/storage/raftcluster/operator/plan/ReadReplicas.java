@@ -6,24 +6,26 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * Members that receive the log, answer reads and never vote. They are learners for good, and their
- * names keep them apart from those that are to become voters: {@link NextVoters} never sees them.
+ * Manages the members that receive the log and answer reads, but never vote. They are permanent
+ * learners. Their names distinguish them from future voters, so {@link NextVoters} never considers
+ * them.
  *
- * <p>What one holds is a copy, on a volume that goes with its pod. So a replica is never repaired:
- * whatever is wrong with its data, its pod is replaced, and the next one begins with an empty disk.
+ * <p>A read replica holds only a copy of the data, on a volume that is deleted with its pod. It is
+ * therefore never repaired. If anything is wrong with its data, its pod is replaced and starts with
+ * an empty disk.
  */
 final class ReadReplicas {
 
   private ReadReplicas() {}
 
-  /** What is to be done for them; never a hold: nothing waits for a read replica. */
+  /** The next action for read replicas. Never a hold, because nothing waits for a read replica. */
   static Optional<Action> next(Situation situation) {
     return situation.goesByLists()
         ? Optional.empty()
         : remove(situation).or(() -> replace(situation)).or(() -> add(situation));
   }
 
-  /** A learner that is not asked for any more, or whose disk has gone with its pod. */
+  /** Removes a read replica that is no longer wanted, or whose disk was deleted with its pod. */
   private static Optional<Action> remove(Situation situation) {
     return situation.configuration().learners().stream()
         .filter(situation::isReadReplica)
@@ -44,7 +46,10 @@ final class ReadReplicas {
         .anyMatch(found -> found.name().equals(member.name()) && !found.equals(member));
   }
 
-  /** One that was removed, or that has the data of a cluster that was given up. */
+  /**
+   * Deletes the pod of a read replica that was removed, or that has the data of an abandoned
+   * cluster.
+   */
   private static Optional<Action> replace(Situation situation) {
     return situation.seen().readReplicas().stream()
         .filter(replica -> !replica.pod().terminating())
@@ -71,7 +76,7 @@ final class ReadReplicas {
         .flatMap(replica -> replica.node().asOptional().stream())
         .filter(node -> node.state().equals(NodeStatus.BLANK))
         .map(node -> node.member().id())
-        // A node hears of the log only after it was added.
+        // A node stays blank until the leader contacts it, so it may have been added already.
         .filter(member -> !situation.configuration().contains(member))
         .findFirst()
         .map(member -> new Action.AddReadReplica(situation.addressee(), member));

@@ -36,9 +36,9 @@ public enum Reason {
   }
 
   /**
-   * What to do about objects that have the cluster's names and are not its own.
+   * The message about foreign objects that have names which the cluster needs.
    *
-   * @param objects kinds and names
+   * @param objects their kinds and names
    */
   public static String nameTaken(Collection<String> objects) {
     return ("%s already exists and does not belong to this cluster, so the operator leaves it alone:"
@@ -46,12 +46,14 @@ public enum Reason {
         .formatted(String.join(", ", objects));
   }
 
-  /** The reason in the spelling of Kubernetes. */
+  /** The reason in Kubernetes' CamelCase form. */
   public String text() {
     return text;
   }
 
-  /** Whether nothing is awaited: it is so because a user wants it so. */
+  /**
+   * Whether the user has asked for this state, so that the operator is not waiting for anything.
+   */
   public boolean isRest() {
     return this == PAUSED || this == HIBERNATED;
   }

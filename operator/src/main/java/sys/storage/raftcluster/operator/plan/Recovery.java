@@ -17,20 +17,29 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /**
- * What a person orders when a majority is lost for good: one member goes on alone, as the only
- * voter of a new cluster, and grows from there. Acknowledged writes that it does not hold are lost,
- * so nothing of this ever happens without the order, and not while a majority answers.
+ * Recovers from the permanent loss of a majority. One member becomes the only voter of a new
+ * cluster, which then grows again. Acknowledged writes that this member lacks are lost. Recovery
+ * therefore runs only on a user's request, and never while a majority answers.
  *
- * <p>The order is an annotation, and the only record: it is bound to one disk, and to the claims
- * that are to be given up later; the node is told; its new cluster is written into the status; when
- * it leads, those claims go, and the order after them. The identity of the new cluster follows from
- * the order, so each step may be repeated.
+ * <p>The request is an annotation, which is also the only record of progress. The steps are:
+ *
+ * <ol>
+ *   <li>Bind the request to the survivor's disk and to the claims to delete later.
+ *   <li>Tell the survivor to create the new cluster.
+ *   <li>Write the new cluster id into the status.
+ *   <li>Once the new cluster has a leader, delete those claims and then the annotation.
+ * </ol>
+ *
+ * <p>The new cluster id is derived from the request, so each step can be repeated.
  */
 public final class Recovery {
 
   private Recovery() {}
 
-  /** Empty when nothing was ordered, or only an election is awaited. */
+  /**
+   * The next step without a leader; empty if no recovery is requested or only an election is
+   * pending.
+   */
   static Optional<Action> leaderless(Desired desired, Observation seen) {
     return desired
         .orders()
@@ -63,8 +72,8 @@ public final class Recovery {
   }
 
   /**
-   * An order that stands in a file comes back each time the file is applied, as it was written: it
-   * has been carried out.
+   * Whether an unbound request has already been carried out. A request in a manifest reappears in
+   * its original form each time the manifest is applied.
    */
   private static boolean hasFounded(Observation seen, RecoveryOrder order, UUID clusterId) {
     return order.binding().isEmpty()
@@ -119,7 +128,7 @@ public final class Recovery {
             .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  // ---- Why not ---------------------------------------------------------------------------------
+  // ---- Reasons to refuse ----------------------------------------------------------------------
 
   private static Optional<Action> objection(
       Desired desired, Observation seen, RecoveryOrder order) {
@@ -176,7 +185,9 @@ public final class Recovery {
                 .formatted(order.member(), order.clusterId()));
   }
 
-  /** Two members that went on alone would be two clusters. */
+  /**
+   * Refuses if another member has already created a new cluster, because there would then be two.
+   */
   private static Optional<Action> otherThatWentOn(Observation seen, RecoveryOrder order) {
     return seen.active()
         .filter(node -> wentOn(node, order.clusterId()))
@@ -207,8 +218,9 @@ public final class Recovery {
   }
 
   /**
-   * Who is ready knows a leader, says its kubelet, and only the operator cannot reach it. By which
-   * configuration is not asked: the member that is to go on may not have heard that it was removed.
+   * Refuses if a pod is ready but does not answer. A ready member has a leader, so only the
+   * operator's connection is broken. The pod's membership is not checked, because the survivor's
+   * configuration may be outdated: the survivor may not know that it was removed.
    */
   private static Optional<Action> outOfReach(Observation seen, RecoveryOrder order) {
     return seen.pods().values().stream()
@@ -225,7 +237,8 @@ public final class Recovery {
   }
 
   /**
-   * It has done what was ordered, and the order was lost before the new cluster was in the status.
+   * Whether the node has already created its new cluster. The request may have been lost before the
+   * new cluster id reached the status.
    */
   private static boolean wentOn(NodeStatus node, UUID clusterId) {
     UUID incarnation = node.member().id().incarnation();
@@ -245,7 +258,7 @@ public final class Recovery {
 
   // ---- When there is a leader again -----------------------------------------------------------
 
-  /** Gives up what is left of the former cluster, and then the order. */
+  /** Deletes the remaining claims of the former cluster, and then removes the annotation. */
   static Optional<Action> led(Situation situation) {
     return situation
         .desired()
@@ -294,7 +307,9 @@ public final class Recovery {
                     .formatted(order.clusterId(), situation.clusterId(), order.member())));
   }
 
-  /** What may be lost, as long as the order stands; empty when no new cluster was founded. */
+  /**
+   * A warning about lost writes while the annotation exists; empty if no new cluster was created.
+   */
   public static Optional<String> loss(Situation situation) {
     return situation
         .desired()

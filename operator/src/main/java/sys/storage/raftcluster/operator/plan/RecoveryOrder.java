@@ -12,11 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The value of the annotation that orders a new cluster of one member.
+ * The value of the annotation that requests a new cluster from one member.
  *
- * @param member name of the member that is to go on alone
- * @param clusterId the cluster whose majority is lost: proof that the right one is meant
- * @param binding what exactly it comes to; empty until the operator has looked
+ * @param member name of the surviving member
+ * @param clusterId the cluster that lost its majority, which confirms that the user means this
+ *     cluster
+ * @param binding the disk and claims that the request applies to; empty until the operator has
+ *     bound it
  */
 record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
 
@@ -31,9 +33,9 @@ record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
               + "/([0-9]{1,18})\\.([0-9]{1,18})/([^\\s/]+))?");
 
   /**
-   * @param lastTerm term of the last entry of its log, when the order was bound
+   * @param lastTerm term of the last entry of the survivor's log when the request was bound
    * @param lastIndex index of that entry
-   * @param claimUids claims of the other members: to be given up when the new cluster leads
+   * @param claimUids claims of the other members, to be deleted once the new cluster has a leader
    */
   record Binding(UUID incarnation, long lastTerm, long lastIndex, SortedSet<String> claimUids) {
     Binding {
@@ -41,7 +43,7 @@ record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
     }
   }
 
-  /** Empty when the text has another form. */
+  /** Parses the annotation's value; empty if it is malformed. */
   static Optional<RecoveryOrder> parse(String text) {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches()) {
@@ -64,7 +66,7 @@ record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
     return new TreeSet<>(text.equals(NO_CLAIM) ? Set.of() : List.of(text.split(",")));
   }
 
-  /** The annotation's value once the operator has looked. */
+  /** The annotation's value with the binding added. */
   String boundTo(Binding looked) {
     return "%s/%s/%s/%d.%d/%s"
         .formatted(
@@ -77,8 +79,9 @@ record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
   }
 
   /**
-   * The identity of the new cluster: the same whoever asks, and however often; another one for each
-   * member, so that two that were told to go on alone never take each other for one of theirs.
+   * Derives the id of the new cluster. The id is deterministic, so a repeated request gives the
+   * same one. It differs per member, so two members that both recover never mistake each other for
+   * peers.
    */
   static UUID newClusterId(UUID clusterId, UUID incarnation) {
     String name = "force-new-cluster %s %s".formatted(clusterId, incarnation);

@@ -15,25 +15,25 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /**
- * Gives up the disk of one member, because a user ordered it or because its claim is lost. That is
- * all: the empty disk which comes in its place is another member, and {@link MembershipChange}
- * swaps the two.
+ * Deletes the disk of one member, because a user requested it or because its claim is lost. The
+ * empty disk that replaces it is a new member, and {@link MembershipChange} swaps the two.
  *
- * <p>The order is an annotation, and the only record. It is first bound to one disk, by incarnation
- * and claim, so that it never hits the next disk of that name; it goes when no configuration names
- * that disk any more. As there is one annotation, there is one replacement at a time.
+ * <p>The request is an annotation, which is also the only record of progress. It is first bound to
+ * one disk, by incarnation and claim, so that it never affects the next disk with that name. The
+ * annotation is removed when no configuration contains the old member. There is only one
+ * annotation, so only one replacement runs at a time.
  */
 final class Replacement {
 
   /**
-   * Where it is noted which disk is meant.
+   * The annotation that records which disk is being replaced.
    *
-   * @param prefix what the note keeps before that
-   * @param end what it says when the disk is replaced; empty: it goes
+   * @param prefix the text that precedes the disk in the annotation's value
+   * @param end the value once the disk is replaced; empty to remove the annotation
    */
   private record Note(String annotation, String prefix, Optional<String> end) {
 
-    /** The order itself. */
+    /** Records the disk in the request's own annotation. */
     static final Note ORDER = new Note(Annotations.REPLACE_MEMBER, "", Optional.empty());
   }
 
@@ -78,12 +78,15 @@ final class Replacement {
         : carryOut(situation, order, Note.ORDER);
   }
 
-  /** The order stays as it stands in its file; what became of it is noted beside it. */
+  /**
+   * Handles a request from a manifest: the request stays unchanged, and a second annotation tracks
+   * it.
+   */
   private static Optional<Action> declared(
       Situation situation, String text, ReplacementOrder order) {
     String note = situation.desired().orders().replacement().orElse("");
     if (note.equals(text)) {
-      return Optional.empty(); // Carried out.
+      return Optional.empty(); // The request was already carried out.
     }
     if (note.startsWith(text + " ")) {
       return ReplacementOrder.parse(note.substring(text.length()))
@@ -96,7 +99,7 @@ final class Replacement {
     return carryOut(situation, bound, new Note(Annotations.REPLACEMENT, "", Optional.of(text)));
   }
 
-  /** For a disk that is lost while an order that was carried out still stands. */
+  /** The record for a disk that is lost while a completed request is still in the manifest. */
   private static Note beside(String order) {
     return new Note(Annotations.REPLACEMENT, order + " ", Optional.of(order));
   }
@@ -131,7 +134,10 @@ final class Replacement {
             .formatted(member.name(), member.incarnation()));
   }
 
-  /** A voter first: a learner of the same name is there to take its place. */
+  /**
+   * Finds a member by name. The voter takes precedence, because a learner of that name is its
+   * successor.
+   */
   private static Optional<MemberId> memberNamed(Situation situation, String name) {
     Configuration configuration = situation.configuration();
     return situation.desired().names().ordinal(name).isEmpty()
@@ -162,7 +168,7 @@ final class Replacement {
     return deletion.map(action -> objection(situation, member).orElse(action));
   }
 
-  /** The node runs on a volume whose claim was removed by force. */
+  /** Deletes the pod of a member that still runs on a volume whose claim was force-deleted. */
   private static Optional<Action> stop(Situation situation, MemberId member, int ordinal) {
     return situation
         .seen()
@@ -172,7 +178,9 @@ final class Replacement {
         .map(pod -> Pods.giveUp(pod, "its claim is gone"));
   }
 
-  /** The claim first, then the pod that keeps it alive: the other order would revive the disk. */
+  /**
+   * Deletes the claim and then its pod. In the opposite order, the next pod would reuse the disk.
+   */
   static Optional<Action> giveUp(Situation situation, ObservedClaim claim, String why) {
     if (!claim.terminating()) {
       return Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
@@ -182,7 +190,10 @@ final class Replacement {
         .map(pod -> Pods.giveUp(pod, why));
   }
 
-  /** Why the disk is not given up now, or what has to be done before. A learner is always spare. */
+  /**
+   * The hold or action that must precede deleting the disk. A learner is never needed for a
+   * majority.
+   */
   private static Optional<Action> objection(Situation situation, MemberId member) {
     Optional<Action> retained = retained(situation, member);
     if (retained.isPresent() || !situation.configuration().isVoter(member)) {
@@ -219,7 +230,7 @@ final class Replacement {
                         .formatted(member.name(), other.name())));
   }
 
-  /** Another disk is in the member's place. */
+  /** Whether another incarnation has taken the member's name. */
   private static boolean hasLostItsDisk(Situation situation, MemberId member) {
     boolean anotherAnswers =
         situation
@@ -238,7 +249,8 @@ final class Replacement {
     others.remove(member);
     SortedSet<MemberId> going = onLostClaims(situation);
     if (!going.contains(member)) {
-      // They may be gone any moment. Two that go are replaced one after the other all the same.
+      // Voters on lost claims may vanish at any time, so they do not count. They do count if this
+      // member's claim is lost too, so that such voters can be replaced one after the other.
       others.removeAll(going);
     }
     if (QuorumArithmetic.holds(situation.configuration(), others)) {
@@ -281,7 +293,7 @@ final class Replacement {
   private static Optional<Action> lostClaim(Situation situation) {
     return onLostClaims(situation).stream()
         .min(
-            // A broken member is not awaited: without its replacement it may never come back.
+            // Replace an unhealthy member first, because it may never recover otherwise.
             Comparator.comparing((MemberId voter) -> situation.sound().contains(voter))
                 .thenComparing(voter -> situation.leader().member().id().equals(voter)))
         .map(
@@ -294,7 +306,7 @@ final class Replacement {
                         : Note.ORDER));
   }
 
-  /** Voters whose claim a user deleted under the pod, or whose volume is gone. */
+  /** Voters whose claim was deleted while their pod still uses it, or whose volume is gone. */
   private static SortedSet<MemberId> onLostClaims(Situation situation) {
     return situation.seen().claims().values().stream()
         .filter(claim -> claim.lost() || (claim.terminating() && claim.held()))

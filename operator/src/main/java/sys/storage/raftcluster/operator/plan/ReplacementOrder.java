@@ -7,14 +7,14 @@ import java.util.regex.Pattern;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * The value of the annotation that orders a replacement.
+ * The value of the annotation that requests a replacement.
  *
  * @param member name of the member
- * @param disk which disk of that name is meant; empty until the operator has looked
+ * @param disk the disk to replace; empty until the operator has bound the request to one
  */
 record ReplacementOrder(String member, Optional<Disk> disk) {
 
-  /** The claim of a disk that is gone already. */
+  /** Stands in for the claim's UID when the claim is already gone. */
   private static final String NO_CLAIM = "-";
 
   private static final Pattern FORM =
@@ -22,11 +22,11 @@ record ReplacementOrder(String member, Optional<Disk> disk) {
           "([a-z0-9][-a-z0-9]*)(?:/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/(\\S+))?");
 
   /**
-   * @param claimUid the claim to be given up; empty when nothing is left to give up
+   * @param claimUid the claim to delete; empty if there is none
    */
   record Disk(UUID incarnation, Optional<String> claimUid) {}
 
-  /** Empty when the text has another form. */
+  /** Parses the annotation's value; empty if it is malformed. */
   static Optional<ReplacementOrder> parse(String text) {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches()) {
@@ -42,7 +42,7 @@ record ReplacementOrder(String member, Optional<Disk> disk) {
     return Optional.of(new ReplacementOrder(matcher.group(1), disk));
   }
 
-  /** The order for exactly this disk, as the annotation's value. */
+  /** The annotation's value for a request that is bound to this disk. */
   static String text(MemberId member, Optional<String> claimUid) {
     return "%s/%s/%s".formatted(member.name(), member.incarnation(), claimUid.orElse(NO_CLAIM));
   }

@@ -2,19 +2,19 @@ package sys.storage.raftcluster.operator.plan;
 
 import sys.storage.raft.core.configuration.MemberId;
 
-/** What is found at one wanted ordinal. */
+/** The state of the member at one desired ordinal. */
 public sealed interface Seat {
 
   int ordinal();
 
-  /** A voter whose disk this is, or whose node does not answer: it keeps its vote. */
+  /** A voter that keeps its vote: its node either has the voter's disk or does not answer. */
   record Voting(int ordinal, MemberId member) implements Seat {}
 
   /** A learner that may become a voter. */
   record Ready(int ordinal, MemberId member) implements Seat {}
 
   /**
-   * A learner that is not there yet.
+   * A learner that has not caught up yet.
    *
    * @param active whether the leader hears from it
    */
@@ -26,7 +26,7 @@ public sealed interface Seat {
   /** The data of a member that was removed: the disk must be wiped before it is used again. */
   record Stale(int ordinal, MemberId member) implements Seat {}
 
-  /** The data of another cluster: never touched. */
+  /** The data of another cluster, which the operator never deletes. */
   record Foreign(int ordinal, MemberId member) implements Seat {}
 
   /**

@@ -24,7 +24,7 @@ import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.Seen;
 
-/** An observation with a leader, and what follows from it without any decision. */
+/** An observation that has a leader, and the facts derived from it. Makes no decisions. */
 public final class Situation {
 
   private final Desired desired;
@@ -77,7 +77,7 @@ public final class Situation {
     return configuration;
   }
 
-  /** What is found at each wanted ordinal, in order. */
+  /** The state of each desired ordinal, in order. */
   public List<Seat> wantedSeats() {
     return seats;
   }
@@ -89,12 +89,14 @@ public final class Situation {
     return new Action.Addressee(id.name(), address, clusterId, leader.configuration().index());
   }
 
-  /** Voters that take part now: the leader and those it hears from. */
+  /** The active voters: the leader and the voters that it hears from. */
   public Set<MemberId> live() {
     return voters(Peer::active);
   }
 
-  /** Voters that also hold the log durably: those that a restart of another may rely on. */
+  /**
+   * The active voters that have also caught up. Only these count when another voter is restarted.
+   */
   public Set<MemberId> sound() {
     return voters(peer -> peer.active() && peer.caughtUp());
   }
@@ -118,8 +120,8 @@ public final class Situation {
   }
 
   /**
-   * Whether the voters are lists outside the log. Not before the cluster has grown from its first
-   * voter, by the log: a demonstration starts from a sound cluster.
+   * Whether voters are imposed as lists outside the log. The initial growth from one voter still
+   * uses the log, so that a demonstration starts from a healthy cluster.
    */
   boolean goesByLists() {
     return desired.safetyMode() == SafetyMode.UNSAFE_EARLY_VOTE && !beingBorn();
@@ -141,8 +143,8 @@ public final class Situation {
   }
 
   /**
-   * Returns the best next leader among the candidates: a voter that the leader hears from, and that
-   * holds most of the log.
+   * Returns the best next leader among the candidates: the active, caught-up voter with the longest
+   * log.
    */
   Optional<MemberId> heir(Collection<MemberId> candidates) {
     return leader.peers().stream()
@@ -155,16 +157,16 @@ public final class Situation {
         .map(peer -> peer.member().id());
   }
 
-  /** Whether the cluster still grows from its single first voter: such growth is not limited. */
+  /** Whether the cluster is still growing from its first voter. That growth is not rate-limited. */
   boolean beingBorn() {
     return configuration.voters().size() == 1 && seen.recorded().lastStart().isEmpty();
   }
 
   /**
-   * Members that answer the operator and do not know what has been decided: staying voters that
-   * still show the joint or an older configuration, and removed members that think they belong to
-   * it. A voter that lags behind is not waited for: C(new) is committed without it, and it must not
-   * hold up its own replacement.
+   * Reachable members that have not learned the current configuration. These are remaining voters
+   * that still report the joint or an older configuration, and removed members that still consider
+   * themselves voters. A lagging voter is excluded, because C(new) is committed without it, and it
+   * must not block its own replacement.
    */
   SortedSet<MemberId> unaware() {
     var result = new TreeSet<MemberId>();
@@ -218,8 +220,8 @@ public final class Situation {
       return new Seat.Voting(ordinal, id);
     }
     if (configuration.learners().contains(id)) {
-      // Removed and added again before it had heard of either, it retired when it learned of the
-      // first, for good: its disk never takes part again.
+      // The member may have been removed and added again before it heard of either change. It then
+      // retired permanently on learning of the removal, so its disk is stale.
       return node.state().equals(NodeStatus.REMOVED)
           ? new Seat.Stale(ordinal, id)
           : learner(ordinal, id);
@@ -228,16 +230,16 @@ public final class Situation {
       return goesByLists() ? new Seat.Ready(ordinal, id) : new Seat.Blank(ordinal, id);
     }
     if (goesByLists() && isActiveHere(node)) {
-      return new Seat.Voting(ordinal, id); // by a list that the leader does not have yet
+      return new Seat.Voting(ordinal, id); // in a list that the leader does not have yet
     }
     return node.clusterId().equals(leader.clusterId())
         ? new Seat.Stale(ordinal, id)
         : new Seat.Foreign(ordinal, id);
   }
 
-  /** A node that does not answer is taken for the member that the configuration knows there. */
+  /** Assumes that a node that does not answer is the configuration's member of that name. */
   private Seat silent(int ordinal, String name) {
-    // A learner first: it is the newer disk, and may be there to replace the voter.
+    // Prefer the learner, because it has the newer disk and may be replacing the voter.
     Optional<MemberId> learner = named(configuration.learners(), name);
     if (learner.isPresent()) {
       return learner(ordinal, learner.get());
@@ -258,7 +260,7 @@ public final class Situation {
             : "its pod does not exist");
   }
 
-  /** The member of this name on any list. */
+  /** The member of this name in the imposed list of any active node. */
   private Optional<MemberId> listed(String name) {
     return seen.answering()
         .filter(this::isActiveHere)
@@ -278,7 +280,7 @@ public final class Situation {
         : new Seat.CatchingUp(ordinal, id, peer.map(Peer::active).orElse(false));
   }
 
-  /** Whether the member is there for reads alone, by its name. */
+  /** Whether the member's name is that of a read replica. */
   public boolean isReadReplica(MemberId member) {
     return desired.names().readOrdinal(member.name()).isPresent();
   }

@@ -12,12 +12,14 @@ import sys.storage.raftcluster.operator.tls.Refusal;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 
-/** Certificates, and the way of a running cluster to TLS and back: see {@link TlsStage}. */
+/** Maintains the certificates, and moves a running cluster to or from TLS: see {@link TlsStage}. */
 final class TlsCare {
 
   private TlsCare() {}
 
-  /** Comes before the StatefulSet is written: its pods mount what stands in the Secret. */
+  /**
+   * The next change to the TLS Secrets. It precedes the StatefulSet, whose pods mount the Secret.
+   */
   static Optional<Action> next(Observation seen) {
     ObservedTls tls = seen.workload().tls();
     if (tls.wrong().containsKey(TlsSecret.AUTHORITY)) {
@@ -35,7 +37,10 @@ final class TlsCare {
         : Optional.empty();
   }
 
-  /** Members that run go on as they are; a cluster is not born in plain text to change later. */
+  /**
+   * Holds a new cluster that lacks its certificate, so that it does not start in plain text. A
+   * running cluster continues unchanged.
+   */
   private static Optional<Action> withoutCertificate(Observation seen, ObservedTls tls) {
     return tls.template() == TlsStage.Template.ABSENT && !seen.recorded().born()
         ? tls.refusal()
@@ -44,7 +49,9 @@ final class TlsCare {
         : Optional.empty();
   }
 
-  /** What members, or the files of their pods, still have to get ready for. */
+  /**
+   * Holds while members, or the files mounted in their pods, are not ready for the next TLS stage.
+   */
   static Optional<Action> awaited(Observation seen) {
     ObservedTls tls = seen.workload().tls();
     return tls.isSettled() || !tls.available()

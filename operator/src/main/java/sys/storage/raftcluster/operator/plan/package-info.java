@@ -1,7 +1,7 @@
 /**
- * The decision: {@code plan(desired, observation, now) -> action}. Pure functions over values; no
- * Kubernetes type, no clock, no memory. Raft's committed configuration is the only record of how
- * far a change has come.
+ * The decision: {@code plan(desired, observation, now) -> action}. The package has only pure
+ * functions over values, and no Kubernetes types, clock or state. Raft's committed configuration is
+ * the only record of a change's progress.
  */
 @NullMarked
 package sys.storage.raftcluster.operator.plan;
