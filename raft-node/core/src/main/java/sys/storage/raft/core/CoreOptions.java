@@ -5,7 +5,7 @@ package sys.storage.raft.core;
  *
  * @param electionTimeoutNanos lower bound of the randomized election timeout; its upper bound is
  *     twice that
- * @param heartbeatIntervalNanos between heartbeats of a leader; less than a third of the election
+ * @param heartbeatIntervalNanos between heartbeats of a leader; at most a third of the election
  *     timeout
  * @param maxInflightMessages appends on their way to one peer
  * @param maxInflightBytes bytes of entries on their way to one peer
