@@ -28,7 +28,7 @@ public final class Json {
   public static <T> T read(byte[] bytes, Class<T> type) throws IOException {
     T value = MAPPER.readValue(bytes, type);
     if (value == null) {
-      throw new IOException("null stands where a JSON object is expected");
+      throw new IOException("expected a JSON object, but found null");
     }
     return value;
   }

@@ -12,7 +12,7 @@ public record Login(String user, String password) {
   public Login {
     if (user.isEmpty() || user.indexOf(':') >= 0) {
       throw new IllegalArgumentException(
-          "user '%s' must have a name without a colon".formatted(user));
+          "user name '%s' must not contain a colon".formatted(user));
     }
   }
 

@@ -235,7 +235,7 @@ public final class AdminClient implements AdminApi {
     } catch (IOException e) {
       String text = new String(response.body(), StandardCharsets.UTF_8);
       return new Answer.Unreachable<>(
-          "%s: HTTP %d with a body that is not of this API: %s"
+          "%s: HTTP %d with a body that is not an admin API response: %s"
               .formatted(
                   request.uri(),
                   response.statusCode(),

@@ -32,7 +32,7 @@ public record AdminSecrets(List<String> values) {
     values = List.copyOf(values);
     if (!values.stream().allMatch(value -> VALID.matcher(value).matches())) {
       throw new IllegalArgumentException(
-          "a secret of the admin API has 16 to 512 letters, digits and characters of -._~+/");
+          "an admin API secret must consist of 16 to 512 letters, digits or characters from -._~+/");
     }
   }
 

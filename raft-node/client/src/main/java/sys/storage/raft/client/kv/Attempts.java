@@ -256,7 +256,7 @@ final class Attempts {
     try {
       return new Result.Done<>(streamed.value().apply(reply));
     } catch (IllegalArgumentException e) {
-      return new Result.Lost<>("%s answered what is not of this API: %s".formatted(node, e));
+      return new Result.Lost<>("%s sent a response that is not valid for this API: %s".formatted(node, e));
     }
   }
 
@@ -295,7 +295,7 @@ final class Attempts {
     } catch (IOException e) {
       // Not a node's answer, a proxy's perhaps: what became of the request is not known.
       return new Result.Lost<>(
-          "%s answered HTTP %d with a body that is not of this API".formatted(node, status));
+          "%s answered HTTP %d with a body that is not valid for this API".formatted(node, status));
     }
   }
 
@@ -340,7 +340,7 @@ final class Attempts {
       return new Outcome.Unknown<>("deadline passed; last: " + reason);
     }
     return new Outcome.Refused<>(
-        problem.orElseGet(() -> noLeader("no node could be asked within the deadline: " + reason)));
+        problem.orElseGet(() -> noLeader("no member could be reached before the deadline: " + reason)));
   }
 
   private static Problem noLeader(String detail) {

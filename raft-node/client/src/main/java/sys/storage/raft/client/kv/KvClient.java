@@ -261,7 +261,7 @@ public final class KvClient implements AutoCloseable {
   private static String encode(String text) {
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
       throw new IllegalArgumentException(
-          "the key holds half of a surrogate pair, which is no text");
+          "the key is not valid Unicode: it contains an unpaired surrogate");
     }
     String encoded = URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     // Unencoded, these two segments would lead to another path.

@@ -88,12 +88,12 @@ public final class StreamClient implements AutoCloseable {
       return client;
     } catch (TimeoutException e) {
       throw new HttpTimeoutException(
-          "no stream at %s within %d ms".formatted(node, limit.toMillis()));
+          "no stream could be opened to %s within %d ms".formatted(node, limit.toMillis()));
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failure) {
         throw failure;
       }
-      throw new IOException("no stream at " + node, e.getCause());
+      throw new IOException("no stream could be opened to " + node, e.getCause());
     } finally {
       if (client.socket.isEmpty()) {
         var unused = opening.thenAccept(WebSocket::abort); // Should it still come.
@@ -133,7 +133,7 @@ public final class StreamClient implements AutoCloseable {
     } catch (TimeoutException e) {
       if (limit.compareTo(SILENCE) >= 0 && lastFrameNanos - askedNanos < 0) {
         // A host that is gone, or came back elsewhere, never closes what it had.
-        fail(new IOException("the node said nothing for %d ms".formatted(limit.toMillis())));
+        fail(new IOException("the member sent nothing for %d ms".formatted(limit.toMillis())));
       }
       throw new IOException("no reply within %d ms".formatted(limit.toMillis()), e);
     } catch (ExecutionException e) {
@@ -252,7 +252,7 @@ public final class StreamClient implements AutoCloseable {
         }
         from.request(1);
       } catch (IOException | IllegalArgumentException e) {
-        fail(new IOException("the node sent what is no frame of replies", e));
+        fail(new IOException("the member sent an invalid reply frame", e));
       }
       return CompletableFuture.allOf();
     }
@@ -290,13 +290,13 @@ public final class StreamClient implements AutoCloseable {
 
     @Override
     public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
-      fail(new IOException("the node sent text, which is no frame of replies"));
+      fail(new IOException("the member sent a text message instead of a binary reply frame"));
       return CompletableFuture.allOf();
     }
 
     @Override
     public CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-      fail(new IOException("the node closed the stream: %d %s".formatted(code, reason)));
+      fail(new IOException("the member closed the stream: %d %s".formatted(code, reason)));
       return CompletableFuture.allOf();
     }
 

@@ -54,7 +54,7 @@ public final class StreamCodec {
     int key = request.key().length;
     if (key > MAX_KEY_BYTES) {
       throw new IllegalArgumentException(
-          "a key of %d bytes is longer than %d".formatted(key, MAX_KEY_BYTES));
+          "the key has %d bytes, the limit is %d".formatted(key, MAX_KEY_BYTES));
     }
     return REQUEST_HEAD_BYTES
         + key
@@ -170,7 +170,7 @@ public final class StreamCodec {
     byte version = in.get();
     if (version != VERSION) {
       throw new IllegalArgumentException(
-          "frame version is %d, known is %d".formatted(version, VERSION));
+          "the frame version is %d, but only version %d is supported".formatted(version, VERSION));
     }
   }
 
@@ -194,7 +194,7 @@ public final class StreamCodec {
   private static byte[] bytes(ByteBuffer in, int length) {
     if (length < 0 || length > in.remaining()) {
       throw new IllegalArgumentException(
-          "a field of %d bytes cannot stand in %d".formatted(length, in.remaining()));
+          "a field declares %d bytes, but the frame has only %d left".formatted(length, in.remaining()));
     }
     byte[] bytes = new byte[length];
     in.get(bytes);

@@ -26,7 +26,7 @@ public record StreamRecord(long createRevision, long version, byte[] value) {
   public static StreamRecord decode(byte[] payload) {
     if (payload.length < HEAD_BYTES) {
       throw new IllegalArgumentException(
-          "a record of %d bytes is shorter than its head".formatted(payload.length));
+          "a record of %d bytes is shorter than its header".formatted(payload.length));
     }
     ByteBuffer in = ByteBuffer.wrap(payload);
     long createRevision = in.getLong();

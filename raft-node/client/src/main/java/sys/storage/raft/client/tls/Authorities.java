@@ -33,7 +33,7 @@ public final class Authorities {
       context.init(null, trustManagers(file), null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IOException("the JVM speaks no TLS: " + e.getMessage(), e);
+      throw new IOException("the JVM does not support TLS: " + e.getMessage(), e);
     }
   }
 
@@ -62,7 +62,7 @@ public final class Authorities {
       trust.init(store(CertificateFactory.getInstance("X.509").generateCertificates(pem)));
       return trust.getTrustManagers();
     } catch (KeyStoreException | NoSuchAlgorithmException e) {
-      throw new IllegalStateException("the JVM lacks what every one has", e);
+      throw new IllegalStateException("the JVM lacks a standard security algorithm", e);
     }
   }
 

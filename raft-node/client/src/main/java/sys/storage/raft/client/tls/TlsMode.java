@@ -33,6 +33,6 @@ public enum TlsMode {
       }
     }
     throw new IllegalArgumentException(
-        "'%s' is no mode of TLS: use 'both' or 'required'".formatted(text.strip()));
+        "'%s' is not a TLS mode: use 'both' or 'required'".formatted(text.strip()));
   }
 }

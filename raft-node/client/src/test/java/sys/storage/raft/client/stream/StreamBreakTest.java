@@ -59,7 +59,7 @@ class StreamBreakTest {
           stream.sendText("{}");
           stream.waitForTheEnd();
         },
-        "sent text");
+        "sent a text message");
   }
 
   @Test
@@ -71,7 +71,7 @@ class StreamBreakTest {
   void rubbishEndsAllWaits() throws Exception {
     assertBreaksAll(
         stream -> sendAndWait(stream, "\1 rubbish without end".getBytes(UTF_8)),
-        "no frame of replies");
+        "invalid reply frame");
   }
 
   @Test

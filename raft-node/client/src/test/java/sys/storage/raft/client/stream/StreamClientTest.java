@@ -144,7 +144,7 @@ class StreamClientTest {
           .hasMessage("no reply within 1000 ms");
 
       assertThat(client.isOpen()).isFalse();
-      assertThatThrownBy(() -> get(patient)).hasStackTraceContaining("said nothing for 1000 ms");
+      assertThatThrownBy(() -> get(patient)).hasStackTraceContaining("sent nothing for 1000 ms");
     }
   }
 
