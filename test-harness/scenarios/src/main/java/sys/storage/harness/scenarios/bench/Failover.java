@@ -71,7 +71,7 @@ final class Failover {
                   "another leader",
                   ELECTED_WITHIN,
                   () -> members.leader().filter(now -> now.term() > leader.term()),
-                  () -> "no member leads in a later term");
+                  () -> "no member is the leader in a later term");
               electedNanos.set(System.nanoTime() - killedNanos);
               cluster.awaitReady(3, Bench.READY_WITHIN);
             });

@@ -68,7 +68,7 @@ final class HttpConnection implements AutoCloseable {
     var line = new StringBuilder();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0) {
-        throw new EOFException("the node has closed the connection");
+        throw new EOFException("the member has closed the connection");
       }
       if (next != '\r') {
         line.append((char) next);

@@ -97,7 +97,7 @@ final class PacedLoad {
       thread.join();
     }
     if (answered.get() == 0 && failed.get() > 0) {
-      throw new StepFailed("%s: the cluster did none: %s".formatted(demand.text(), failure));
+      throw new StepFailed("%s: no request succeeded: %s".formatted(demand.text(), failure));
     }
     return Rate.of(demand, micros, answered.get(), failed.get(), endNanos - measuredNanos);
   }

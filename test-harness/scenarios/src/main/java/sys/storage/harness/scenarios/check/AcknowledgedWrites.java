@@ -66,7 +66,7 @@ public final class AcknowledgedWrites {
         case Input.Put _, Input.Get _ -> {}
         case Input.Append _, Input.Delete _, Input.PutIf _, Input.DeleteIf _ ->
             throw new IllegalArgumentException(
-                "operation %d is %s, this check knows put and get alone: use the linearizability checker"
+                "operation %d is %s, but this check supports only put and get: use the linearizability checker"
                     .formatted(recorded.id(), recorded.input()));
       }
     }
@@ -87,7 +87,7 @@ public final class AcknowledgedWrites {
               .formatted(acknowledged, revision));
     } else if (others > unknown) {
       violations.add(
-          "%,d revisions are nobody's: the store is at %,d, %,d writes were acknowledged and %,d have an unknown outcome"
+          "%,d revisions match no write: the store is at %,d, %,d writes were acknowledged and %,d have an unknown outcome"
               .formatted(others - unknown, revision, acknowledged, unknown));
     }
   }

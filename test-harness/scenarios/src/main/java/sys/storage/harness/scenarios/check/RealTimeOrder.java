@@ -50,7 +50,7 @@ public final class RealTimeOrder {
           findings.forEach(
               finding ->
                   violations.add(
-                      "key %s: the order of the revisions is no linearization: %s"
+                      "key %s: the revision order is not a valid linearization: %s"
                           .formatted(finding.partition(), finding.fault())));
       case Violation<Input, Output> violation -> violations.add(Story.of(MODEL, violation).strip());
       case Unknown<Input, Output>(var key, var reason, var progress, _) ->

@@ -22,7 +22,7 @@ import sys.storage.raft.node.state.StateOptions;
  */
 public final class WatchGuarantees {
 
-  private static final String CHECK = "watches keep what etcd promises";
+  private static final String CHECK = "watches meet etcd's guarantees";
 
   /** How much higher a revision of the etcd API is than that of the history. */
   private static final long AHEAD = 1;
@@ -46,11 +46,11 @@ public final class WatchGuarantees {
     var judge = new WatchJudge(check.writes);
     watches.forEach(watch -> judge.judge(watch).map(Breach::text).ifPresent(check.violations::add));
     if (check.shown == 0) {
-      check.violations.add("no watch has shown anything");
+      check.violations.add("no watch delivered an event");
     }
     return new Verdict(
         CHECK,
-        "%,d watches have shown %,d changes of %,d revisions"
+        "%,d watches delivered %,d changes of %,d revisions"
             .formatted(watches.size(), check.shown, check.writes.count()),
         check.violations);
   }
@@ -78,7 +78,7 @@ public final class WatchGuarantees {
       case Input.Delete(String key) -> Optional.of(new Change(key, Optional.empty()));
       case Input.DeleteIf(String key, String _) -> Optional.of(new Change(key, Optional.empty()));
       case Input.Append append ->
-          throw new IllegalArgumentException(append + " does not say what the key holds then");
+          throw new IllegalArgumentException(append + " does not determine the resulting value of the key");
     };
   }
 
@@ -98,7 +98,7 @@ public final class WatchGuarantees {
     }
     if (!uncertain.contains(shownChange.change())) {
       violations.add(
-          "%s shows %s at revision %d, which nobody has written"
+          "%s shows %s at revision %d, which no client wrote"
               .formatted(watch.name(), shownChange.change(), shownChange.revision()));
     }
     writes.add(shownChange.revision(), List.of(shownChange.change()));

@@ -42,7 +42,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
       context.init(null, new TrustManager[] {new MemberTrust(cluster)}, null);
       return context;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("the JVM speaks no TLS", e);
+      throw new IllegalStateException("the JVM does not support TLS", e);
     }
   }
 
@@ -54,7 +54,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
       known = Optional.of(now);
     }
     if (!CertificateNames.cover(chain[0], cluster.memberHost())) {
-      throw new CertificateException("the certificate is not for the members of " + cluster.name());
+      throw new CertificateException("the certificate is not valid for the members of " + cluster.name());
     }
   }
 
@@ -81,7 +81,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
           .findFirst()
           .orElseThrow();
     } catch (IOException | KubernetesClientException e) {
-      throw new CertificateException("the cluster's authorities cannot be read", e);
+      throw new CertificateException("the cluster's CA certificates cannot be read", e);
     }
   }
 
@@ -99,7 +99,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("the laboratory serves no client");
+    throw new CertificateException("the laboratory does not accept client connections");
   }
 
   @Override

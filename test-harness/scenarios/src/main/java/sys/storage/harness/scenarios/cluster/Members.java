@@ -154,7 +154,7 @@ public final class Members implements AutoCloseable {
     try {
       return answer.get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("asking a node for its status failed", e.getCause());
+      throw new IllegalStateException("the status request to a member failed", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Answer.Unreachable<>("interrupted");

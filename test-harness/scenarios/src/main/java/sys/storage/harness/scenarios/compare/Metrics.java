@@ -32,7 +32,7 @@ public final class Metrics implements AutoCloseable {
           .findFirst()
           .orElseThrow(() -> new LaboratoryException(member + " tells no " + name));
     } catch (IOException e) {
-      throw new UncheckedIOException(member + " does not tell its metrics", e);
+      throw new UncheckedIOException(member + " does not serve its metrics", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LaboratoryException("interrupted while " + member + " was asked", e);
@@ -43,7 +43,7 @@ public final class Metrics implements AutoCloseable {
   static long processorNanos(BackgroundProcess process) {
     return ProcessHandle.of(process.pid())
         .flatMap(handle -> handle.info().totalCpuDuration())
-        .orElseThrow(() -> new LaboratoryException("a member has ended: see " + process.log()))
+        .orElseThrow(() -> new LaboratoryException("a member has exited: see " + process.log()))
         .toNanos();
   }
 

@@ -42,7 +42,7 @@ final class RatisLoad implements Generator, AutoCloseable {
     input.flush();
     if (output.readLine() == null) {
       throw new LaboratoryException(
-          "the client of Ratis has ended: " + Files.readString(directory.resolve("client.log")));
+          "the Ratis client has exited: " + Files.readString(directory.resolve("client.log")));
     }
     return Sample.of(contender, access, clients, length, H2load.answers(answers), before);
   }

@@ -36,7 +36,7 @@ public record Sample(
     long answered = micros.getTotalCount();
     if (answered == 0 || (access == Access.WRITE && used.writes() < answered)) {
       throw new LaboratoryException(
-          "%s answered %,d %s, and made %,d writes"
+          "%s answered %,d %s, but its metrics count %,d writes"
               .formatted(contender.name(), answered, access, used.writes()));
     }
     long done = Math.max(answered, used.writes()); // The last answers come when nobody counts.

@@ -69,7 +69,7 @@ final class StreamLoad implements Generator {
         end.get();
       }
     } catch (ExecutionException e) {
-      throw new IOException("a stream broke while it was measured", e.getCause());
+      throw new IOException("a stream failed during the measurement", e.getCause());
     }
     return micros;
   }

@@ -66,7 +66,7 @@ public final class Demo {
             });
     if (cluster().resource().isPresent()) {
       throw new LaboratoryException(
-          "there is a RaftCluster %s in namespace %s already: delete it, or choose another namespace"
+          "RaftCluster %s already exists in namespace %s: delete it, or choose another namespace"
               .formatted(options.name(), options.namespace()));
     }
   }

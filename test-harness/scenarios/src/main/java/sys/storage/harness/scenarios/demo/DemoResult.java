@@ -90,7 +90,7 @@ public record DemoResult(
             window ->
                 figures.add(
                     Figure.atMostSeconds(
-                        "longest write pause after the leader's kill",
+                        "longest write pause after killing the leader",
                         pauses.longestNanos(window) / NANOS_PER_SECOND,
                         LEADER_KILL_PAUSE_SECONDS)));
     measured
@@ -116,7 +116,7 @@ public record DemoResult(
                         bytes ->
                             figures.add(
                                 new Figure(
-                                    "memory of the largest node",
+                                    "memory of the largest member",
                                     bytes / 1e6,
                                     Figure.Bound.AT_MOST,
                                     limit / 1e6,

@@ -126,7 +126,7 @@ final class Script {
                   "another leader",
                   RECOVERY_LIMIT,
                   () -> members.leader().filter(now -> now.term() > leader.term()),
-                  () -> "no member leads in a later term than " + leader.term());
+                  () -> "no member is the leader in a term later than " + leader.term());
           awaitWrite("a write after the kill");
           narrator.say("%s leads in term %d".formatted(next.name(), next.term()));
           cluster.awaitReady(5, SCALE_LIMIT);
@@ -155,7 +155,7 @@ final class Script {
         return;
       }
     }
-    narrator.say("no kill came at the right moment: the operator was not killed in a joint change");
+    narrator.say("every kill missed the joint phase: the operator was never killed during a joint change");
   }
 
   private boolean scaleWithoutOperator(int to) {
@@ -175,9 +175,9 @@ final class Script {
         Await.value("a leader", RECOVERY_LIMIT, members::joint, () -> "no member leads");
     if (joint) {
       awaitWrite("a write without the operator");
-      narrator.say("the cluster stays joint and serves; the operator is started again");
+      narrator.say("the cluster stays joint and keeps serving; the operator is restarted");
     } else {
-      narrator.say("the joint phase was over before the kill: this one does not count");
+      narrator.say("the joint phase ended before the kill: this attempt does not count");
     }
     laboratory.startOperator();
     cluster.awaitReady(to, SCALE_LIMIT);

@@ -51,7 +51,7 @@ public final class BackgroundProcess {
       return new BackgroundProcess(name, directory, started.toHandle());
     } catch (IOException e) {
       throw new LaboratoryException(
-          "cannot start the %s in %s: %s; make room there, or choose another place with --home"
+          "cannot start the %s in %s: %s; free some space there, or choose another directory with --home"
               .formatted(name, directory, e.getMessage()),
           e);
     }

@@ -57,9 +57,9 @@ public final class ClusterFormation {
       case Answer.Ok<T>(T value) -> value;
       case Answer.Refused<T>(Problem problem) ->
           throw new LaboratoryException(
-              "a node refused a step that must succeed: " + problem.detail());
+              "a member refused a required step: " + problem.detail());
       case Answer.Unreachable<T>(String reason) ->
-          throw new LaboratoryException("a node gave no answer to a step: " + reason);
+          throw new LaboratoryException("a member did not respond to a step: " + reason);
     };
   }
 }

@@ -72,7 +72,7 @@ final class ControlPlane {
       return (process.isPresent() ? 1 : 0) + LocalKubernetes.endLeftovers(home.controlPlaneData());
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "cannot end the pods that are recorded in " + home.controlPlaneData(), e);
+          "cannot stop the pods that are recorded in " + home.controlPlaneData(), e);
     }
   }
 

@@ -62,7 +62,7 @@ final class EtcdTraffic {
     try {
       new EtcdTraffic(member).send();
     } catch (StatusRuntimeException | CompletionException e) {
-      throw new LaboratoryException("a request of etcd's API failed in the training run", e);
+      throw new LaboratoryException("an etcd API request failed in the training run", e);
     } finally {
       member.shutdownNow();
     }

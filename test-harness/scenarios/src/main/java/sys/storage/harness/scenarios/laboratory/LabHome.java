@@ -67,7 +67,7 @@ public record LabHome(Path directory) {
       }
     } catch (IOException e) {
       throw new LaboratoryException(
-          "cannot create %s: %s; choose another place with --home".formatted(directory, e), e);
+          "cannot create %s: %s; choose another directory with --home".formatted(directory, e), e);
     }
   }
 
@@ -126,7 +126,7 @@ public record LabHome(Path directory) {
 
   private LaboratoryException foreign() {
     return new LaboratoryException(
-        "%s holds something else than a laboratory: choose another place with --home"
+        "%s contains files that do not belong to a laboratory: choose another directory with --home"
             .formatted(directory));
   }
 

@@ -118,14 +118,14 @@ public final class Laboratory implements AutoCloseable {
       return ended == 0
           ? Optional.empty()
           : Optional.of(
-              "%s was removed under a running laboratory: ended %d of its processes"
+              "%s was removed while its laboratory was running: stopped %d of its processes"
                   .formatted(home.directory(), ended));
     }
     home.clear();
     return Optional.of(
         ended == 0
             ? "removed what an earlier run left in " + home.directory()
-            : "an earlier run in %s was killed: ended %d of its processes, removed its state"
+            : "an earlier run in %s was killed: stopped %d of its processes and removed its state"
                 .formatted(home.directory(), ended));
   }
 
@@ -334,7 +334,7 @@ public final class Laboratory implements AutoCloseable {
       return Config.fromKubeconfig(kubeconfig.toFile());
     } catch (KubernetesClientException e) {
       throw new LaboratoryException(
-          "%s is missing or damaged: bin/lab down, and bin/lab up, which makes a new one"
+          "%s is missing or damaged: run bin/lab down, then bin/lab up to create a new one"
               .formatted(kubeconfig),
           e);
     }

@@ -24,12 +24,12 @@ public final class Waiting {
     while (!healthy.getAsBoolean()) {
       if (!process.alive()) {
         throw new LaboratoryException(
-            "the %s ended while it started. The end of %s:\n%s"
+            "the %s exited during start-up. Last lines of %s:\n%s"
                 .formatted(what, process.log(), process.logTail(SHOWN_LOG_LINES)));
       }
       if (patience.isExhausted()) {
         throw new LaboratoryException(
-            "the %s was not healthy within %s. The end of %s:\n%s"
+            "the %s was not healthy within %s. Last lines of %s:\n%s"
                 .formatted(what, patience, process.log(), process.logTail(SHOWN_LOG_LINES)));
       }
       try {

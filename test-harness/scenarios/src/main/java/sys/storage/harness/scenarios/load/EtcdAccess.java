@@ -131,7 +131,7 @@ final class EtcdAccess implements KvAccess {
       case Outcome.Done<TxnResponse>(TxnResponse found) when found.getSucceeded() ->
           new Outcome.Done<>(done.apply(found));
       case Outcome.Done<TxnResponse> _ ->
-          refused(Problem.PRECONDITION_FAILED, "the key is not as it was");
+          refused(Problem.PRECONDITION_FAILED, "the key has changed since it was read");
       case Outcome.Refused<TxnResponse>(Problem problem) -> new Outcome.Refused<>(problem);
       case Outcome.Unknown<TxnResponse>(String reason) -> new Outcome.Unknown<>(reason);
     };

@@ -122,7 +122,7 @@ public final class Load implements AutoCloseable {
         while (!thread.join(JOIN_AGAIN)) {
           if (patience.isExhausted()) {
             throw new IllegalStateException(
-                "%s has not ended within %s, though its operation's deadline is %d s"
+                "%s has not finished within %s, although its operation's deadline is %d s"
                     .formatted(thread.getName(), patience, options.deadline().toSeconds()));
           }
         }

@@ -15,7 +15,7 @@ public record Mix(int gets, int deletes, int conditionalPuts, int conditionalDel
     int sum = gets + deletes + conditionalPuts + conditionalDeletes;
     if (gets < 0 || deletes < 0 || conditionalPuts < 0 || conditionalDeletes < 0 || sum > 100) {
       throw new IllegalArgumentException(
-          "shares %d, %d, %d and %d are negative or more than 100 together"
+          "shares %d, %d, %d and %d must not be negative or add up to more than 100"
               .formatted(gets, deletes, conditionalPuts, conditionalDeletes));
     }
   }

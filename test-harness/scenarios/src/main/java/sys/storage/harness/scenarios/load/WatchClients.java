@@ -65,7 +65,7 @@ public final class WatchClients implements AutoCloseable {
         while (!threads.get(i).join(JOIN_AGAIN)) {
           if (patience.isExhausted()) {
             throw new StepFailed(
-                "%s was told nothing from revision %d on within %s"
+                "%s received no event from revision %d onwards within %s"
                     .formatted(threads.get(i).getName(), clients.get(i).next(), patience));
           }
         }

@@ -56,7 +56,7 @@ final class EarlyVote implements Schedule {
         () -> index[0] > 0 ? held(script, index[0]) : Optional.of("nothing was acknowledged"));
     script.require(
         script.see(2).lastIndex() == index[0] - 1,
-        "2 does not lack exactly the write: its log ends at %d, the write is at %d"
+        "member 2 should lack only the write, but its log ends at %d and the write is at %d"
             .formatted(script.see(2).lastIndex(), index[0]));
     // At this end already now: whatever 3 and 4 say as soon as they run is not heard, nor do they
     // hear anything.
@@ -78,7 +78,7 @@ final class EarlyVote implements Schedule {
   private static Optional<String> held(Script script, long index) {
     return script.see(1).durableIndex() >= index && script.see(0).commitIndex() >= index
         ? Schedule.proved()
-        : Optional.of("entry %d is not on both 0 and 1".formatted(index));
+        : Optional.of("entry %d is not on both member 0 and member 1".formatted(index));
   }
 
   private static Optional<String> openOrHeard(Scene scene) {
@@ -86,7 +86,7 @@ final class EarlyVote implements Schedule {
       for (int old : HERE) {
         if (scene.heard(fresh, old) > 0 || scene.heard(old, fresh) > 0) {
           throw new NotReproduced(
-              "%s and %s have heard each other before the cut"
+              "%s and %s exchanged messages before the partition"
                   .formatted(scene.name(old), scene.name(fresh)));
         }
       }
@@ -108,7 +108,7 @@ final class EarlyVote implements Schedule {
     script.require(value.isEmpty(), "a read at 2 finds " + value);
     script.require(
         script.see(0).commitIndex() >= index && script.see(0).term() < newTerm,
-        "0 does not hold its commit any more before the cut is healed");
+        "member 0 lost its committed entry before the partition was healed");
     scene.heal();
     script.timeline().healed();
     script.await(

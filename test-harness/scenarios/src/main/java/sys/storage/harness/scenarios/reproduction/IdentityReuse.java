@@ -57,10 +57,10 @@ final class IdentityReuse implements Schedule {
         () ->
             index[0] > 0 && script.see(1).durableIndex() >= index[0]
                 ? Schedule.proved()
-                : Optional.of("entry %d is not on both 0 and 1".formatted(index[0])));
+                : Optional.of("entry %d is not on both member 0 and member 1".formatted(index[0])));
     script.require(
         script.see(2).lastIndex() == index[0] - 1,
-        "2 does not lack exactly the write: its log ends at %d, the write is at %d"
+        "member 2 should lack only the write, but its log ends at %d and the write is at %d"
             .formatted(script.see(2).lastIndex(), index[0]));
     UUID identity = script.see(1).incarnation();
     if (!script.isLeftOut(CUT)) {
@@ -72,12 +72,12 @@ final class IdentityReuse implements Schedule {
         () ->
             scene.look(1).filter(seen -> seen.lastIndex() == 0).isPresent()
                 ? Schedule.proved()
-                : Optional.of("1 does not run with an empty log"));
+                : Optional.of("member 1 is not running with an empty log"));
     script.require(
         script.see(1).incarnation().equals(identity) == unsafe,
         "1 is %s member than before".formatted(unsafe ? "another" : "the same"));
     Schedule.cut(script, CUT, HERE, THERE);
-    script.require(scene.heard(1, 0) == 0, "1 has heard 0 between its return and the cut");
+    script.require(scene.heard(1, 0) == 0, "member 1 received a message from member 0 between its restart and the partition");
     return unsafe ? Optional.of(conflict(script, term, index[0])) : control(script, term, index[0]);
   }
 
@@ -95,7 +95,7 @@ final class IdentityReuse implements Schedule {
     script.require(value.isEmpty(), "a read at 2 finds " + value);
     script.require(
         script.see(0).commitIndex() >= index && script.see(0).term() < newTerm,
-        "0 does not hold its commit any more before the cut is healed");
+        "member 0 lost its committed entry before the partition was healed");
     scene.heal();
     script.timeline().healed();
     script.await(

@@ -79,19 +79,19 @@ final class NoJoint implements Schedule {
           Seen two = script.see(2);
           boolean appended = unsafe ? two.voters().size() == 5 : two.joint();
           if (!appended) {
-            return Optional.of("2 has not appended a new configuration");
+            return Optional.of("member 2 has not appended a new configuration");
           }
           return scene.entriesDropped(2) == 0 && before == 0
-              ? Optional.of("no entry of 2 was lost")
+              ? Optional.of("no entry from member 2 was dropped")
               : Schedule.proved();
         });
     script.require(
         script.see(2).leads() && script.see(2).term() == term,
-        "2 does not lead any more in term " + term);
+        "member 2 is no longer the leader in term " + term);
     for (int member : HERE) {
       script.require(
           script.see(member).lastIndex() == last && script.see(member).voters().size() == 3,
-          "%s has got an entry after %d".formatted(scene.name(member), last));
+          "%s has received an entry after index %d".formatted(scene.name(member), last));
     }
     Schedule.cut(script, CUT, HERE, THERE);
     return unsafe ? Optional.of(conflict(script, term)) : control(script);
@@ -116,7 +116,7 @@ final class NoJoint implements Schedule {
     }
     return scene.look(3).filter(seen -> !seen.blank()).isPresent()
         ? Schedule.proved()
-        : Optional.of("3 has not heard of the cluster yet");
+        : Optional.of("member 3 has not joined the cluster yet");
   }
 
   private Evidence conflict(Script script, long term) {
@@ -139,7 +139,7 @@ final class NoJoint implements Schedule {
     long second = script.acknowledged(old, KEY, "b");
     script.require(
         first == second,
-        "the writes are at index %d and %d, not at the same".formatted(first, second));
+        "the writes are at different indexes, %d and %d".formatted(first, second));
     Optional<String> atFresh = script.answered(fresh, KEY);
     Optional<String> atOld = script.answered(old, KEY);
     script.require(

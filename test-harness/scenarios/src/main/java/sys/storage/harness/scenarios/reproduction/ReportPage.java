@@ -44,11 +44,7 @@ final class ReportPage {
     html.append("<h2>What happened, in space and time</h2>");
     html.append(
         paragraph(
-            "Time goes down; each column is a member. A red wall stands where no message passes, in"
-                + " either direction; green arrows are votes, grey ones ask for a vote. A frame"
-                + " encloses the voters that a member needs a majority of. Full dots are the voters"
-                + " that the member reaches. Distances"
-                + " are not to scale. The times of votes are those of the members' own clocks."));
+            "Time runs downwards; each column is a member. A red wall marks a partition that blocks messages in both directions; green arrows are votes, grey ones are vote requests. A frame encloses the voters among which a member needs a majority. Filled dots are the voters that the member can reach. Distances are not to scale. Vote times come from the members' own clocks."));
     html.append(SpaceTime.of(run));
     control.ifPresent(
         safe -> {
@@ -61,7 +57,7 @@ final class ReportPage {
           html.append(SpaceTime.of(safe));
         });
     html.append(
-        "<h2>The history that clients saw (client n asks the member with the number n)</h2>");
+        "<h2>The history that clients saw (client n sends its requests to member n)</h2>");
     return html.toString();
   }
 

@@ -128,7 +128,7 @@ final class Script {
       case Reply.Written(long index, long _) -> index;
       case Reply.Refused(String why) -> throw notAcknowledged(at, key, value, why);
       case Reply.Unknown(String why) -> throw notAcknowledged(at, key, value, why);
-      case Reply.Read read -> throw new IllegalStateException("a write was answered by " + read);
+      case Reply.Read read -> throw new IllegalStateException("unexpected result of a write: " + read);
     };
   }
 
@@ -150,7 +150,7 @@ final class Script {
       case Reply.Refused(String why) -> throw notAnswered(at, key, why);
       case Reply.Unknown(String why) -> throw notAnswered(at, key, why);
       case Reply.Written written ->
-          throw new IllegalStateException("a read was answered by " + written);
+          throw new IllegalStateException("unexpected result of a read: " + written);
     };
   }
 

@@ -33,7 +33,7 @@ final class Elections {
               "a leader in a later term",
               LIMIT,
               () -> afterTransfer(before),
-              () -> "%s was told to hand on".formatted(before.describe()));
+              () -> "%s was asked to transfer leadership".formatted(before.describe()));
       leaders.add(next.name());
     }
     return new ActiveFault("to " + String.join(", ", leaders), () -> {});

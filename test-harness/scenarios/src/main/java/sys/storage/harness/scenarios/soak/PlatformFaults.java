@@ -79,7 +79,7 @@ final class PlatformFaults {
     try {
       int replicas = cluster.pods().size();
       if (!cluster.isReady(replicas) || victims.all().size() < replicas) {
-        throw new FaultFailed("not all members are well");
+        throw new FaultFailed("not all members are healthy");
       }
       MemberView victim = victims.all().get(victims.between(0, 3));
       UUID lost =

@@ -86,7 +86,7 @@ final class ProcessFaults {
         .processes()
         .of(pod)
         .filter(process -> !ProcessEnd.hasCome(process))
-        .orElseThrow(() -> new FaultFailed(victim.name() + " is no process of this machine"));
+        .orElseThrow(() -> new FaultFailed(victim.name() + " is not a process on this machine"));
   }
 
   private static void requireDead(List<ProcessHandle> processes) {
@@ -94,7 +94,7 @@ final class ProcessFaults {
       for (ProcessHandle process : processes) {
         if (!ProcessEnd.await(process, EFFECT_LIMIT)) {
           throw new FaultFailed(
-              "process %d lives %d s later".formatted(process.pid(), EFFECT_LIMIT.toSeconds()));
+              "process %d is still running after %d s".formatted(process.pid(), EFFECT_LIMIT.toSeconds()));
         }
       }
     } catch (InterruptedException e) {

@@ -128,12 +128,12 @@ public final class SoakReport {
     if (!result.ineffective().isEmpty()) {
       terminal.line(
           INDENT
-              + "%d more could not be made or had no effect, and do not count"
+              + "%d more could not be injected or had no effect, and do not count"
                   .formatted(result.ineffective().size()));
     }
     terminal.line(
         INDENT
-            + "%d changes of scale, %d elections".formatted(result.scalings(), result.elections()));
+            + "%d scaling steps, %d elections".formatted(result.scalings(), result.elections()));
   }
 
   private void verdict(Judgement judgement, Path history, long megabytes) throws IOException {
@@ -170,7 +170,7 @@ public final class SoakReport {
         .forEach(
             finding ->
                 bad(
-                    "key %s: the order of the revisions is no linearization: %s"
+                    "key %s: the revision order is not a valid linearization: %s"
                         .formatted(finding.partition(), finding.fault())));
     if (findings.size() > SHOWN) {
       bad("… and of %,d more keys".formatted(findings.size() - SHOWN));

@@ -60,12 +60,12 @@ public record SoakResult(
     }
     if (scalings < LEAST_SCALINGS) {
       all.add(
-          "%d changes of scale completed, the run needs %d".formatted(scalings, LEAST_SCALINGS));
+          "%d scaling steps completed, the run needs %d".formatted(scalings, LEAST_SCALINGS));
     }
     Set<FaultKind> missing = EnumSet.allOf(FaultKind.class);
     missing.removeAll(faults.keySet());
     if (options.full() && !missing.isEmpty()) {
-      all.add("these faults were never made: " + missing);
+      all.add("these faults were never injected: " + missing);
     }
     return all;
   }

@@ -65,7 +65,7 @@ class AcknowledgedWritesTest {
     assertThat(verdict(history, 2, Map.of("a", at("1", 2))))
         .singleElement()
         .asString()
-        .contains("1 revisions are nobody's");
+        .contains("1 revisions match no write");
   }
 
   private static java.util.List<String> verdict(

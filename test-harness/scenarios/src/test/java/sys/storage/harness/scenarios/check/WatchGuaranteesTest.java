@@ -67,7 +67,7 @@ class WatchGuaranteesTest {
   @Test
   void whatNobodyHasWrittenIsNoticed() {
     assertThat(violations(watch("a", FIRST, at(3, "other"), LAST)))
-        .containsExactly("a shows k=other at revision 3, which nobody has written");
-    assertThat(violations()).containsExactly("no watch has shown anything");
+        .containsExactly("a shows k=other at revision 3, which no client wrote");
+    assertThat(violations()).containsExactly("no watch delivered an event");
   }
 }

@@ -115,7 +115,7 @@ final class InterruptionTest {
 
     Said up = LabProcess.run(home, "up");
     assertThat(up.exitCode()).as(up.output()).isZero();
-    assertThat(up.output()).containsPattern("was killed: ended [12] of its processes");
+    assertThat(up.output()).containsPattern("was killed: stopped [12] of its processes");
     assertThat(nodeRuns()).isFalse();
 
     runNode();

@@ -59,7 +59,7 @@ class DemoResultTest {
         new DemoResult(
             List.of(), operations, measured, List.of(), Optional.empty(), Path.of("history"));
     assertThat(figure(result, "longest write pause while scaling").value()).isEqualTo(0.01);
-    assertThat(figure(result, "longest write pause after the leader's kill").value())
+    assertThat(figure(result, "longest write pause after killing the leader").value())
         .isEqualTo(0.7);
   }
 
@@ -69,7 +69,7 @@ class DemoResultTest {
     measured.residentBytes("demo-0", 400_000_000);
     measured.residentBytes("demo-1", 600_000_000);
     measured.memoryLimit(512 << 20);
-    Figure memory = figure(result(measured), "memory of the largest node");
+    Figure memory = figure(result(measured), "memory of the largest member");
     assertThat(memory.value()).isEqualTo(600);
     assertThat(memory.met()).isFalse();
   }

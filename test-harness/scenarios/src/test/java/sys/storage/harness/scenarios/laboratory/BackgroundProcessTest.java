@@ -106,7 +106,7 @@ class BackgroundProcessTest {
     BackgroundProcess started = start("echo no such port; exit 1");
     assertThatThrownBy(() -> Waiting.until("sleeper", started, Duration.ofSeconds(5), () -> false))
         .isInstanceOf(LaboratoryException.class)
-        .hasMessageContaining("ended while it started")
+        .hasMessageContaining("exited during start-up")
         .hasMessageContaining("no such port");
   }
 

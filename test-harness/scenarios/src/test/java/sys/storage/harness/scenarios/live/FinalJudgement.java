@@ -46,7 +46,7 @@ record FinalJudgement(List<Verdict> verdicts) {
     for (Verdict verdict : verdicts) {
       assertThat(verdict.violations())
           .as(verdict.check())
-          .filteredOn(violation -> !(othersWrote && violation.contains("are nobody's")))
+          .filteredOn(violation -> !(othersWrote && violation.contains("match no write")))
           .isEmpty();
     }
   }

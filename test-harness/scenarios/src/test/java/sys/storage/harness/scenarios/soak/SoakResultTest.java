@@ -45,7 +45,7 @@ class SoakResultTest {
     Map<FaultKind, Integer> faults = allKinds();
     faults.remove(FaultKind.WIPE);
     assertThat(result("5m", ANSWERED, 100_000, faults, 2, SAME).shortcomings())
-        .containsExactly("these faults were never made: [wipe]");
+        .containsExactly("these faults were never injected: [wipe]");
   }
 
   @Test
@@ -54,7 +54,7 @@ class SoakResultTest {
         new Verdict("all members hold the same", "3 members", List.of("soak-1 has no key-0001"));
     assertThat(result("1m", ANSWERED, 1_000, Map.of(), 1, Optional.of(differ)).shortcomings())
         .containsExactlyInAnyOrder(
-            "soak-1 has no key-0001", "1 changes of scale completed, the run needs 2");
+            "soak-1 has no key-0001", "1 scaling steps completed, the run needs 2");
   }
 
   private static Map<FaultKind, Integer> allKinds() {
