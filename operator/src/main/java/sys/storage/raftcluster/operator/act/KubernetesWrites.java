@@ -44,7 +44,7 @@ public interface KubernetesWrites {
    */
   default void keepCertificates(
       RaftCluster cluster, TlsSecret secret, TlsStage stage, Optional<String> version) {
-    throw new UnsupportedOperationException("there are no Secrets here");
+    throw new UnsupportedOperationException("this implementation does not support Secrets");
   }
 
   /**
@@ -56,7 +56,7 @@ public interface KubernetesWrites {
    */
   default Optional<String> restore(
       RaftCluster cluster, MemberId node, UUID clusterId, long operatorEpoch) {
-    throw new UnsupportedOperationException("there are no backups here");
+    throw new UnsupportedOperationException("this implementation does not support backups");
   }
 
   /** Deletes the claim if it is still the one with the UID. Done already when it is not. */

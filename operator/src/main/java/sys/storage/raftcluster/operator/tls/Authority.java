@@ -163,7 +163,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
       generator.initialize(new ECGenParameterSpec("secp256r1"));
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has the curve P-256", e);
+      throw new IllegalStateException("the JDK does not support the curve P-256", e);
     }
   }
 

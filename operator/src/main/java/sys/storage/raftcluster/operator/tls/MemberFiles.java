@@ -114,7 +114,7 @@ public record MemberFiles(
   /** Names the certificate alone: a key is in no log. */
   @Override
   public String toString() {
-    return "files of certificate %x, good until %s"
+    return "files of certificate %x, valid until %s"
         .formatted(certificate().getSerialNumber(), notAfter());
   }
 }

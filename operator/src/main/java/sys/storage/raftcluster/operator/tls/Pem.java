@@ -80,7 +80,7 @@ final class Pem {
     try {
       return certificate.getEncoded();
     } catch (CertificateEncodingException e) {
-      throw new IllegalStateException("a certificate that was read has bytes", e);
+      throw new IllegalStateException("a parsed certificate cannot be encoded", e);
     }
   }
 
