@@ -165,7 +165,7 @@ class ArchiveTest {
       Instant between = now();
       put(cluster, "two");
       program.backup(0, cluster, "later", "order");
-      assertThat(read(1, "--time=" + between)).contains("has no log between");
+      assertThat(read(1, "--time=" + between)).contains("has a gap between");
 
       try (var next = new RunningArchive(program.store(), members(cluster))) {
         catchUp(next, cluster);

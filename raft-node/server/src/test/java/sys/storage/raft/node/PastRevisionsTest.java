@@ -93,9 +93,9 @@ class PastRevisionsTest {
       Files.write(middle, bytes);
       assertThatThrownBy(() -> archive.at(last)).hasMessageContaining("its checksum is wrong");
       Files.delete(middle);
-      assertThatThrownBy(() -> archive.at(last)).hasMessageContaining("has no log between");
+      assertThatThrownBy(() -> archive.at(last)).hasMessageContaining("has a gap between");
     }
-    assertThatThrownBy(() -> archive.at(last + 1)).hasMessageContaining("has no log between");
+    assertThatThrownBy(() -> archive.at(last + 1)).hasMessageContaining("has a gap between");
     assertThatThrownBy(() -> archive.at(1)).hasMessageContaining("no backup in demo-00000000");
   }
 }

@@ -119,13 +119,13 @@ public final class LocalDisk implements Disk {
       }
     } catch (OverlappingFileLockException heldByThisProcess) {
       channel.close();
-      throw new IOException(file + " is locked by this process already", heldByThisProcess);
+      throw new IOException(file + " is already locked by this process", heldByThisProcess);
     } catch (IOException | RuntimeException failure) {
       channel.close();
       throw failure;
     }
     channel.close();
-    throw new IOException(file + " is locked by another process: stop that node first");
+    throw new IOException(file + " is locked by another process: stop that member first");
   }
 
   /** Names the file in each failure: the system says no more than {@code Input/output error}. */

@@ -127,7 +127,7 @@ public final class FeatureLevels implements AutoCloseable {
     if (!waitsFor.equals(peer.name())) {
       waitsFor = peer.name();
       log.info(
-          "feature level {} waits for {}, which does not answer or runs an older release",
+          "feature level {} cannot be enabled yet: {} does not answer or runs an older release",
           level,
           waitsFor);
     }

@@ -203,7 +203,7 @@ public final class Membership {
                           index, committed || core.commitIndex() >= index, configuration)));
       case Reply.Refused refused -> throw access.refused(refused.refusal());
       case Reply.Proposed _, Reply.ReadReady _, Reply.TransferDone _ ->
-          throw new IllegalStateException("a membership change was answered by " + reply);
+          throw new IllegalStateException("unexpected result of a membership change: " + reply);
     };
   }
 

@@ -94,7 +94,7 @@ public final class Upkeep {
           MemberAccess.report(member, _ -> new AdminResult.Transferred(false, Member.of(leader)));
       case Reply.Refused refused -> throw access.refused(refused.refusal());
       case Reply.Proposed _, Reply.ReadReady _, Reply.MembershipDone _ ->
-          throw new IllegalStateException("a transfer was answered by " + reply);
+          throw new IllegalStateException("unexpected result of a leadership transfer: " + reply);
     };
   }
 
@@ -198,7 +198,7 @@ public final class Upkeep {
       throw ProblemException.conflict(
           Problem.NOT_YET,
           core.leader().isPresent()
-              ? "%s has a leader, %s: there is no need to force a new cluster"
+              ? "%s reports that %s is the leader: there is no need to force a new cluster"
                   .formatted(self.name(), core.leader().get().name())
               : self.name()
                   + " has been without a leader for less than an election timeout: repeat the"
@@ -210,7 +210,7 @@ public final class Upkeep {
     MemberId self = access.node().self();
     if (!core.configuration().isVoter(self)) {
       throw ProblemException.conflict(
-          Problem.NOT_YET, self.name() + " is not a voter: choose a member that is");
+          Problem.NOT_YET, self.name() + " is not a voter: choose one of the voters");
     }
   }
 }

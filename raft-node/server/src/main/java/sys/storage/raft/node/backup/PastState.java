@@ -119,7 +119,7 @@ final class PastState implements AutoCloseable {
   /** Entries between two backups were never archived: behind them only the later backup helps. */
   private UnusableBackupException missing(BackupStore store, long next, Moment moment) {
     return new UnusableBackupException(
-        "%s cannot be reached: %s has no log between revision %d%s and entry %d"
+        "cannot recover %s: the archived log in %s has a gap between revision %d%s and entry %d"
             .formatted(moment, store.describe(), state.revision(), when(), next));
   }
 

@@ -22,7 +22,7 @@ record BoltEntry(
     long keyBytes = file.unsigned32(at + 8);
     long valueBytes = file.unsigned32(at + 12);
     if (keyBytes > MAX_KEY_BYTES || keyAt + keyBytes + valueBytes > file.size()) {
-      throw file.damaged(at, "an element with impossible sizes");
+      throw file.damaged(at, "an element has an invalid key size or value size");
     }
     return new BoltEntry(
         at, (flags & BUCKET) != 0, keyAt, (int) keyBytes, keyAt + keyBytes, valueBytes);

@@ -117,7 +117,7 @@ final class BoltFile implements Closeable {
     private void visit(BoltPage page, int depth) throws IOException {
       if (depth > MAX_DEPTH || (depth > 0 && page.count() == 0)) {
         throw file.damaged(
-            page.at(), "a tree that is deeper than %d pages, or empty".formatted(depth));
+            page.at(), "a tree is deeper than %d pages or contains an empty page".formatted(depth));
       }
       for (int i = 0; i < page.count(); i++) {
         if (page.isBranch()) {
@@ -126,7 +126,7 @@ final class BoltFile implements Closeable {
           BoltEntry entry = page.entry(i);
           byte[] key = key(entry);
           if (last.isPresent() && Arrays.compareUnsigned(last.get(), key) >= 0) {
-            throw file.damaged(entry.at(), "a key that is not greater than the one before it");
+            throw file.damaged(entry.at(), "a key is not greater than the previous key");
           }
           last = Optional.of(key);
           visitor.visit(entry);

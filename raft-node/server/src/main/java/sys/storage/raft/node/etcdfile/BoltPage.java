@@ -47,11 +47,11 @@ record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count
   static BoltPage at(ForeignFile file, long at, long end) throws IOException {
     int flags = file.unsigned16(at + FLAGS_AT);
     if (flags != BRANCH && flags != LEAF) {
-      throw file.damaged(at + FLAGS_AT, "a page of unknown kind %d".formatted(flags));
+      throw file.damaged(at + FLAGS_AT, "a page has the unknown type %d".formatted(flags));
     }
     int count = file.unsigned16(at + COUNT_AT);
     if (at + HEADER_BYTES + (long) count * ELEMENT_BYTES > end) {
-      throw file.damaged(at + COUNT_AT, "a page too small for its %d elements".formatted(count));
+      throw file.damaged(at + COUNT_AT, "a page is too small for its %d elements".formatted(count));
     }
     return new BoltPage(file, at, end, flags == BRANCH, count);
   }
@@ -69,7 +69,7 @@ record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count
   BoltEntry entry(int index) throws IOException {
     BoltEntry entry = BoltEntry.at(file, element(index));
     if (entry.valueAt() + entry.valueBytes() > end) {
-      throw file.damaged(element(index), "an element that is longer than its page");
+      throw file.damaged(element(index), "an element extends beyond its page");
     }
     return entry;
   }

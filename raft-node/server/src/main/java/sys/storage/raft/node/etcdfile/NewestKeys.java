@@ -91,7 +91,7 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
     byte[] name = file.key(entry);
     boolean deletes = name.length == DELETION_BYTES && name[WRITE_BYTES] == 't';
     if ((name.length != WRITE_BYTES && !deletes) || name[Long.BYTES] != '_') {
-      throw file.damaged(entry.keyAt(), "a key that is not a valid revision");
+      throw file.damaged(entry.keyAt(), "a database key is not a valid revision");
     }
     revision = ByteBuffer.wrap(name).getLong();
     if (revision < EtcdRange.FIRST_REVISION || revision > MOST_REVISION) {
@@ -118,7 +118,7 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
     if (found.key().length > Key.MAX_BYTES || found.valueBytes() > Value.MAX_BYTES) {
       tooLarge.put(
           found.key(),
-          "%s (%d bytes) has a value of %d bytes"
+          "%s (key: %d bytes, value: %d bytes)"
               .formatted(text(found.key()), found.key().length, found.valueBytes()));
     }
     place(number.orElseGet(() -> number(found.key())), entry.at());
@@ -157,7 +157,7 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
   private void requireThatAllFit() throws IOException {
     if (!tooLarge.isEmpty()) {
       throw new IOException(
-          "%d keys of that etcd are too large for this store, where a key has at most %d bytes and a value %d: %s. Delete them there or make them smaller, and save another snapshot"
+          "%d keys in the etcd snapshot are too large for this store, which allows %d bytes per key and %d per value: %s. Delete or shrink them in etcd, and save another snapshot"
               .formatted(
                   tooLarge.size(),
                   Key.MAX_BYTES,
@@ -186,7 +186,7 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
   private KeyValue keyValue(BoltEntry entry, byte[] key) throws IOException {
     var found = sys.storage.raft.etcd.api.KeyValue.parseFrom(file.value(entry));
     if (!found.getKey().equals(ByteString.copyFrom(key))) {
-      throw file.damaged(entry.valueAt(), "the key there changed while the file was being read");
+      throw file.damaged(entry.valueAt(), "the key at this position changed while the file was being read");
     }
     return new KeyValue(
         Key.of(key),

@@ -52,7 +52,7 @@ final class StoredAccounts {
     int bytes = accounts.encode().length;
     if (bytes > Accounts.MAX_BYTES) {
       throw new IOException(
-          "the %d users and %d roles of that etcd take %d bytes, but this store allows %d in total: delete some in etcd, and save another snapshot"
+          "the %d users and %d roles in the etcd snapshot take %d bytes, but this store allows %d in total: delete some in etcd, and save another snapshot"
               .formatted(users.size(), roles.size(), bytes, Accounts.MAX_BYTES));
     }
     return accounts;

@@ -66,7 +66,7 @@ public final class Faults implements AutoCloseable {
       all.addAll(fresh);
       if (all.size() > RuleCheck.MAX_RULES) {
         throw new IllegalArgumentException(
-            "there would be %d rules, a node holds at most %d: DELETE /admin/faults/{token} first"
+            "the member would have %d rules, the limit is %d: remove some first with DELETE /admin/faults/{token}"
                 .formatted(all.size(), RuleCheck.MAX_RULES));
       }
       rules = List.copyOf(all);

@@ -61,7 +61,7 @@ final class Answer extends OutputStream implements Exchange.Listener {
       while (!exchange.isReady()) {
         if (gone || !changed.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
           exchange.abandon();
-          throw new IOException("the client does not take its answer");
+          throw new IOException("the client is not reading the response");
         }
       }
     } catch (InterruptedException e) {

@@ -43,7 +43,7 @@ public final class Gateway implements AutoCloseable {
 
   static final Status OVERLOADED =
       Status.RESOURCE_EXHAUSTED.withDescription(
-          "etcdserver: too many requests: those in hand take all memory that they may: retry later");
+          "etcdserver: too many requests: the requests in progress have reached their memory limit: retry later");
 
   private static final Logger log = LoggerFactory.getLogger(Gateway.class);
 
@@ -158,8 +158,8 @@ public final class Gateway implements AutoCloseable {
           } catch (StatusRuntimeException refused) {
             refuse(exchange, refused.getStatus());
           } catch (RuntimeException fault) {
-            log.error("a request by HTTP failed", fault);
-            refuse(exchange, Status.INTERNAL.withDescription("the member failed: see its log"));
+            log.error("an HTTP gateway request failed", fault);
+            refuse(exchange, Status.INTERNAL.withDescription("internal error: see the member's log"));
           }
         });
   }

@@ -121,7 +121,7 @@ final class JsonCall extends ServerCall<Message, Message> implements Exchange.Li
 
   private void failed(Throwable fault) {
     log.error("{} failed", getMethodDescriptor().getFullMethodName(), fault);
-    close(Status.UNKNOWN.withDescription("the member failed: see its log"), new Metadata());
+    close(Status.UNKNOWN.withDescription("internal error: see the member's log"), new Metadata());
   }
 
   @Override

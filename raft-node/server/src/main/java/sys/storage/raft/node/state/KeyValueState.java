@@ -179,7 +179,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     lock.readLock().lock();
     try {
       if (keyspace != captured) {
-        throw new IOException("the state was replaced while a snapshot of it was written");
+        throw new IOException("the state was replaced while its snapshot was being written");
       }
       return read.get();
     } finally {

@@ -91,7 +91,7 @@ public final class NewClusterFounding {
     return new CorruptionException(
         directory.root(),
         0,
-        "a forced recovery was moving it from cluster %s to %s, but it belongs to %s"
+        "a forced recovery was moving this directory from cluster %s to %s, but it belongs to %s"
             .formatted(decision.clusterId(), decision.newClusterId(), owner));
   }
 

@@ -65,7 +65,7 @@ public final class NodeMetrics {
   public NodeMetrics(RaftNode node, KeyValueState state, SafetyMode mode) {
     this.node = node;
     Gauge.builder("raft.unsafe", () -> mode == SafetyMode.SAFE ? 0 : 1)
-        .description("1 when this node was started in an unsafe mode")
+        .description("1 if this member was started in an unsafe mode")
         .tags("mode", mode.text())
         .register(registry);
     // Prometheus' own name for it, which tools look for.
@@ -74,19 +74,19 @@ public final class NodeMetrics {
         .register(registry);
     logWrite =
         Timer.builder("raft.log.write")
-            .description("Time of one write with its fsync")
+            .description("Duration of one log write, including its fsync")
             .serviceLevelObjectives(WRITE_BUCKETS)
             .register(registry);
-    electionsStarted = counter("raft.elections.started", "Elections begun, pre-votes not counted");
-    elected = counter("raft.leader.elections", "Elections that this node won");
-    leaderChanges = counter("raft.leader.changes", "Times that a new leader became known");
-    truncations = counter("raft.log.truncations", "Times that uncommitted entries were cut off");
+    electionsStarted = counter("raft.elections.started", "Elections started, excluding pre-votes");
+    elected = counter("raft.leader.elections", "Elections won by this member");
+    leaderChanges = counter("raft.leader.changes", "Number of leader changes seen");
+    truncations = counter("raft.log.truncations", "Number of times uncommitted entries were truncated");
     snapshotsSent = counter("raft.snapshots.sent", "Snapshot transfers begun");
-    snapshotsInstalled = counter("raft.snapshots.installed", "Snapshots taken over from a leader");
-    refusedMessages = counter("raft.messages.refused", "Messages meant for another member");
+    snapshotsInstalled = counter("raft.snapshots.installed", "Snapshots installed from a leader");
+    refusedMessages = counter("raft.messages.refused", "Received messages that were addressed to another member");
     peerLag =
         MultiGauge.builder("raft.peer.lag")
-            .description("Entries that a peer is behind; on a leader")
+            .description("Number of entries by which a peer lags; reported by the leader")
             .register(registry);
     statusGauges();
     loadGauges(state);
@@ -100,7 +100,7 @@ public final class NodeMetrics {
   /** Exports the progress of the log archive, in seconds since 1970. */
   public void watchArchive(Supplier<Number> archivedUntil) {
     Gauge.builder("raft.archived.until.timestamp.seconds", archivedUntil)
-        .description("The log archive has all writes before this time; 0 if it never read here")
+        .description("The log archive has all writes before this time; 0 if the archiver has never read from this member")
         .register(registry);
   }
 
@@ -122,7 +122,7 @@ public final class NodeMetrics {
     status("raft.joint", "1 while joint", s -> s.configuration().isJoint() ? 1 : 0);
     FunctionCounter.builder(
             "raft.committed.entries", node, n -> member(n, m -> m.status().commitIndex()))
-        .description("Entries committed since the cluster's birth")
+        .description("Entries committed since the cluster was created")
         .register(registry);
   }
 
@@ -136,26 +136,26 @@ public final class NodeMetrics {
   }
 
   private void loadGauges(KeyValueState state) {
-    load("raft.queue.depth", "Events that wait for the core", MemberLoad::mailbox);
+    load("raft.queue.depth", "Events queued for the Raft core", MemberLoad::mailbox);
     load("raft.pending.requests", "Requests without an answer", MemberLoad::pendingRequests);
-    load("raft.queued.writes", "Batches that wait for the disk", MemberLoad::queuedWrites);
+    load("raft.queued.writes", "Batches queued for the disk", MemberLoad::queuedWrites);
     load("raft.queued.applies", "Batches to be executed", MemberLoad::queuedApplies);
     load("raft.log.bytes", "Bytes of the log's segments", MemberLoad::logBytes);
     gauge("raft.revision", "Newest revision of the store", m -> m.state().revision());
     gauge("raft.keys", "Number of keys", _ -> state.size());
     gauge("raft.leases", "Leases that were granted", _ -> state.leases().size());
-    gauge("raft.state.bytes", "Memory of keys and values", m -> m.state().memoryBytes());
-    gauge("raft.full", "1 while no new data is taken", m -> m.full().isPresent() ? 1 : 0);
+    gauge("raft.state.bytes", "Memory used by keys and values", m -> m.state().memoryBytes());
+    gauge("raft.full", "1 while the member rejects new data", m -> m.full().isPresent() ? 1 : 0);
     room("volume", RaftMember::volumeRoom);
     room("memory", RaftMember::memoryRoom);
     total("raft.proposals", "Commands taken from clients", m -> m.counts().proposals());
-    total("raft.reads", "Linearizable reads taken from clients", m -> m.counts().reads());
+    total("raft.reads", "Linearizable reads received from clients", m -> m.counts().reads());
   }
 
   private void room(String resource, ToDoubleFunction<RaftMember> bytes) {
     Gauge.builder(
             "raft.room.bytes", node, n -> n.member().map(bytes::applyAsDouble).orElse(Double.NaN))
-        .description("New data that there is still room for")
+        .description("Remaining capacity for new data")
         .tag("resource", resource)
         .register(registry);
   }
@@ -175,22 +175,22 @@ public final class NodeMetrics {
     passed(
         transport,
         "raft.peer.received.messages",
-        "Messages taken from other members",
+        "Messages received from other members",
         TransportCounters::receivedMessages);
     passed(
         transport,
         "raft.peer.received.bytes",
-        "Bytes taken from other members",
+        "Bytes received from other members",
         TransportCounters::receivedBytes);
     passed(
         transport,
         "raft.peer.dropped.messages",
-        "Messages never sent, as the peer could not be reached",
+        "Messages dropped because the peer was unreachable",
         TransportCounters::droppedMessages);
     passed(
         transport,
         "raft.peer.malformed.frames",
-        "Frames that hold no message",
+        "Received frames that contain no valid message",
         TransportCounters::malformedFrames);
     passed(
         transport,
@@ -216,14 +216,14 @@ public final class NodeMetrics {
    */
   public void watchCertificate(Supplier<Number> seconds) {
     Gauge.builder("raft.tls.certificate.not.after.seconds", seconds)
-        .description("When the certificate that this node shows runs out, in seconds since 1970")
+        .description("Expiry time of this member's certificate, in seconds since the Unix epoch")
         .register(registry);
   }
 
   /** Counts what must never be. */
   public void watch(Violations violations) {
     FunctionCounter.builder("raft.violations", violations, Violations::count)
-        .description("Things seen that must never be: see /admin/status")
+        .description("Safety violations detected: see /admin/status")
         .register(registry);
   }
 
@@ -278,7 +278,7 @@ public final class NodeMetrics {
         .computeIfAbsent(
             method + outcome,
             _ ->
-                RequestMetrics.timer("raft.http.requests", "Requests of the client port")
+                RequestMetrics.timer("raft.http.requests", "Requests on the client port")
                     .tags("method", method, "outcome", outcome)
                     .register(registry))
         .record(nanos, TimeUnit.NANOSECONDS);

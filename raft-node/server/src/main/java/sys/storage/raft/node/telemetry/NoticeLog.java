@@ -64,17 +64,17 @@ public final class NoticeLog {
           "configuration %d is committed: %s"
               .formatted(committed.index(), describe(committed.configuration()));
       case Notice.LogTruncated truncated ->
-          "uncommitted entries %d to %d cut off"
+          "uncommitted entries %d to %d truncated"
               .formatted(truncated.fromIndex(), truncated.lastIndexBefore());
       case Notice.SnapshotSendStarted started ->
           "sending the snapshot at index %d to %s"
               .formatted(started.snapshotIndex(), started.peer().name());
       case Notice.SnapshotInstalled installed ->
-          "snapshot at index %d taken over".formatted(installed.snapshotIndex());
+          "snapshot at index %d installed".formatted(installed.snapshotIndex());
       case Notice.MessageRefused refused -> "message refused: " + refused.reason();
       case Notice.Violation violation -> violation.text();
       case Notice.Retired retired ->
-          "removed from the cluster by configuration %d: this member is silent from now on"
+          "removed from the cluster by configuration %d: this member no longer sends messages"
               .formatted(retired.configurationIndex());
     };
   }

@@ -41,7 +41,7 @@ public final class StreamMetrics {
         answers.put(
             status,
             Counter.builder("raft.stream.requests")
-                .description("Requests of streams that were answered")
+                .description("Stream requests answered")
                 .tags("method", text(method), "code", text(status))
                 .register(registry));
       }

@@ -33,8 +33,7 @@ public final class UnsafeWarning implements AutoCloseable {
     try {
       do {
         log.warn(
-            "UNSAFE: this node runs with safetyMode {}: {}. Acknowledged writes can be lost; never"
-                + " keep data in it that matters",
+            "UNSAFE: this member runs with safetyMode {}: {}. Acknowledged writes can be lost; never store important data in it",
             mode.text(),
             dropped(mode));
       } while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
@@ -45,10 +44,10 @@ public final class UnsafeWarning implements AutoCloseable {
 
   private static String dropped(SafetyMode mode) {
     return switch (mode) {
-      case SAFE -> "no rule is left out";
-      case UNSAFE_EARLY_VOTE -> "its voters are a list outside the log, and empty nodes vote";
-      case UNSAFE_NO_JOINT -> "voters change at once, without a joint configuration";
-      case UNSAFE_IDENTITY_REUSE -> "an empty disk is taken for the member that lost its own";
+      case SAFE -> "all safety rules apply";
+      case UNSAFE_EARLY_VOTE -> "the voter list is kept outside the log, and members with an empty log vote";
+      case UNSAFE_NO_JOINT -> "voters change in one step, without a joint configuration";
+      case UNSAFE_IDENTITY_REUSE -> "a member that lost its disk keeps its identity with an empty disk";
     };
   }
 

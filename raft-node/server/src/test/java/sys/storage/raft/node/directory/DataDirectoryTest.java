@@ -248,7 +248,7 @@ final class DataDirectoryTest {
       assertThat(first.root()).isEqualTo(parent);
       assertThatThrownBy(() -> DataDirectory.open(parent, "demo-0"))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("is locked by this process");
+          .hasMessageContaining("is already locked by this process");
     }
   }
 
@@ -267,7 +267,7 @@ final class DataDirectoryTest {
       assertThat(holder.getInputStream().read()).isEqualTo('!');
       assertThatThrownBy(() -> DataDirectory.open(parent, "demo-0"))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("is locked by another process: stop that node first");
+          .hasMessageContaining("is locked by another process: stop that member first");
     } finally {
       holder.destroyForcibly();
       holder.waitFor();

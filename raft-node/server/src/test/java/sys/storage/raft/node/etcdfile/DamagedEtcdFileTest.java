@@ -108,7 +108,7 @@ class DamagedEtcdFileTest {
     // The second page below is the first once more.
     pages = pages();
     pages.putLong(branch + 2 * HEADER_BYTES + 8, pages.getLong(branch + HEADER_BYTES + 8));
-    refusal(bytes(pages)).hasMessageContaining("not greater than the one before");
+    refusal(bytes(pages)).hasMessageContaining("not greater than the previous key");
   }
 
   @Test
@@ -125,7 +125,7 @@ class DamagedEtcdFileTest {
 
     pages = pages();
     pages.putShort(branch + 8, (short) 7);
-    refusal(bytes(pages)).hasMessageContaining("unknown kind 7");
+    refusal(bytes(pages)).hasMessageContaining("unknown type 7");
   }
 
   @Test

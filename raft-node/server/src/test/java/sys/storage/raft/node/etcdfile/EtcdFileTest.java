@@ -87,9 +87,9 @@ class EtcdFileTest {
   void keysAndValuesThatAreTooLargeAreNamed() throws IOException {
     Path large = Recorded.large(directory);
     assertThatThrownBy(() -> EtcdFile.open(large, Progress.UNSEEN))
-        .hasMessageContaining("2 keys of that etcd are too large")
-        .hasMessageContaining("too/large (9 bytes) has a value of 1700000 bytes")
-        .hasMessageContaining("kkkk… (5000 bytes)")
+        .hasMessageContaining("2 keys in the etcd snapshot are too large")
+        .hasMessageContaining("too/large (key: 9 bytes, value: 1700000 bytes)")
+        .hasMessageContaining("kkkk… (key: 5000 bytes,")
         .hasMessageContaining("save another snapshot")
         .hasMessageNotContainingAny("was/large", "gone/large");
   }

@@ -83,7 +83,7 @@ class SessionsTest {
       assertThatThrownBy(() -> raise(driver, 9))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining(
-              "feature level 9, this node knows levels up to %d"
+              "feature level 9, but this member supports only levels up to %d"
                   .formatted(KeyValueState.HIGHEST_FEATURE_LEVEL));
     }
   }

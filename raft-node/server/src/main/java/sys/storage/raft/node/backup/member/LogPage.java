@@ -65,7 +65,7 @@ public record LogPage(
       return new LogPage(clusterId, complete, confirmed, lastCreated, entries);
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw new IOException(
-          "the answer of %d bytes holds no log entries".formatted(encoded.length), e);
+          "the response of %d bytes contains no log entries".formatted(encoded.length), e);
     }
   }
 }

@@ -98,7 +98,7 @@ final class Session {
       long sequence = in.readLong();
       int length = in.readInt();
       if (length < 0) {
-        throw new IOException("a reply has the length " + length);
+        throw new IOException("a stored reply has the invalid length " + length);
       }
       byte[] reply = new byte[length];
       in.readFully(reply);

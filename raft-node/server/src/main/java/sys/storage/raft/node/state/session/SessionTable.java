@@ -96,7 +96,7 @@ public final class SessionTable {
   }
 
   private String unknown(int wanted) {
-    return "the cluster has feature level %d, this node knows levels up to %d: start it with the release that the other members run"
+    return "the cluster has feature level %d, but this member supports only levels up to %d: start it with the release that the other members run"
         .formatted(wanted, levels.size());
   }
 

@@ -112,7 +112,7 @@ class SessionTableTest {
     assertThatThrownBy(() -> table.readFrom(new DataInputStream(new ByteArrayInputStream(bytes))))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "the cluster has feature level 9, this node knows levels up to 1: start it with the"
+            "the cluster has feature level 9, but this member supports only levels up to 1: start it with the"
                 + " release that the other members run");
   }
 
@@ -162,11 +162,11 @@ class SessionTableTest {
     assertThat(restored.level()).isEqualTo(2);
     assertThatThrownBy(() -> restored.raise(3))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("feature level 3, this node knows levels up to 2");
+        .hasMessageContaining("feature level 3, but this member supports only levels up to 2");
     assertThatThrownBy(
             () -> table.readFrom(new DataInputStream(new ByteArrayInputStream(bytes(raised)))))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("feature level 2, this node knows levels up to 1");
+        .hasMessageContaining("feature level 2, but this member supports only levels up to 1");
   }
 
   private static SessionTable raised(Retention retention) {
