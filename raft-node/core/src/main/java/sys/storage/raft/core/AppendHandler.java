@@ -76,7 +76,7 @@ final class AppendHandler {
       log.safeguard()
           .conflict(
               index,
-              "index %d is committed here with term %d, leader %s of term %d has term %d"
+              "index %d is committed on this member with term %d, but leader %s of term %d has an entry of term %d there"
                   .formatted(index, own, envelope.from(), envelope.term(), term));
     }
   }

@@ -41,7 +41,8 @@ final class Applying {
   void applied(long index) {
     if (index > handedOut) {
       throw new InvariantViolation(
-          "%d is said to be applied, but only %d was handed out".formatted(index, handedOut));
+          "entry %d was reported as applied, but only entries up to %d were handed out"
+              .formatted(index, handedOut));
     }
     applied = Math.max(applied, index);
     while (!outstanding.isEmpty() && outstanding.getFirst().lastIndex <= index) {

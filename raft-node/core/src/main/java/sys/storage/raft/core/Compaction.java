@@ -31,7 +31,7 @@ final class Compaction {
     if (snapshot.index() > applying.handedOut()
         || !node.log.matches(snapshot.index(), snapshot.term())) {
       safeguard.snapshotOutsideLog(
-          "snapshot %d@%d does not fit the log, handed out up to %d and with term %d there"
+          "snapshot %d@%d does not match the log: entries up to %d were handed out, and the log has term %d at the snapshot's index"
               .formatted(
                   snapshot.index(),
                   snapshot.term(),

@@ -90,7 +90,8 @@ final class Durability {
   List<Message> confirm(long number) {
     if (number > issued) {
       throw new InvariantViolation(
-          "batch %d is said to be durable, but only %d were handed out".formatted(number, issued));
+          "batch %d was reported as durable, but only %d batches were handed out"
+              .formatted(number, issued));
     }
     List<Message> released = List.of();
     while (!open.isEmpty() && open.getFirst().number <= number) {

@@ -35,7 +35,9 @@ final class Inbox {
     } else if (!envelope.to().equals(node.self)) {
       refuse("meant for " + envelope.to() + ", this is " + node.self, message);
     } else if (envelope.from().equals(node.self)) {
-      refuse("another has the identity of this node: its directory was copied", message);
+      refuse(
+          "another process has the identity of this member: its data directory was copied",
+          message);
     } else if (message instanceof Message.Removed removed) {
       onRemoved(removed);
     } else if (roles.current().role() != Role.RETIRED && isOfThisTerm(message)) {

@@ -151,7 +151,7 @@ final class Leader implements RoleState {
     Optional<MemberId> target = request.target().or(replication::mostCaughtUpVoter);
     if (target.isEmpty()) {
       node.turn.refuse(
-          requestId, new Refusal.NotYet("no other voter is reachable: nobody could take over"));
+          requestId, new Refusal.NotYet("no other voter is reachable to take over leadership"));
     } else if (target.get().equals(node.self)) {
       node.turn.reply(new Reply.TransferDone(requestId, node.self));
     } else if (!node.configuration().voters().contains(target.get())) {

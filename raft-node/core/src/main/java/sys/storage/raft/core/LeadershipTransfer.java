@@ -59,7 +59,7 @@ final class LeadershipTransfer {
           new Reply.Refused(
               pending.get().requestId,
               new Refusal.NotYet(
-                  "%s did not take over within %d ms: this node still leads"
+                  "%s did not take over within %d ms: this member is still the leader"
                       .formatted(
                           target.get().name(), node.options.electionTimeoutNanos() / 1_000_000))));
     }
@@ -83,7 +83,7 @@ final class LeadershipTransfer {
     if (node.leader().filter(node.self::equals).isPresent()) {
       finish(
           new Reply.Refused(
-              requestId, new Refusal.NotYet("this node was elected again: retry the transfer")));
+              requestId, new Refusal.NotYet("this member was elected again: retry the transfer")));
     } else if (node.leader().isPresent()) {
       finish(new Reply.TransferDone(requestId, node.leader().get()));
     } else if (node.now() >= pending.get().deadlineNanos) {

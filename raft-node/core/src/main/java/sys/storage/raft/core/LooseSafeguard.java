@@ -26,7 +26,7 @@ final class LooseSafeguard implements Safeguard {
     return node.log.isImposed()
         ? Optional.of(
             new Refusal.Illegal(
-                "the voters here are a static list, which the log cannot change: impose another"))
+                "this member's voters are a static list, which the log cannot change: impose another list instead"))
         : objection(change, node.options.safetyMode());
   }
 
@@ -36,7 +36,7 @@ final class LooseSafeguard implements Safeguard {
     return unknown
         ? Optional.of(
             new Refusal.Illegal(
-                "a configuration without a joint one before it is for %s, this node's mode is %s"
+                "changing the voters without a joint configuration requires safety mode %s, but this member runs in mode %s"
                     .formatted(SafetyMode.UNSAFE_NO_JOINT.text(), mode.text())))
         : Optional.empty();
   }
@@ -76,7 +76,7 @@ final class LooseSafeguard implements Safeguard {
   @Override
   public long commitBeyondLog(long index) {
     report(
-        "lost log: %d is committed, but the log here ends at %d"
+        "lost log: entry %d is committed, but this member's log ends at %d"
             .formatted(index, node.log.lastIndex()));
     return node.log.lastIndex();
   }
@@ -96,7 +96,7 @@ final class LooseSafeguard implements Safeguard {
     }
     if (node.log.termAt(snapshot.index()) != RaftLog.UNKNOWN_TERM) {
       throw new InvariantViolation(
-          "the leader's snapshot at %d has another term than the entry committed here: replace this"
+          "the leader's snapshot at %d and the entry committed here have different terms: replace this"
                   .formatted(snapshot.index())
               + " member");
     }

@@ -117,7 +117,7 @@ final class MembershipAdmission {
     if (removals.isConfirmed(member) && !safeguard.mayReturn()) {
       return denied(
           new Refusal.Illegal(
-              "%s was removed and has written that down: it can only come back with a new disk"
+              "%s was removed and has recorded its removal: it can rejoin only with a new disk"
                   .formatted(member)));
     }
     return admitted(
@@ -128,7 +128,8 @@ final class MembershipAdmission {
     if (!current.learners().contains(member)) {
       return denied(
           new Refusal.Illegal(
-              "%s is a voter: leave it out with enter-joint".formatted(member.name())));
+              "%s is a voter: to remove it, omit it from the voters of enter-joint"
+                  .formatted(member.name())));
     }
     return admitted(
         ConfigurationAlgebra.simple(current, List.of(new ConfigurationChange.Remove(member))));
@@ -157,9 +158,9 @@ final class MembershipAdmission {
     if (decision instanceof Decision.Admitted && !isMajorityAlive(voters)) {
       return denied(
           new Refusal.NotYet(
-              "most of the voters to be do not answer: without a majority of %s nothing could be"
+              "too few of the new voters are reachable: without a majority of %s nothing could be"
                       .formatted(voters.stream().map(MemberId::name).toList())
-                  + " committed; bring them back, or keep others"));
+                  + " committed; bring them back, or choose other voters"));
     }
     return decision;
   }
@@ -193,7 +194,7 @@ final class MembershipAdmission {
       return Optional.empty();
     }
     return Optional.of(
-        "%s is durable up to %d of %d, the limit is %d behind, and it must be reachable: catch up"
+        "%s has stored entries up to %d of %d; it must be at most %d entries behind and reachable: let it catch up"
             .formatted(
                 member,
                 peer.map(known -> known.progress.match()).orElse(0L),

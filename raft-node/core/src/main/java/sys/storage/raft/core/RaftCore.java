@@ -129,7 +129,7 @@ public final class RaftCore {
       node.turn.refuse(
           request.requestId(),
           new Refusal.Illegal(
-              "a list of peers is for %s, this node's mode is %s"
+              "a static peer list requires safety mode %s, but this member runs in mode %s"
                   .formatted(
                       SafetyMode.UNSAFE_EARLY_VOTE.text(), node.options.safetyMode().text())));
     } else if (peers.operatorEpoch() < node.operatorEpoch()) {

@@ -16,8 +16,8 @@ public sealed interface Refusal {
     @Override
     public String text() {
       return leader
-          .map(member -> "this node is not the leader; the leader is " + member.name())
-          .orElse("this node is not the leader, and it knows of none");
+          .map(member -> "this member is not the leader; the leader is " + member.name())
+          .orElse("this member is not the leader and does not know of one");
     }
   }
 
@@ -35,7 +35,7 @@ public sealed interface Refusal {
   record Overloaded(long waitingBytes, long limitBytes) implements Refusal {
     @Override
     public String text() {
-      return "%d bytes wait for a majority and for the leader's disk, the limit is %d: retry later"
+      return "%d bytes are waiting for a majority and for the leader's disk, the limit is %d: retry later"
           .formatted(waitingBytes, limitBytes);
     }
   }
@@ -52,7 +52,7 @@ public sealed interface Refusal {
       implements Refusal {
     @Override
     public String text() {
-      return "expectedConfigurationIndex is %d, but the configuration in force has index %d"
+      return "expectedConfigurationIndex is %d, but the current configuration has index %d"
           .formatted(expectedIndex, actualIndex);
     }
   }
@@ -60,7 +60,7 @@ public sealed interface Refusal {
   record StaleOperator(long epoch, long currentEpoch) implements Refusal {
     @Override
     public String text() {
-      return "operator epoch %d is older than %d, which acts now".formatted(epoch, currentEpoch);
+      return "operator epoch %d is older than the current epoch %d".formatted(epoch, currentEpoch);
     }
   }
 

@@ -85,7 +85,7 @@ final class Replication {
   private void accepted(Peer peer, long match) {
     if (match > node.log.lastIndex()) {
       throw new InvariantViolation(
-          "%s holds %d, beyond the last entry %d of its leader"
+          "%s reports entry %d, but its leader's log ends at %d"
               .formatted(peer.member, match, node.log.lastIndex()));
     }
     if (peer.progress.state() == Progress.State.SNAPSHOT

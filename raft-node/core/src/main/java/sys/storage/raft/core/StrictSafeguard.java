@@ -47,7 +47,7 @@ final class StrictSafeguard implements Safeguard {
   @Override
   public long commitBeyondLog(long index) {
     throw new InvariantViolation(
-        "%d is committed, but the log ends at %d: the disk lost entries that it had confirmed"
+        "entry %d is committed, but the log ends at %d: the disk lost entries that it had confirmed"
             .formatted(index, node.log.lastIndex()));
   }
 

@@ -38,9 +38,9 @@ class BrokenPromiseTest {
     Effects truncated = core.receive(core.append(C, 2, 2, 1, 2, command(3, 2), command(4, 2)));
     assertThat(violations(truncated))
         .containsExactly(
-            "conflicting commit: index 3 is committed here with term 1, leader "
+            "conflicting commit: index 3 is committed on this member with term 1, but leader "
                 + C
-                + " of term 2 has term 2",
+                + " of term 2 has an entry of term 2 there",
             "truncation below commit: entries 3 to 3 were committed here and are cut off");
     Effects acknowledged = core.sync();
     assertThat(sent(acknowledged, Message.AppendResponse.class))
@@ -107,7 +107,7 @@ class BrokenPromiseTest {
     CoreDriver core = executed(SafetyMode.SAFE);
     assertThatThrownBy(() -> core.receive(core.append(C, 2, 2, 1, 2, command(3, 2))))
         .isInstanceOf(InvariantViolation.class)
-        .hasMessageContaining("index 3 is committed here");
+        .hasMessageContaining("index 3 is committed on this member");
   }
 
   @ParameterizedTest

@@ -186,7 +186,7 @@ class CommitTest {
     core.receive(core.append(B, 1, 1, 1, 2, command(2, 1)));
     assertThatThrownBy(() -> core.receive(core.append(C, 2, 1, 1, 1, command(2, 2))))
         .isInstanceOf(InvariantViolation.class)
-        .hasMessageContaining("index 2 is committed here with term 1");
+        .hasMessageContaining("index 2 is committed on this member with term 1");
   }
 
   @Test

@@ -43,7 +43,7 @@ class IdentityReuseTest {
     CoreDriver core = CoreDriver.blank(options(SafetyMode.UNSAFE_IDENTITY_REUSE));
     Effects told = core.receive(new Message.Heartbeat(core.from(B, 3), 7, 0));
     assertThat(violations(told))
-        .containsExactly("lost log: 7 is committed, but the log here ends at 0");
+        .containsExactly("lost log: entry 7 is committed, but this member's log ends at 0");
     assertThat(core.status().commitIndex()).isZero();
   }
 

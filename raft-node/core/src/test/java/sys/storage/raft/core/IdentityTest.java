@@ -50,7 +50,8 @@ class IdentityTest {
 
   @Test
   void aMessageOfAnotherWithTheSameIdentityIsRefused() {
-    assertRefused(new Envelope(CLUSTER, A, A, 5), "another has the identity of this node");
+    assertRefused(
+        new Envelope(CLUSTER, A, A, 5), "another process has the identity of this member");
   }
 
   @Test

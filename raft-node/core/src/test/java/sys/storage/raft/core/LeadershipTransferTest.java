@@ -58,7 +58,8 @@ class LeadershipTransferTest {
             Reply.Refused.class,
             refused ->
                 assertThat(refused.refusal().text())
-                    .isEqualTo("c did not take over within 300 ms: this node still leads"));
+                    .isEqualTo(
+                        "c did not take over within 300 ms: this member is still the leader"));
     assertThat(core.propose(1).replies()).hasOnlyElementsOfType(Reply.Proposed.class);
   }
 

@@ -152,7 +152,9 @@ class MembershipTest {
   @Test
   void aVoterIsNotRemovedAsALearnerAndTheLastVoterNotAtAll() {
     assertThat(refusal(change(new MembershipChange.RemoveLearner(C))))
-        .isEqualTo(new Refusal.Illegal("c is a voter: leave it out with enter-joint"));
+        .isEqualTo(
+            new Refusal.Illegal(
+                "c is a voter: to remove it, omit it from the voters of enter-joint"));
     assertThat(refusal(change(enterJoint())))
         .isEqualTo(new Refusal.Illegal("the change would leave no voter"));
   }
@@ -288,7 +290,7 @@ class MembershipTest {
   void aMajorityOfTheVotersToBeHasToAnswer() {
     // B has, C never did: A and B are well, and B and C could commit nothing.
     assertThat(refusal(change(enterJoint(B, C))).text())
-        .startsWith("most of the voters to be do not answer: without a majority of [b, c]");
+        .startsWith("too few of the new voters are reachable: without a majority of [b, c]");
     assertThat(core.status().configuration().isJoint()).isFalse();
     acknowledgeAll(C);
     assertThat(change(enterJoint(B, C)).replies()).isEmpty();

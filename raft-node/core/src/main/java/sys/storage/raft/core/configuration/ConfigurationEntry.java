@@ -57,7 +57,7 @@ public record ConfigurationEntry(Configuration configuration, long operatorEpoch
       byte version = buffer.get();
       if (version != VERSION) {
         throw new IllegalArgumentException(
-            "configuration entry has version %d, this node reads version %d"
+            "configuration entry has version %d, but this member supports version %d"
                 .formatted(version, VERSION));
       }
       long operatorEpoch = buffer.getLong();
@@ -71,7 +71,7 @@ public record ConfigurationEntry(Configuration configuration, long operatorEpoch
       return new ConfigurationEntry(configuration, operatorEpoch);
     } catch (BufferUnderflowException cutShort) {
       throw new IllegalArgumentException(
-          "configuration entry of %d bytes is cut short".formatted(payload.remaining()), cutShort);
+          "configuration entry of %d bytes is truncated".formatted(payload.remaining()), cutShort);
     }
   }
 

@@ -47,7 +47,7 @@ public final class RaftLog {
       long maxMemoryBytes) {
     if (firstIndex < 1 || firstIndex > snapshot.index() + 1 || lastIndex < snapshot.index()) {
       throw new IllegalArgumentException(
-          "log %d..%d does not join the snapshot at %d"
+          "log %d..%d is not contiguous with the snapshot at %d"
               .formatted(firstIndex, lastIndex, snapshot.index()));
     }
     this.reader = reader;

@@ -66,7 +66,7 @@ final class TermRuns {
     int run = found >= 0 ? found : -found - 2;
     if (run < 0) {
       throw new IllegalArgumentException(
-          "index " + index + " lies before the terms that are known");
+          "index " + index + " is before the first index with a known term");
     }
     return run;
   }

@@ -36,7 +36,7 @@ class ConfigurationEntryTest {
       ByteBuffer cut = ByteBuffer.wrap(Arrays.copyOf(bytes, length));
       assertThatThrownBy(() -> ConfigurationEntry.decode(cut))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("cut short");
+          .hasMessageContaining("is truncated");
     }
   }
 
@@ -49,6 +49,6 @@ class ConfigurationEntryTest {
         .hasMessage("configuration entry has 1 bytes too many");
     bytes[0] = 9;
     assertThatThrownBy(() -> ConfigurationEntry.decode(ByteBuffer.wrap(bytes)))
-        .hasMessage("configuration entry has version 9, this node reads version 1");
+        .hasMessage("configuration entry has version 9, but this member supports version 1");
   }
 }

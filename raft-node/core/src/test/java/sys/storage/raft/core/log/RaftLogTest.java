@@ -177,8 +177,10 @@ class RaftLogTest {
   void aLogThatDoesNotFitItsSnapshotIsRefused() {
     append(1);
     append(1);
-    assertThatThrownBy(() -> open(snapshot(5, 1), 1, 2)).hasMessageContaining("does not join");
-    assertThatThrownBy(() -> open(snapshot(5, 1), 7, 9)).hasMessageContaining("does not join");
+    assertThatThrownBy(() -> open(snapshot(5, 1), 1, 2))
+        .hasMessageContaining("is not contiguous with");
+    assertThatThrownBy(() -> open(snapshot(5, 1), 7, 9))
+        .hasMessageContaining("is not contiguous with");
     assertThatThrownBy(() -> open(snapshot(2, 9), 1, 2))
         .hasMessage("the log has term 1 at index 2, the snapshot has term 9");
   }
