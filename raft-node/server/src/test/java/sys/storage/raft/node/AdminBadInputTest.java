@@ -193,7 +193,8 @@ class AdminBadInputTest {
             .refused(400, "bad-request", "'newClusterId'", "'x'", "UUID"),
         post("force-new-cluster", body -> body.put("newClusterId", TestCluster.ID.toString()))
             .refused(400, "bad-request", "newClusterId equals clusterId"),
-        post("force-new-cluster", _ -> {}).refused(409, "not-yet", "is the leader: there is no need"),
+        post("force-new-cluster", _ -> {})
+            .refused(409, "not-yet", "is the leader: there is no need"),
         raw("unsafe/peers", "{}").refused(403, "forbidden", "unsafe/peers"),
         raw("unsafe/configuration", "{}").refused(403, "forbidden", "unsafe/configuration"),
         raw("faults", "{}")

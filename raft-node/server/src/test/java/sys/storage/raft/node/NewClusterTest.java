@@ -136,8 +136,10 @@ class NewClusterTest {
   @Test
   void itIsRefusedWhileThereIsALeader(@TempDir Path directory) throws Exception {
     try (var cluster = TestCluster.of(directory, 3)) {
-      assertThat(problem(force(cluster.leader(), ID, NEW))).contains("not-yet", "is the leader: there is no need");
-      assertThat(problem(force(cluster.follower(), ID, NEW))).contains("not-yet", "is the leader: there is no need");
+      assertThat(problem(force(cluster.leader(), ID, NEW)))
+          .contains("not-yet", "is the leader: there is no need");
+      assertThat(problem(force(cluster.follower(), ID, NEW)))
+          .contains("not-yet", "is the leader: there is no need");
       assertThat(status(cluster.leader()).clusterId()).contains(ID);
     }
   }

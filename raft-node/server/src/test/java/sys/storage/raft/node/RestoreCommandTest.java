@@ -65,13 +65,13 @@ class RestoreCommandTest {
     try (FileChannel channel = FileChannel.open(file, CREATE, WRITE)) {
       var unused = channel.write(new ByteBuffer[] {pages, ByteBuffer.wrap(hash.digest())});
     }
-    assertThat(refusal(file)).contains(file + " holds no snapshot: ");
+    assertThat(refusal(file)).contains(file + " is not a valid snapshot: ");
   }
 
   @Test
   void anotherFileAndADirectoryAreNoSnapshot() throws IOException {
     Path text = Files.writeString(directory.resolve("text"), "text");
-    assertThat(refusal(text)).contains("is no saved snapshot");
+    assertThat(refusal(text)).contains("is not a snapshot file, or is incomplete");
     assertThat(refusal(directory)).contains(directory + " is a directory");
   }
 }

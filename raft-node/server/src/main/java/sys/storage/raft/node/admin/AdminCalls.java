@@ -58,7 +58,8 @@ public final class AdminCalls {
           ProblemException.retryLater(
               Problem.OVERLOADED, "Not accepted", String.valueOf(busy.getMessage()));
       case IOException e -> diskFailed("the snapshot could not be written", e);
-      default -> throw new IllegalStateException("the request failed with an internal error", cause);
+      default ->
+          throw new IllegalStateException("the request failed with an internal error", cause);
     };
   }
 

@@ -85,7 +85,9 @@ final class ForeignFile implements Closeable {
 
   private void read(long at, byte[] target, int offset, int length) throws IOException {
     if (at < 0 || length > size - at) {
-      throw damaged(at, "a read of %d bytes at this position goes beyond the end of the file".formatted(length));
+      throw damaged(
+          at,
+          "a read of %d bytes at this position goes beyond the end of the file".formatted(length));
     }
     if (at >= bufferAt && at + length <= bufferAt + buffer.limit()) {
       buffer.get((int) (at - bufferAt), target, offset, length);

@@ -186,7 +186,8 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
   private KeyValue keyValue(BoltEntry entry, byte[] key) throws IOException {
     var found = sys.storage.raft.etcd.api.KeyValue.parseFrom(file.value(entry));
     if (!found.getKey().equals(ByteString.copyFrom(key))) {
-      throw file.damaged(entry.valueAt(), "the key at this position changed while the file was being read");
+      throw file.damaged(
+          entry.valueAt(), "the key at this position changed while the file was being read");
     }
     return new KeyValue(
         Key.of(key),

@@ -27,7 +27,9 @@ final class RuleCheck {
     checkToken(request.token());
     within("ttlMillis", request.ttlMillis(), MAX_TTL_MILLIS);
     List<FaultRule> rules = request.rules();
-    require(!rules.isEmpty(), "rules is empty: specify at least one, or remove the fault with DELETE /admin/faults/{token}");
+    require(
+        !rules.isEmpty(),
+        "rules is empty: specify at least one, or remove the fault with DELETE /admin/faults/{token}");
     require(
         rules.size() <= MAX_RULES,
         "rules has %d elements, the limit per member is %d".formatted(rules.size(), MAX_RULES));
@@ -39,7 +41,8 @@ final class RuleCheck {
   static void checkToken(String token) {
     require(
         TOKEN.matcher(token).matches(),
-        "token '%s' must consist of 1 to 64 letters, digits, '.', '_' and '-'".formatted(shown(token)));
+        "token '%s' must consist of 1 to 64 letters, digits, '.', '_' and '-'"
+            .formatted(shown(token)));
   }
 
   private static void check(FaultRule rule, String self) {
@@ -47,7 +50,9 @@ final class RuleCheck {
     within("percent", rule.percent(), 100);
     within("millis", rule.millis(), MAX_MILLIS);
     if (kind.takesTime()) {
-      require(rule.millis().isPresent(), "%s requires millis between 1 and %d".formatted(kind, MAX_MILLIS));
+      require(
+          rule.millis().isPresent(),
+          "%s requires millis between 1 and %d".formatted(kind, MAX_MILLIS));
     } else {
       require(rule.millis().isEmpty(), "%s takes no millis: leave it out".formatted(kind));
     }
@@ -61,11 +66,13 @@ final class RuleCheck {
     rule.peer().ifPresent(MemberName::check);
     require(
         rule.peer().isEmpty() || !rule.peer().get().equals(self),
-        "peer '%s' is this member itself: specify another member, or omit peer to affect all".formatted(self));
+        "peer '%s' is this member itself: specify another member, or omit peer to affect all"
+            .formatted(self));
     rule.messages()
         .ifPresent(
             kinds -> {
-              require(!kinds.isEmpty(), "messages is empty: omit it to affect all kinds of message");
+              require(
+                  !kinds.isEmpty(), "messages is empty: omit it to affect all kinds of message");
               require(
                   EnumSet.copyOf(kinds).size() == kinds.size(),
                   "messages %s lists the same kind twice".formatted(kinds));

@@ -159,7 +159,8 @@ public final class Gateway implements AutoCloseable {
             refuse(exchange, refused.getStatus());
           } catch (RuntimeException fault) {
             log.error("an HTTP gateway request failed", fault);
-            refuse(exchange, Status.INTERNAL.withDescription("internal error: see the member's log"));
+            refuse(
+                exchange, Status.INTERNAL.withDescription("internal error: see the member's log"));
           }
         });
   }

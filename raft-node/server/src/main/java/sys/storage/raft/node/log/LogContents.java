@@ -32,7 +32,7 @@ final class LogContents {
     for (Entry entry : change.entries()) {
       if (entry.index() != expected) {
         throw new IllegalArgumentException(
-            "entry %d does not follow: the log (%d..%d) needs %d next"
+            "entry %d is out of sequence: the log (%d..%d) expects %d next"
                 .formatted(entry.index(), firstIndex, lastIndex, expected));
       }
       expected++;

@@ -244,7 +244,7 @@ final class LogRecovery {
       LogContents log = contents.orElseGet(() -> new LogContents(FrameBody.lastIndexBefore(body)));
       if (FrameBody.lastIndexBefore(body) != log.lastIndex()) {
         throw new IllegalArgumentException(
-            "it was written after entry %d, but follows entry %d"
+            "the frame was written after entry %d, but follows entry %d in the log"
                 .formatted(FrameBody.lastIndexBefore(body), log.lastIndex()));
       }
       if (contents.isEmpty() && change.hardState().isEmpty()) {

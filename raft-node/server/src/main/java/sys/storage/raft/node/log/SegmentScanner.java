@@ -32,7 +32,7 @@ final class SegmentScanner {
       windowStart = position;
       windowLength = segment.file().read(window.clear(), position);
       if (windowLength < length) {
-        throw new IOException("%s ended while it was read".formatted(segment.path()));
+        throw new IOException("%s was truncated while it was being read".formatted(segment.path()));
       }
     }
     return window.slice((int) (position - windowStart), length);

@@ -78,7 +78,7 @@ public final class Pending {
           case Reply.Refused(long _, Refusal refusal) ->
               outcome.complete(new Proposal.Refused(refusal));
           case Reply.ReadReady _, Reply.MembershipDone _, Reply.TransferDone _ ->
-              throw new IllegalStateException("a command was answered by " + reply);
+              throw new IllegalStateException("unexpected result of a command: " + reply);
         }
       }
     }

@@ -18,7 +18,7 @@ public sealed interface ReadResult permits ReadResult.Ready, NotNow {
       case Reply.ReadReady(long _, long index) -> new Ready(index);
       case Reply.Refused refused -> NotNow.of(refused.refusal());
       case Reply.Proposed _, Reply.MembershipDone _, Reply.TransferDone _ ->
-          throw new IllegalStateException("a read was answered by " + reply);
+          throw new IllegalStateException("unexpected result of a read: " + reply);
     };
   }
 }

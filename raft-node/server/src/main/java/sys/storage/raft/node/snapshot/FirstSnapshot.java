@@ -44,7 +44,7 @@ public final class FirstSnapshot {
       for (long at = 0; at < bytes; ) {
         byte[] part = in.readNBytes((int) Math.min(COPY_BYTES, bytes - at));
         if (part.length == 0) {
-          throw new IOException(file + " became shorter while it was read");
+          throw new IOException(file + " was truncated while it was being read");
         }
         copy.write(ByteBuffer.wrap(part), at);
         at += part.length;
@@ -59,7 +59,7 @@ public final class FirstSnapshot {
         yield new Adopted(clusterId, metadata);
       }
       case SnapshotFile.Checked.Damaged(String finding) ->
-          throw new IOException("%s holds no snapshot: %s".formatted(file, finding));
+          throw new IOException("%s is not a valid snapshot: %s".formatted(file, finding));
     };
   }
 

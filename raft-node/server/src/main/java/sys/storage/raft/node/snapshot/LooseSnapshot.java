@@ -37,7 +37,7 @@ public final class LooseSnapshot {
     return switch (SnapshotFile.check(disk, file, clusterId)) {
       case SnapshotFile.Checked.Whole _ -> SnapshotFile.open(disk, file, clusterId);
       case SnapshotFile.Checked.Damaged(String finding) ->
-          throw new IOException("%s holds no snapshot: %s".formatted(file, finding));
+          throw new IOException("%s is not a valid snapshot: %s".formatted(file, finding));
     };
   }
 

@@ -77,14 +77,15 @@ public final class SavedSnapshot {
       for (long at = 0; at < covered; ) {
         byte[] part = in.readNBytes((int) Math.min(PART_BYTES, covered - at));
         if (part.length == 0) {
-          throw new IOException(file + " became shorter while it was read");
+          throw new IOException(file + " was truncated while it was being read");
         }
         hash.update(part);
         at += part.length;
         progress.at("checking the file", at, covered);
       }
       if (!MessageDigest.isEqual(hash.digest(), in.readNBytes(HASH_BYTES))) {
-        throw damaged(file, covered, "the checksum there is not that of the bytes before it");
+        throw damaged(
+            file, covered, "the checksum at this position does not match the preceding bytes");
       }
     }
   }
@@ -99,7 +100,7 @@ public final class SavedSnapshot {
     long covered = Files.size(file) - HASH_BYTES;
     if (covered < BLOCK_BYTES || !hasHash(file)) {
       throw new IOException(
-          "%s is no saved snapshot, or not all of one: it has %d bytes. Save one: %s"
+          "%s is not a snapshot file, or is incomplete: it has %d bytes. Save a new snapshot: %s"
               .formatted(file, Files.size(file), SAVE));
     }
     checkHash(file, progress);

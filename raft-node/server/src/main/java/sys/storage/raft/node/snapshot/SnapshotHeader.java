@@ -71,7 +71,7 @@ final class SnapshotHeader {
       var found = new UUID(rest.getLong(), rest.getLong());
       if (!found.equals(clusterId)) {
         throw new IllegalArgumentException(
-            "it is of cluster %s, not of %s".formatted(found, clusterId));
+            "it belongs to cluster %s, not to %s".formatted(found, clusterId));
       }
       long index = rest.getLong();
       long term = rest.getLong();
@@ -87,7 +87,7 @@ final class SnapshotHeader {
           entry.configuration(),
           sizeBytes);
     } catch (BufferUnderflowException cutShort) {
-      throw new IllegalArgumentException("its header is cut short", cutShort);
+      throw new IllegalArgumentException("its header is truncated", cutShort);
     }
   }
 }

@@ -129,7 +129,11 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
           when metadata.index() == files.lastKey() ->
           metadata;
       case SnapshotFile.Checked.Whole(SnapshotMetadata metadata) ->
-          throw new CorruptionException(path, 0, "it is the snapshot at " + metadata.index());
+          throw new CorruptionException(
+              path,
+              0,
+              "its name does not match its contents: it is the snapshot at index "
+                  + metadata.index());
       case SnapshotFile.Checked.Damaged(String finding) ->
           throw new CorruptionException(path, 0, finding);
     };
@@ -232,7 +236,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
       }
       if (incoming.isEmpty() || !incoming.get().expects(chunk.snapshot(), chunk.offset())) {
         abandonIncoming();
-        return Optional.of("the chunk at %d is not the next one".formatted(chunk.offset()));
+        return Optional.of("the chunk at offset %d is out of sequence".formatted(chunk.offset()));
       }
       incoming.get().append(chunk.data());
       if (!chunk.last()) {

@@ -230,7 +230,8 @@ public final class EtcdRange {
               Comparator.comparing(
                   item -> ByteString.copyFrom(item.value().bytes()),
                   ByteString.unsignedLexicographicalComparator());
-          case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown sort order passed validation");
+          case UNRECOGNIZED ->
+              throw new IllegalArgumentException("an unknown sort order passed validation");
         };
     if (request.getSortOrder() == SortOrder.DESCEND) {
       found.sort(Collections.reverseOrder(order));

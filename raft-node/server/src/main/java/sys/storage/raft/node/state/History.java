@@ -50,7 +50,8 @@ final class History implements AutoCloseable {
       rememberPosition(position);
     } else if (change.revision() != newest) {
       throw new IllegalStateException(
-          "a change at revision %d is out of order after revision %d".formatted(change.revision(), newest));
+          "a change at revision %d is out of order after revision %d"
+              .formatted(change.revision(), newest));
     }
     byte[] encoded = change.encode();
     ring.append(encoded, encoded.length);

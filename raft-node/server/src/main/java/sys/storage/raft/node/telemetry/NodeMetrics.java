@@ -80,10 +80,12 @@ public final class NodeMetrics {
     electionsStarted = counter("raft.elections.started", "Elections started, excluding pre-votes");
     elected = counter("raft.leader.elections", "Elections won by this member");
     leaderChanges = counter("raft.leader.changes", "Number of leader changes seen");
-    truncations = counter("raft.log.truncations", "Number of times uncommitted entries were truncated");
+    truncations =
+        counter("raft.log.truncations", "Number of times uncommitted entries were truncated");
     snapshotsSent = counter("raft.snapshots.sent", "Snapshot transfers begun");
     snapshotsInstalled = counter("raft.snapshots.installed", "Snapshots installed from a leader");
-    refusedMessages = counter("raft.messages.refused", "Received messages that were addressed to another member");
+    refusedMessages =
+        counter("raft.messages.refused", "Received messages that were addressed to another member");
     peerLag =
         MultiGauge.builder("raft.peer.lag")
             .description("Number of entries by which a peer lags; reported by the leader")
@@ -100,7 +102,8 @@ public final class NodeMetrics {
   /** Exports the progress of the log archive, in seconds since 1970. */
   public void watchArchive(Supplier<Number> archivedUntil) {
     Gauge.builder("raft.archived.until.timestamp.seconds", archivedUntil)
-        .description("The log archive has all writes before this time; 0 if the archiver has never read from this member")
+        .description(
+            "The log archive has all writes before this time; 0 if the archiver has never read from this member")
         .register(registry);
   }
 

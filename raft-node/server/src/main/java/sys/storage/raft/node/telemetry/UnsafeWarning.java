@@ -45,9 +45,11 @@ public final class UnsafeWarning implements AutoCloseable {
   private static String dropped(SafetyMode mode) {
     return switch (mode) {
       case SAFE -> "all safety rules apply";
-      case UNSAFE_EARLY_VOTE -> "the voter list is kept outside the log, and members with an empty log vote";
+      case UNSAFE_EARLY_VOTE ->
+          "the voter list is kept outside the log, and members with an empty log vote";
       case UNSAFE_NO_JOINT -> "voters change in one step, without a joint configuration";
-      case UNSAFE_IDENTITY_REUSE -> "a member that lost its disk keeps its identity with an empty disk";
+      case UNSAFE_IDENTITY_REUSE ->
+          "a member that lost its disk keeps its identity with an empty disk";
     };
   }
 

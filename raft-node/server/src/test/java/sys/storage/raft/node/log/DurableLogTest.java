@@ -214,7 +214,7 @@ final class DurableLogTest {
     log.write(List.of(append(entries(1, 1, 2, 10))));
     assertThatThrownBy(() -> log.write(List.of(append(entries(4, 1, 1, 10)))))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("entry 4 does not follow");
+        .hasMessageContaining("entry 4 is out of sequence");
     log.write(List.of(append(entries(3, 1, 1, 10))));
     assertThat(log.lastIndex()).isEqualTo(3);
   }

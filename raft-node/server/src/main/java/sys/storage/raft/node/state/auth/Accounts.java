@@ -145,7 +145,8 @@ public record Accounts(
     int length = in.readInt();
     if (length < 0 || length > MAX_BYTES) {
       throw new IOException(
-          "a length of %d in the stored users and roles is outside 0..%d".formatted(length, MAX_BYTES));
+          "a length of %d in the stored users and roles is outside 0..%d"
+              .formatted(length, MAX_BYTES));
     }
     byte[] bytes = new byte[length];
     in.readFully(bytes);
