@@ -95,12 +95,14 @@ final class MemberTrust extends X509ExtendedTrustManager {
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
-    throw new CertificateException("the operator does not verify member certificates on plain sockets, only with an SSLEngine");
+    throw new CertificateException(
+        "the operator does not verify member certificates on plain sockets, only with an SSLEngine");
   }
 
   @Override
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("the certificate cannot be verified without the member's address");
+    throw new CertificateException(
+        "the certificate cannot be verified without the member's address");
   }
 
   @Override
@@ -117,7 +119,8 @@ final class MemberTrust extends X509ExtendedTrustManager {
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("the operator does not accept client connections with these certificates");
+    throw new CertificateException(
+        "the operator does not accept client connections with these certificates");
   }
 
   @Override

@@ -57,7 +57,8 @@ public final class Exchange {
         return answer.get(VERDICT_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (TimeoutException e) {
-      throw new HttpTimeoutException("no complete response within %d ms".formatted(limit.toMillis()));
+      throw new HttpTimeoutException(
+          "no complete response within %d ms".formatted(limit.toMillis()));
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failure) {
         throw failure;

@@ -11,8 +11,7 @@ public record Login(String user, String password) {
    */
   public Login {
     if (user.isEmpty() || user.indexOf(':') >= 0) {
-      throw new IllegalArgumentException(
-          "user name '%s' must not contain a colon".formatted(user));
+      throw new IllegalArgumentException("user name '%s' must not contain a colon".formatted(user));
     }
   }
 

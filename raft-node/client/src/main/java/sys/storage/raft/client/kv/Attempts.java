@@ -256,7 +256,8 @@ final class Attempts {
     try {
       return new Result.Done<>(streamed.value().apply(reply));
     } catch (IllegalArgumentException e) {
-      return new Result.Lost<>("%s sent a response that is not valid for this API: %s".formatted(node, e));
+      return new Result.Lost<>(
+          "%s sent a response that is not valid for this API: %s".formatted(node, e));
     }
   }
 
@@ -340,7 +341,8 @@ final class Attempts {
       return new Outcome.Unknown<>("deadline passed; last: " + reason);
     }
     return new Outcome.Refused<>(
-        problem.orElseGet(() -> noLeader("no member could be reached before the deadline: " + reason)));
+        problem.orElseGet(
+            () -> noLeader("no member could be reached before the deadline: " + reason)));
   }
 
   private static Problem noLeader(String detail) {

@@ -194,7 +194,8 @@ public final class StreamCodec {
   private static byte[] bytes(ByteBuffer in, int length) {
     if (length < 0 || length > in.remaining()) {
       throw new IllegalArgumentException(
-          "a field declares %d bytes, but the frame has only %d left".formatted(length, in.remaining()));
+          "a field declares %d bytes, but the frame has only %d left"
+              .formatted(length, in.remaining()));
     }
     byte[] bytes = new byte[length];
     in.get(bytes);

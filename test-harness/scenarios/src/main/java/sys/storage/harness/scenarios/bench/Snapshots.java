@@ -93,7 +93,8 @@ final class Snapshots {
             .ifPresent(
                 reason -> {
                   throw new StepFailed(
-                      "only %,d of %s could be written: %s".formatted(written, state.text(), reason));
+                      "only %,d of %s could be written: %s"
+                          .formatted(written, state.text(), reason));
                 });
       }
     }

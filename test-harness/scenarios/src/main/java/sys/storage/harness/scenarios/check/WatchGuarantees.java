@@ -78,7 +78,8 @@ public final class WatchGuarantees {
       case Input.Delete(String key) -> Optional.of(new Change(key, Optional.empty()));
       case Input.DeleteIf(String key, String _) -> Optional.of(new Change(key, Optional.empty()));
       case Input.Append append ->
-          throw new IllegalArgumentException(append + " does not determine the resulting value of the key");
+          throw new IllegalArgumentException(
+              append + " does not determine the resulting value of the key");
     };
   }
 

@@ -54,7 +54,8 @@ final class MemberTrust extends X509ExtendedTrustManager {
       known = Optional.of(now);
     }
     if (!CertificateNames.cover(chain[0], cluster.memberHost())) {
-      throw new CertificateException("the certificate is not valid for the members of " + cluster.name());
+      throw new CertificateException(
+          "the certificate is not valid for the members of " + cluster.name());
     }
   }
 

@@ -155,7 +155,8 @@ final class Script {
         return;
       }
     }
-    narrator.say("every kill missed the joint phase: the operator was never killed during a joint change");
+    narrator.say(
+        "every kill missed the joint phase: the operator was never killed during a joint change");
   }
 
   private boolean scaleWithoutOperator(int to) {

@@ -56,8 +56,7 @@ public final class ClusterFormation {
     return switch (answer) {
       case Answer.Ok<T>(T value) -> value;
       case Answer.Refused<T>(Problem problem) ->
-          throw new LaboratoryException(
-              "a member refused a required step: " + problem.detail());
+          throw new LaboratoryException("a member refused a required step: " + problem.detail());
       case Answer.Unreachable<T>(String reason) ->
           throw new LaboratoryException("a member did not respond to a step: " + reason);
     };

@@ -4,13 +4,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import sys.storage.raft.etcd.api.ClusterGrpc;
-import sys.storage.raft.etcd.api.CompactionRequest;
-import sys.storage.raft.etcd.api.LeaseRevokeRequest;
-import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
-import sys.storage.raft.etcd.api.MaintenanceGrpc;
-import sys.storage.raft.etcd.api.MemberListRequest;
-import sys.storage.raft.etcd.api.StatusRequest;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -19,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import sys.storage.raft.etcd.api.ClusterGrpc;
+import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.Compare;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.KVGrpc;
@@ -26,9 +21,14 @@ import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LeaseKeepAliveRequest;
 import sys.storage.raft.etcd.api.LeaseKeepAliveResponse;
+import sys.storage.raft.etcd.api.LeaseRevokeRequest;
+import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
+import sys.storage.raft.etcd.api.MaintenanceGrpc;
+import sys.storage.raft.etcd.api.MemberListRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RequestOp;
+import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchGrpc;
@@ -72,7 +72,8 @@ final class EtcdTraffic {
     var kv = KVGrpc.newBlockingStub(member).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
     var events = new Answers<>(WatchResponse::getEventsCount, ROUNDS);
     StreamObserver<WatchRequest> watch = WatchGrpc.newStub(member).watch(events);
-    long next = kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getHeader().getRevision() + 1;
+    long next =
+        kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getHeader().getRevision() + 1;
     watch.onNext(
         WatchRequest.newBuilder()
             .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(next))

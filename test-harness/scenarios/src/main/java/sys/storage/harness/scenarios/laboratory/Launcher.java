@@ -25,7 +25,8 @@ public final class Launcher {
   public synchronized BackgroundProcess start(
       String name, List<String> command, Map<String, String> environment) {
     if (closed) {
-      throw new LaboratoryException("the laboratory is shutting down: not starting the %s".formatted(name));
+      throw new LaboratoryException(
+          "the laboratory is shutting down: not starting the %s".formatted(name));
     }
     started.add(name);
     return BackgroundProcess.start(home.directory(), name, command, environment);

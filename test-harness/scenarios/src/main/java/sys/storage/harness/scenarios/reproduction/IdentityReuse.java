@@ -77,7 +77,9 @@ final class IdentityReuse implements Schedule {
         script.see(1).incarnation().equals(identity) == unsafe,
         "1 is %s member than before".formatted(unsafe ? "another" : "the same"));
     Schedule.cut(script, CUT, HERE, THERE);
-    script.require(scene.heard(1, 0) == 0, "member 1 received a message from member 0 between its restart and the partition");
+    script.require(
+        scene.heard(1, 0) == 0,
+        "member 1 received a message from member 0 between its restart and the partition");
     return unsafe ? Optional.of(conflict(script, term, index[0])) : control(script, term, index[0]);
   }
 

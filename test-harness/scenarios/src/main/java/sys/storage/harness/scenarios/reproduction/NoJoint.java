@@ -138,8 +138,7 @@ final class NoJoint implements Schedule {
     long first = script.acknowledged(fresh, KEY, "a");
     long second = script.acknowledged(old, KEY, "b");
     script.require(
-        first == second,
-        "the writes are at different indexes, %d and %d".formatted(first, second));
+        first == second, "the writes are at different indexes, %d and %d".formatted(first, second));
     Optional<String> atFresh = script.answered(fresh, KEY);
     Optional<String> atOld = script.answered(old, KEY);
     script.require(

@@ -56,8 +56,7 @@ final class ReportPage {
                           safe.kind(), safe.failure().orElse("No acknowledged write was lost."))));
           html.append(SpaceTime.of(safe));
         });
-    html.append(
-        "<h2>The history that clients saw (client n sends its requests to member n)</h2>");
+    html.append("<h2>The history that clients saw (client n sends its requests to member n)</h2>");
     return html.toString();
   }
 

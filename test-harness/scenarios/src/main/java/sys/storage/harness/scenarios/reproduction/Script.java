@@ -128,7 +128,8 @@ final class Script {
       case Reply.Written(long index, long _) -> index;
       case Reply.Refused(String why) -> throw notAcknowledged(at, key, value, why);
       case Reply.Unknown(String why) -> throw notAcknowledged(at, key, value, why);
-      case Reply.Read read -> throw new IllegalStateException("unexpected result of a write: " + read);
+      case Reply.Read read ->
+          throw new IllegalStateException("unexpected result of a write: " + read);
     };
   }
 

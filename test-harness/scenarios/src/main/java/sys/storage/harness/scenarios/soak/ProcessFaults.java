@@ -94,7 +94,8 @@ final class ProcessFaults {
       for (ProcessHandle process : processes) {
         if (!ProcessEnd.await(process, EFFECT_LIMIT)) {
           throw new FaultFailed(
-              "process %d is still running after %d s".formatted(process.pid(), EFFECT_LIMIT.toSeconds()));
+              "process %d is still running after %d s"
+                  .formatted(process.pid(), EFFECT_LIMIT.toSeconds()));
         }
       }
     } catch (InterruptedException e) {

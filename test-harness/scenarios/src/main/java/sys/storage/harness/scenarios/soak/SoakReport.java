@@ -132,8 +132,7 @@ public final class SoakReport {
                   .formatted(result.ineffective().size()));
     }
     terminal.line(
-        INDENT
-            + "%d scaling steps, %d elections".formatted(result.scalings(), result.elections()));
+        INDENT + "%d scaling steps, %d elections".formatted(result.scalings(), result.elections()));
   }
 
   private void verdict(Judgement judgement, Path history, long megabytes) throws IOException {

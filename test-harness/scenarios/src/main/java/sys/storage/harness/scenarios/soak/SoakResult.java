@@ -59,8 +59,7 @@ public record SoakResult(
               .formatted(answered(), options.leastOperations()));
     }
     if (scalings < LEAST_SCALINGS) {
-      all.add(
-          "%d scaling steps completed, the run needs %d".formatted(scalings, LEAST_SCALINGS));
+      all.add("%d scaling steps completed, the run needs %d".formatted(scalings, LEAST_SCALINGS));
     }
     Set<FaultKind> missing = EnumSet.allOf(FaultKind.class);
     missing.removeAll(faults.keySet());
