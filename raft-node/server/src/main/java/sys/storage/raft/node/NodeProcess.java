@@ -29,15 +29,15 @@ import sys.storage.raft.node.admin.MemberReports;
 import sys.storage.raft.node.admin.StateComparison;
 import sys.storage.raft.node.admin.StatusView;
 import sys.storage.raft.node.api.ApiPort;
-import sys.storage.raft.node.api.Departure;
+import sys.storage.raft.node.api.ShutdownDrain;
 import sys.storage.raft.node.backup.member.ArchiveSource;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.etcd.EtcdPort;
 import sys.storage.raft.node.fault.Faults;
-import sys.storage.raft.node.http.HttpPort;
-import sys.storage.raft.node.http.NodeCalls;
+import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.member.FatalErrors;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.MemberSurroundings;
@@ -52,8 +52,8 @@ import sys.storage.raft.node.telemetry.Telemetry;
 import sys.storage.raft.node.telemetry.UnsafeWarning;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.TlsFilesException;
-import sys.storage.raft.node.transport.Neighbours;
 import sys.storage.raft.node.transport.PeerAddresses;
+import sys.storage.raft.node.transport.PeerLocationCheck;
 import sys.storage.raft.node.transport.PeerTransport;
 
 /** Everything that runs in a node's process, put together. */
@@ -67,7 +67,7 @@ final class NodeProcess implements AutoCloseable {
   private final KeyValueState state;
   private final PeerTransport transport;
   private final Optional<Faults> faults;
-  private final NodeCalls calls;
+  private final NodeHttpClient calls;
   private final StateComparison comparison;
   private final FeatureLevels levels;
   private final UnsafeWarning warning;
@@ -75,7 +75,7 @@ final class NodeProcess implements AutoCloseable {
   private final AdminPort adminPort;
   private final ApiPort apiPort;
   private final Optional<EtcdPort> etcdPort;
-  private final Departure departure;
+  private final ShutdownDrain drain;
 
   private NodeProcess(
       Optional<NodeTls> tls,
@@ -83,7 +83,7 @@ final class NodeProcess implements AutoCloseable {
       KeyValueState state,
       PeerTransport transport,
       Optional<Faults> faults,
-      NodeCalls calls,
+      NodeHttpClient calls,
       StateComparison comparison,
       FeatureLevels levels,
       UnsafeWarning warning,
@@ -91,7 +91,7 @@ final class NodeProcess implements AutoCloseable {
       AdminPort adminPort,
       ApiPort apiPort,
       Optional<EtcdPort> etcdPort,
-      Departure departure) {
+      ShutdownDrain drain) {
     this.tls = tls;
     this.node = node;
     this.state = state;
@@ -105,7 +105,7 @@ final class NodeProcess implements AutoCloseable {
     this.adminPort = adminPort;
     this.apiPort = apiPort;
     this.etcdPort = etcdPort;
-    this.departure = departure;
+    this.drain = drain;
   }
 
   /**
@@ -158,7 +158,7 @@ final class NodeProcess implements AutoCloseable {
         new PeerTransport(
             addresses,
             node.self(),
-            Neighbours.of(node),
+            PeerLocationCheck.of(node),
             options.core().electionTimeoutNanos(),
             tls,
             node::clusterId,
@@ -192,7 +192,7 @@ final class NodeProcess implements AutoCloseable {
             send,
             new Telemetry(metrics, violations, List.of(feed, archive)),
             fatal));
-    var calls = new NodeCalls(tls);
+    var calls = new NodeHttpClient(tls);
     var gate = new AdminGate(settings.adminSecrets());
     var reports = new MemberReports(addresses, calls, gate);
     var comparison =
@@ -203,7 +203,7 @@ final class NodeProcess implements AutoCloseable {
     levels.start();
     var warning = UnsafeWarning.start(options.safetyMode());
     String bind = settings.bindAddress;
-    var departure = new Departure();
+    var drain = new ShutdownDrain();
     var apiPort =
         new ApiPort(
             node,
@@ -214,7 +214,7 @@ final class NodeProcess implements AutoCloseable {
             tls,
             metrics,
             feed,
-            departure,
+            drain,
             settings.readReplica,
             settings.connectionsPerClient,
             bind,
@@ -254,7 +254,7 @@ final class NodeProcess implements AutoCloseable {
             settings.adminPort),
         apiPort,
         openEtcdPort(node, state, addresses, apiPort, tls, metrics, settings),
-        departure);
+        drain);
   }
 
   private static Optional<NodeTls> openTls(NodeSettings settings) throws TlsFilesException {
@@ -336,13 +336,13 @@ final class NodeProcess implements AutoCloseable {
    * answers whoever still comes. Bounded in time.
    */
   void depart() {
-    departure.begin();
+    drain.begin();
     handOver();
     if (node.member().isEmpty()) {
       return; // It had nothing to answer.
     }
     try {
-      departure.awaitQuiet();
+      drain.awaitQuiet();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -47,7 +47,7 @@ class ThreadDeathTest {
     "log-writer, storage.NodeStorage, write",
     "snapshots, member.Snapshots, take",
     "link-2, transport.PeerLink, deliver",
-    "'', api.QuickExchange, answer"
+    "'', api.FastPathExchange, answer"
   })
   void anErrorInAThreadEndsTheProcess(String thread, String type, String method, @TempDir Path root)
       throws Exception {
@@ -60,7 +60,7 @@ class ThreadDeathTest {
     "'', state.KeyValueState, apply",
     "state-comparison, admin.StateComparison, compareAll",
     "api, api.HealthRoutes, problemOfService",
-    "api, api.QuickKvRoute, take"
+    "api, api.FastPathKvRoute, take"
   })
   void anErrorElsewhereEndsTheProcessToo(
       String thread, String type, String method, @TempDir Path root) throws Exception {

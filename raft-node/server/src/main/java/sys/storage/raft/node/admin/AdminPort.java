@@ -1,8 +1,8 @@
 package sys.storage.raft.node.admin;
 
 import java.util.Optional;
-import sys.storage.raft.node.http.HttpPort;
 import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.tls.Callers;
 import sys.storage.raft.node.tls.NodeTls;

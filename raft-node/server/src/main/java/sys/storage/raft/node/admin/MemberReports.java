@@ -9,7 +9,7 @@ import java.util.Map;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.NodeCalls;
+import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** What the admin API of other members says. Any thread; a call blocks for a second at most. */
@@ -20,13 +20,13 @@ public final class MemberReports {
   private static final int UNAUTHORIZED = 401;
 
   private final PeerAddresses addresses;
-  private final NodeCalls calls;
+  private final NodeHttpClient calls;
   private final AdminGate gate;
 
   /**
    * @param gate knows the secrets, which are the same for all members
    */
-  public MemberReports(PeerAddresses addresses, NodeCalls calls, AdminGate gate) {
+  public MemberReports(PeerAddresses addresses, NodeHttpClient calls, AdminGate gate) {
     this.addresses = addresses;
     this.calls = calls;
     this.gate = gate;
@@ -44,7 +44,7 @@ public final class MemberReports {
           secrets.isEmpty()
               ? Map.of()
               : Map.of(AdminSecrets.HEADER, AdminSecrets.SCHEME + " " + secrets.get(next));
-      NodeCalls.Answer answer = calls.get(uri, headers, TIMEOUT);
+      NodeHttpClient.Answer answer = calls.get(uri, headers, TIMEOUT);
       try (InputStream body = answer.body()) {
         if (answer.status() == 200) {
           return Json.read(body.readNBytes(MAX_ANSWER_BYTES), type);

@@ -3,11 +3,11 @@ package sys.storage.raft.node.api;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.HandlerType;
 import java.util.Optional;
-import sys.storage.raft.node.http.HttpPort;
-import sys.storage.raft.node.http.NodeCalls;
-import sys.storage.raft.node.http.Places;
+import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.PortPath;
 import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.MemberFeed;
@@ -37,27 +37,27 @@ public final class ApiPort implements AutoCloseable {
   /**
    * Opens the port; the node may still be starting.
    *
-   * @param tls empty: the node speaks none
-   * @param member what this node does, for {@code GET /status} and for people who look on
-   * @param readReplica whether this member is to answer reads and never to vote
-   * @param connectionsPerClient see {@link Places#divided}
+   * @param tls empty if the node does not use TLS
+   * @param member this node's activity, for {@code GET /status} and the web page
+   * @param readReplica whether this member serves reads and never votes
+   * @param connectionsPerClient see {@link ClientQuota#divided}
    */
   public ApiPort(
       RaftNode node,
       KeyValueState state,
       PeerAddresses addresses,
-      NodeCalls calls,
+      NodeHttpClient calls,
       LeaderLink leader,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
       MemberFeed member,
-      Departure departure,
+      ShutdownDrain drain,
       boolean readReplica,
       int connectionsPerClient,
       String bindAddress,
       int portNumber) {
     store = new Store(node, leader);
-    var storeCalls = new StoreCalls(node, store);
+    var storeCalls = new BlockingStore(node, store);
     var forwarder = new Forwarder(node.self().name(), calls, storeCalls);
     var router = new LeaderRouter(node, state, addresses, forwarder, store, storeCalls);
     watch = new WatchRoute(router);
@@ -65,17 +65,17 @@ public final class ApiPort implements AutoCloseable {
     RequestMetrics.watches(metrics.registry(), "http", watch::open);
     var streams = new StreamMetrics(metrics.registry());
     RequestMemory memory = RequestMemory.ofHeap();
-    var users = new RequestUsers(state, passwords);
+    var users = new RequestAuth(state, passwords);
     port =
         HttpPort.open(
             "api",
             bindAddress,
             portNumber,
             memory,
-            Places.divided("http", HttpPort.clientConnections(), connectionsPerClient)
+            ClientQuota.divided("http", HttpPort.clientConnections(), connectionsPerClient)
                 .showIn(metrics.registry()),
             tls.map(it -> new PortTls(it, Callers.CLIENTS)),
-            Optional.of(new QuickKvRoute(node, state, memory, departure, metrics, store)),
+            Optional.of(new FastPathKvRoute(node, state, memory, drain, metrics, store)),
             config -> {
               users.addTo(config.routes);
               new KvRoutes(router).addTo(config.routes);
@@ -84,8 +84,8 @@ public final class ApiPort implements AutoCloseable {
               new HealthRoutes(
                       node,
                       member,
-                      departure,
-                      readReplica ? Optional.of(new FirstCopy(store)) : Optional.empty())
+                      drain,
+                      readReplica ? Optional.of(new InitialSync(store)) : Optional.empty())
                   .addTo(config.routes);
               watch.addTo(config.routes);
               page.addTo(config.routes);
@@ -103,17 +103,17 @@ public final class ApiPort implements AutoCloseable {
                 nameForMetrics(ctx.method()), ctx.statusCode(), Math.round(millis * 1e6)));
   }
 
-  /** Clients can make up any number of methods. */
+  /** Maps unusual methods to one label, because clients can invent any number of methods. */
   private static String nameForMetrics(HandlerType method) {
     return HandlerType.commonHttp().contains(method) ? method.name() : "other";
   }
 
-  /** The store of this port; for other ports as well. */
+  /** Returns the store, which other ports share. */
   public Store store() {
     return store;
   }
 
-  /** Checks passwords; one at a time on all ports. */
+  /** Returns the password checker. All ports share it, so that only one check runs at a time. */
   public Passwords passwords() {
     return passwords;
   }
@@ -122,7 +122,7 @@ public final class ApiPort implements AutoCloseable {
     return port.port();
   }
 
-  /** Ends the watches, gives the other answers a moment to leave, and closes the port. */
+  /** Ends the watches, waits briefly for other responses to be sent, and closes the port. */
   @Override
   public void close() {
     watch.close();

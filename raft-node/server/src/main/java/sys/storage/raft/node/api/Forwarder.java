@@ -17,16 +17,19 @@ import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
-import sys.storage.raft.node.http.NodeCalls;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestId;
+import sys.storage.raft.node.jetty.NodeHttpClient;
 
-/** Repeats a request at the leader and passes its answer on. */
+/** Forwards an HTTP request to the leader and relays the response. */
 final class Forwarder {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
-  /** Until they are there, a broken connection is told in words; larger answers are of reads. */
+  /**
+   * This much of a response is buffered, so that a broken connection can still be reported as a
+   * proper error. Only reads have larger responses.
+   */
   private static final int FIRST_BYTES = 16 << 10;
 
   private static final List<String> REQUEST_HEADERS =
@@ -40,29 +43,32 @@ final class Forwarder {
   private static final List<String> RESPONSE_HEADERS =
       List.of("Content-Type", "ETag", "Vary", "Retry-After", KvHeaders.INDEX, KvHeaders.REVISION);
 
-  /** Nothing has happened at a node that says so, and another one may know better in a moment. */
+  /**
+   * Problem types that mean that the request had no effect, and that a retry at another node may
+   * soon succeed.
+   */
   private static final Set<String> ASK_AGAIN =
       Set.of(Problem.NO_LEADER, Problem.BLANK_NODE, Problem.REMOVED_NODE);
 
   private static final String UNKNOWN_TO_URIS = "\"<>\\^`{|}[]#";
 
   private final String self;
-  private final NodeCalls calls;
-  private final StoreCalls store;
+  private final NodeHttpClient calls;
+  private final BlockingStore store;
 
   /**
-   * @param self the name by which this node marks what it forwards
+   * @param self the name with which this node marks forwarded requests
    */
-  Forwarder(String self, NodeCalls calls, StoreCalls store) {
+  Forwarder(String self, NodeHttpClient calls, BlockingStore store) {
     this.self = self;
     this.calls = calls;
     this.store = store;
   }
 
   /**
-   * @return false when for certain nothing has happened at that node: it could not be reached, does
-   *     not lead, or has left the cluster
-   * @throws ProblemException when a write may have happened
+   * @return false if the request definitely had no effect: the target was unreachable, is not the
+   *     leader, or has left the cluster
+   * @throws ProblemException if the outcome of a write is unknown
    */
   boolean forward(Context ctx, URI leader, byte[] body, boolean changesState) {
     String query = ctx.queryString() == null ? "" : "?" + ctx.queryString();
@@ -71,11 +77,11 @@ final class Forwarder {
     headers.put(KvHeaders.FORWARDED, self);
     RequestId.known(ctx).ifPresent(id -> headers.put(RequestId.HEADER, id));
     for (String name : REQUEST_HEADERS) {
-      RequestText.listHeader(ctx, name).ifPresent(value -> headers.put(name, value));
+      RequestParser.listHeader(ctx, name).ifPresent(value -> headers.put(name, value));
     }
-    RequestUsers.of(ctx).authorization(ctx).ifPresent(it -> headers.put("Authorization", it));
+    RequestAuth.of(ctx).authorization(ctx).ifPresent(it -> headers.put("Authorization", it));
     try {
-      NodeCalls.Answer answer = calls.send(ctx.method().name(), uri, headers, body, TIMEOUT);
+      NodeHttpClient.Answer answer = calls.send(ctx.method().name(), uri, headers, body, TIMEOUT);
       try (InputStream rest = answer.body()) {
         byte[] first = rest.readNBytes(FIRST_BYTES);
         if (asksElsewhere(answer.status(), first)) {
@@ -96,7 +102,7 @@ final class Forwarder {
     }
   }
 
-  private void awaitExecuted(NodeCalls.Answer answer) {
+  private void awaitExecuted(NodeHttpClient.Answer answer) {
     String index = answer.headers().get(KvHeaders.INDEX);
     if (index != null) {
       store.awaitExecuted(Long.parseLong(index));
@@ -115,7 +121,7 @@ final class Forwarder {
   }
 
   private static boolean passOn(
-      Context ctx, NodeCalls.Answer answer, byte[] first, InputStream rest) {
+      Context ctx, NodeHttpClient.Answer answer, byte[] first, InputStream rest) {
     for (String name : RESPONSE_HEADERS) {
       Optional.ofNullable(answer.headers().get(name)).ifPresent(value -> ctx.header(name, value));
     }
@@ -125,13 +131,14 @@ final class Forwarder {
       out.write(first);
       rest.transferTo(out);
     } catch (IOException e) {
-      // One of both ends is gone. What was sent already must not look like the whole.
+      // The client or the leader disconnected. Abort, so that the partial response does not look
+      // complete.
       ServletContextRequest.getServletContextRequest(ctx.req()).getServletChannel().abort(e);
     }
     return true;
   }
 
-  /** Percent-encodes what the server took from the client but RFC 3986 does not know. */
+  /** Percent-encodes the characters that the server accepted but RFC 3986 does not allow. */
   private static String strict(String pathAndQuery) {
     var encoded = new StringBuilder(pathAndQuery.length());
     for (byte b : pathAndQuery.getBytes(StandardCharsets.UTF_8)) {

@@ -19,32 +19,38 @@ import sys.storage.raft.node.page.MemberFeed;
 /** {@code /health}, {@code /health/live}, {@code /health/ready}, {@code /status}. */
 final class HealthRoutes {
 
-  /** A loop that stood still for so long is stuck: the process is to be restarted. */
+  /**
+   * An event loop that makes no progress for this long is stuck, and the process should be
+   * restarted.
+   */
   private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** A node that starts again is ready when it has caught up but for this. */
+  /** A restarted node is ready once it lags by at most this many entries. */
   private static final long READY_LAG_ENTRIES = 10_000;
 
   private final RaftNode node;
   private final MemberFeed member;
-  private final Departure departure;
-  private final Optional<FirstCopy> copy;
+  private final ShutdownDrain drain;
+  private final Optional<InitialSync> copy;
 
-  /** The status, and the last entries of the log, without their keys: it is for all clients. */
+  /**
+   * The status and the latest log entries. The entries omit their keys, because any client may read
+   * the status.
+   */
   private record StatusAndLog(@JsonUnwrapped NodeStatus status, List<LogLine> log) {}
 
   /**
-   * @param copy of a read replica; empty: this member is to vote
+   * @param copy the initial sync of a read replica; empty for a member that is meant to vote
    */
-  HealthRoutes(RaftNode node, MemberFeed member, Departure departure, Optional<FirstCopy> copy) {
+  HealthRoutes(RaftNode node, MemberFeed member, ShutdownDrain drain, Optional<InitialSync> copy) {
     this.node = node;
     this.member = member;
-    this.departure = departure;
+    this.drain = drain;
     this.copy = copy;
   }
 
   void addTo(RoutesConfig routes) {
-    departure.addTo(routes);
+    drain.addTo(routes);
     routes.get(PortPath.LIVE.path(), ctx -> answer(ctx, problemOfLife()));
     for (PortPath path : List.of(PortPath.READY, PortPath.HEALTH)) {
       routes.get(path.path(), ctx -> answer(ctx, problemOfLife().or(this::problemOfService)));
@@ -63,7 +69,10 @@ final class HealthRoutes {
             .orElse(Map.of("status", "ok")));
   }
 
-  /** A blank or removed node, and one with a copy, lives: restarting it would not help. */
+  /**
+   * Checks liveness. A node that is blank, removed or running on a copied disk counts as live,
+   * because a restart would not help.
+   */
   private Optional<String> problemOfLife() {
     return node.member()
         .map(member -> member.load().loopSilenceNanos())
@@ -74,9 +83,12 @@ final class HealthRoutes {
                     .formatted(TimeUnit.NANOSECONDS.toMillis(silence)));
   }
 
-  /** Ready is who serves reads: a voter or read replica that knows a leader and has caught up. */
+  /**
+   * Checks readiness. A node is ready if it is a voter or read replica that knows a leader and has
+   * caught up.
+   */
   private Optional<String> problemOfService() {
-    if (departure.hasBegun()) {
+    if (drain.hasBegun()) {
       return Optional.of("shutting down");
     }
     Optional<RaftMember> member = node.member();
@@ -102,6 +114,6 @@ final class HealthRoutes {
     long lag = core.commitIndex() - core.appliedIndex();
     return lag > READY_LAG_ENTRIES
         ? Optional.of("%d committed entries are not applied yet".formatted(lag))
-        : copy.flatMap(FirstCopy::missing);
+        : copy.flatMap(InitialSync::missing);
   }
 }

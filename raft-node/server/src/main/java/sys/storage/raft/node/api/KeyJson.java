@@ -11,14 +11,14 @@ import sys.storage.raft.node.state.Page;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * Keys with their values as JSON, written straight from the bytes: values are large, and text or
- * Base64 made of them would be in memory besides.
+ * Writes keys and values as JSON directly from their bytes. Values can be large, and an
+ * intermediate text or Base64 string would be another copy in memory.
  */
 sealed interface KeyJson extends JsonSerializable {
 
   void write(JsonGenerator json) throws IOException;
 
-  /** An event {@code put} of a watch. */
+  /** The {@code put} event of a watch. */
   record Put(KeyValue written) implements KeyJson {
     @Override
     public void write(JsonGenerator json) throws IOException {
@@ -28,7 +28,7 @@ sealed interface KeyJson extends JsonSerializable {
     }
   }
 
-  /** Reads as {@link KvReply.Value}. */
+  /** Clients parse this as {@link KvReply.Value}. */
   record Value(KeyValue found, long index, boolean stale) implements KeyJson {
     @Override
     public void write(JsonGenerator json) throws IOException {
@@ -39,7 +39,7 @@ sealed interface KeyJson extends JsonSerializable {
     }
   }
 
-  /** Reads as {@link KvReply.Page}. */
+  /** Clients parse this as {@link KvReply.Page}. */
   record Range(Page page, long revision, long index, boolean stale) implements KeyJson {
     @Override
     public void write(JsonGenerator json) throws IOException {

@@ -22,12 +22,12 @@ import sys.storage.raft.node.state.command.Value;
 final class KvRoutes {
 
   /**
-   * A value in JSON is longer than its bytes: escapes take up to six characters each, but who sends
-   * such values sends bytes.
+   * A value is longer in JSON than in bytes. An escape can take six characters, but a value with
+   * many escapes should be sent as raw bytes.
    */
   static final int MAX_JSON_VALUE_BYTES = 2 * Value.MAX_BYTES_FOR_ALL + 1024;
 
-  /** What {@code curl -d} sends unless told otherwise; taken for JSON. */
+  /** The default content type of {@code curl -d}, which is treated as JSON. */
   static final String CURL_DEFAULT = "application/x-www-form-urlencoded";
 
   private static final byte[] NO_BODY = new byte[0];
@@ -47,16 +47,16 @@ final class KvRoutes {
     routes.post(path, this::put);
     routes.get(path, this::get);
     routes.delete(path, this::delete);
-    // A path parameter takes one character or more: say what is wrong with none.
-    routes.get(PortPath.NO_KEY.path(), RequestText::pathKey);
-    routes.put(PortPath.NO_KEY.path(), RequestText::pathKey);
-    routes.post(PortPath.NO_KEY.path(), RequestText::pathKey);
-    routes.delete(PortPath.NO_KEY.path(), RequestText::pathKey);
+    // A path parameter cannot be empty, so these routes report the missing key.
+    routes.get(PortPath.NO_KEY.path(), RequestParser::pathKey);
+    routes.put(PortPath.NO_KEY.path(), RequestParser::pathKey);
+    routes.post(PortPath.NO_KEY.path(), RequestParser::pathKey);
+    routes.delete(PortPath.NO_KEY.path(), RequestParser::pathKey);
   }
 
   private void put(Context ctx) {
-    RequestText.checkParameters(ctx);
-    Key key = RequestText.pathKey(ctx);
+    RequestParser.checkParameters(ctx);
+    Key key = RequestParser.pathKey(ctx);
     byte[] body = Bodies.read(ctx, MAX_JSON_VALUE_BYTES);
     Value value = value(ctx, body);
     List<Operation> operations = List.of(new Operation.Put(key, value));
@@ -89,7 +89,7 @@ final class KvRoutes {
     };
   }
 
-  /** Exactly one of the two. */
+  /** Decodes a value that is given either as text or as Base64, but not both. */
   static Value value(Optional<String> text, Optional<String> base64) {
     if (text.isPresent() == base64.isPresent()) {
       throw ProblemException.badRequest(
@@ -97,7 +97,7 @@ final class KvRoutes {
     }
     try {
       return checked(
-          text.map(characters -> RequestText.utf8("value", characters))
+          text.map(characters -> RequestParser.utf8("value", characters))
               .or(() -> base64.map(Base64.getDecoder()::decode))
               .orElse(NO_BODY));
     } catch (IllegalArgumentException e) {
@@ -115,15 +115,15 @@ final class KvRoutes {
   }
 
   private void get(Context ctx) {
-    RequestText.checkParameters(ctx, "consistency");
-    Key key = RequestText.pathKey(ctx);
+    RequestParser.checkParameters(ctx, "consistency");
+    Key key = RequestParser.pathKey(ctx);
     var preconditions = Preconditions.of(ctx);
     router.read(ctx, (state, stale) -> answer(ctx, state, key, preconditions, stale));
   }
 
   private static void answer(
       Context ctx, KeyValueState state, Key key, Preconditions preconditions, boolean stale) {
-    RequestUsers.of(ctx).requireRead(ctx, key);
+    RequestAuth.of(ctx).requireRead(ctx, key);
     Read.Found<Optional<KeyValue>> read =
         RequestMemory.of(ctx).read(() -> state.get(key), KvRoutes::valueBytes);
     Replies.position(ctx, read.appliedIndex(), read.revision());
@@ -133,28 +133,28 @@ final class KvRoutes {
     ctx.header("Vary", "Accept");
     if (!wanted) {
       ctx.status(304);
-    } else if (RequestText.header(ctx, "Accept").orElse("").startsWith(Bodies.BYTES)) {
+    } else if (RequestParser.header(ctx, "Accept").orElse("").startsWith(Bodies.BYTES)) {
       ctx.contentType(Bodies.BYTES).result(found.value().bytes());
     } else {
       Replies.json(ctx, new KeyJson.Value(found, read.appliedIndex(), stale));
     }
   }
 
-  /** What a read says that found no such key. */
+  /** Creates the 404 for a read whose key does not exist. */
   static ProblemException absent(Key key, Read.Found<Optional<KeyValue>> read) {
     return ProblemException.notFound(
         "key '%s' does not exist (index %d, revision %d)"
             .formatted(key, read.appliedIndex(), read.revision()));
   }
 
-  /** What a read found, in bytes. */
+  /** Returns the size of a read's result in bytes. */
   static int valueBytes(Read.Found<Optional<KeyValue>> read) {
     return read.value().map(KeyValue::bytes).orElse(0);
   }
 
   private void delete(Context ctx) {
-    RequestText.checkParameters(ctx);
-    Key key = RequestText.pathKey(ctx);
+    RequestParser.checkParameters(ctx);
+    Key key = RequestParser.pathKey(ctx);
     var preconditions = Preconditions.of(ctx);
     List<Operation> operations = List.of(new Operation.Delete(key));
     router.route(

@@ -11,9 +11,9 @@ import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.HttpPort;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestLog;
+import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.state.KeyValueState;
@@ -21,18 +21,21 @@ import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * Runs an operation where the {@link Store} can carry it out: at this member, or by the HTTP API of
- * a leader that this member cannot ask otherwise, once. While no leader is known it waits for a
- * short election to end.
+ * Runs an operation on this member if the {@link Store} can carry it out. Otherwise forwards the
+ * request to the leader's HTTP API, for at most one hop. While no leader is known, the router waits
+ * long enough for a short election.
  */
 final class LeaderRouter {
 
-  /** Longer than an election with the default timeout; a client's own retries do the rest. */
+  /**
+   * Longer than an election with the default timeout. The client's own retries cover longer
+   * outages.
+   */
   private static final long PATIENCE_NANOS = 1_500_000_000;
 
   private static final long LOOK_AGAIN_MILLIS = 10;
 
-  /** Operations that may wait at once: each connection has one. */
+  /** The limit on pending operations: one per connection. */
   private static final int MAX_OPERATIONS = HttpPort.clientConnections();
 
   private static final byte[] NO_BODY = new byte[0];
@@ -42,11 +45,11 @@ final class LeaderRouter {
   private final PeerAddresses addresses;
   private final Forwarder forwarder;
   private final Store store;
-  private final StoreCalls calls;
-  private final Semaphore places = new Semaphore(MAX_OPERATIONS);
+  private final BlockingStore calls;
+  private final Semaphore slots = new Semaphore(MAX_OPERATIONS);
 
   /**
-   * @param state of the member that the node is, or will be
+   * @param state the state machine of this node's current or future member
    */
   LeaderRouter(
       RaftNode node,
@@ -54,7 +57,7 @@ final class LeaderRouter {
       PeerAddresses addresses,
       Forwarder forwarder,
       Store store,
-      StoreCalls calls) {
+      BlockingStore calls) {
     this.node = node;
     this.state = state;
     this.addresses = addresses;
@@ -66,23 +69,26 @@ final class LeaderRouter {
   /** An operation that needs the leader; it writes the response. */
   @FunctionalInterface
   interface Operation {
-    void run() throws NotLeaderHere;
+    void run() throws NotLeaderException;
   }
 
   /** Answers a read from the state of a member; writes the response. */
   @FunctionalInterface
   interface Reading {
     /**
-     * @param stale the member may not know the latest
+     * @param stale whether the member may lack the latest writes
      */
     void answer(KeyValueState state, boolean stale);
   }
 
-  /** Reads as fresh as the request asks: here if that can be made sure, or else at the leader. */
+  /**
+   * Reads with the requested consistency: locally if this member can guarantee it, otherwise at the
+   * leader.
+   */
   void read(Context ctx, Reading reading) {
-    // A cache between would break what the consistency promises.
+    // An intermediate cache would break the consistency guarantee.
     ctx.header("Cache-Control", "no-store");
-    switch (RequestText.consistency(ctx)) {
+    switch (RequestParser.consistency(ctx)) {
       case LOCAL -> here(ctx, NO_BODY, false, _ -> reading.answer(state, true));
       case LINEARIZABLE -> readFresh(ctx, reading, false);
       case LEASE -> readFresh(ctx, reading, true);
@@ -101,8 +107,8 @@ final class LeaderRouter {
   }
 
   /**
-   * Lets this member answer, whether it leads or not. One that was removed does not see any more
-   * what happens: another one answers for it.
+   * Answers on this member, whether or not it leads. A removed member receives no more updates, so
+   * it forwards the request.
    */
   void here(Context ctx, byte[] body, boolean changesState, Consumer<RaftMember> answer) {
     RaftMember member = present();
@@ -114,11 +120,11 @@ final class LeaderRouter {
   }
 
   /**
-   * @param body of the request, read already
-   * @param changesState whether a lost answer leaves the outcome unknown
+   * @param body the request body, which has already been read
+   * @param changesState whether a lost response leaves the outcome unknown
    */
   void route(Context ctx, byte[] body, boolean changesState, Operation operation) {
-    if (!places.tryAcquire()) {
+    if (!slots.tryAcquire()) {
       throw ProblemException.retryLater(
           Problem.OVERLOADED,
           "Overloaded",
@@ -128,7 +134,7 @@ final class LeaderRouter {
     try {
       routeAdmitted(ctx, body, changesState, operation);
     } finally {
-      places.release();
+      slots.release();
     }
   }
 
@@ -142,7 +148,7 @@ final class LeaderRouter {
         try {
           operation.run();
           return;
-        } catch (NotLeaderHere e) {
+        } catch (NotLeaderException e) {
           ctx.header("X-Raft-Reason", String.valueOf(e.getMessage()));
         }
       } else if (!mayForward) {
@@ -155,26 +161,30 @@ final class LeaderRouter {
         }
       }
       if (System.nanoTime() > deadline || !pause()) {
-        var unused = member(); // Of a removed one there is more to say.
+        var unused = member(); // Throws a more specific error if this member was removed.
         throw elsewhere(Optional.empty());
       }
     }
   }
 
-  /** Whether the store will do; the log of the leader would not name the request then. */
+  /**
+   * Returns whether to go through the store. Request logging rules that out, because the leader
+   * would not log the request id.
+   */
   private boolean canAskLeader(boolean changesState) {
     return !RequestLog.isOn() && (changesState ? store.takesCommands() : store.answersReads());
   }
 
-  /** Whether another member may be asked for what this one cannot do. */
+  /** Returns whether the request may be forwarded to another member. */
   private static boolean mayForward(Context ctx) {
-    return !RequestText.flag(ctx, KvHeaders.NO_FORWARD)
-        && RequestText.header(ctx, KvHeaders.FORWARDED).isEmpty();
+    return !RequestParser.flag(ctx, KvHeaders.NO_FORWARD)
+        && RequestParser.header(ctx, KvHeaders.FORWARDED).isEmpty();
   }
 
   /**
-   * The leader. A removed member, which is behind a Service for a moment longer, hears of none any
-   * more: one of those that it knew leads, or all have been replaced since.
+   * Returns the members to forward to, normally just the leader. A removed member stays behind the
+   * Service briefly but no longer learns who leads. It tries all voters that it knew: one of them
+   * leads, unless all have been replaced.
    */
   private Collection<MemberId> whoMayKnow(CoreStatus status) {
     if (status.role() != Role.RETIRED) {
@@ -200,16 +210,16 @@ final class LeaderRouter {
     return member;
   }
 
-  StoreCalls store() {
+  BlockingStore store() {
     return calls;
   }
 
-  /** What the member here has executed; empty while the node is blank. */
+  /** Returns the local state machine, which is empty while the node is blank. */
   KeyValueState state() {
     return state;
   }
 
-  /** A member, or one that was. */
+  /** Returns the local member, even if it has been removed. */
   RaftMember present() {
     return node.member()
         .orElseThrow(

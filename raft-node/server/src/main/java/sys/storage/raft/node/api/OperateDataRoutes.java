@@ -31,8 +31,8 @@ import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
  * {@code /state}, {@code /operate_data} and {@code /get_all_data}: the small API of a public Raft
- * example, with its JSON. A node that does not lead answers 200 and names the leader; unlike the
- * example, success is said only after the commit.
+ * example, with the same JSON. A node that does not lead answers 200 and names the leader. Unlike
+ * the example, a write reports success only after it is committed.
  */
 final class OperateDataRoutes {
 
@@ -75,7 +75,7 @@ final class OperateDataRoutes {
   }
 
   private void state(Context ctx) {
-    RequestText.checkParameters(ctx);
+    RequestParser.checkParameters(ctx);
     RaftMember member = router.present();
     CoreStatus status = member.status();
     Replies.position(ctx, router.state().appliedIndex(), router.state().revision());
@@ -104,7 +104,7 @@ final class OperateDataRoutes {
   }
 
   private void operate(Context ctx) {
-    RequestText.checkParameters(ctx);
+    RequestParser.checkParameters(ctx);
     Bodies.requireJson(ctx);
     byte[] body = Bodies.read(ctx, MAX_BODY_BYTES);
     Plan plan = plan(Bodies.parse(body, Change.class));
@@ -115,11 +115,11 @@ final class OperateDataRoutes {
     if (member.status().role() == Role.LEADER) {
       try {
         var command =
-            new Command(RequestText.session(ctx), plan.conditions(), List.of(plan.operation()));
+            new Command(RequestParser.session(ctx), plan.conditions(), List.of(plan.operation()));
         answer(ctx, member, plan, router.store().execute(ctx, command));
         return;
-      } catch (NotLeaderHere e) {
-        // Said below.
+      } catch (NotLeaderException e) {
+        // Reported below.
       }
     }
     Replies.position(ctx, router.state().appliedIndex(), router.state().revision());
@@ -127,7 +127,7 @@ final class OperateDataRoutes {
         ctx, new Result(false, member.status().leader().map(this::host), Optional.empty()));
   }
 
-  private void answer(Context ctx, RaftMember member, Plan plan, StoreCalls.Executed executed) {
+  private void answer(Context ctx, RaftMember member, Plan plan, BlockingStore.Executed executed) {
     Replies.position(ctx, executed.index(), executed.outcome().revision());
     Optional<String> leader = Optional.of(host(member.self()));
     switch (executed.outcome()) {
@@ -145,7 +145,7 @@ final class OperateDataRoutes {
   }
 
   private static Plan plan(Change change) {
-    Key key = RequestText.key("key", change.key());
+    Key key = RequestParser.key("key", change.key());
     return switch (change.action()) {
       case "add", "insert" -> new Plan(List.of(new Condition.Absent(key)), put(key, change));
       case "update" -> new Plan(List.of(new Condition.Exists(key)), put(key, change));
@@ -167,14 +167,14 @@ final class OperateDataRoutes {
     return new Operation.Put(key, KvRoutes.value(Optional.of(value), Optional.empty()));
   }
 
-  /** What this node has applied, printed as the example does. */
+  /** Returns the data that this node has applied, in the example's format. */
   private void all(Context ctx) {
-    RequestText.checkParameters(ctx);
+    RequestParser.checkParameters(ctx);
     router.here(ctx, NO_BODY, false, _ -> all(ctx, router.state()));
   }
 
   private static void all(Context ctx, KeyValueState state) {
-    RequestUsers.of(ctx).requireRead(ctx, Optional.empty());
+    RequestAuth.of(ctx).requireRead(ctx, Optional.empty());
     var query = new RangeQuery(Optional.empty(), Optional.empty(), MAX_KEYS, OptionalLong.empty());
     if (RequestMemory.of(ctx).read(() -> state.range(query), RangeRoutes::pageBytes)
         instanceof Read.Found<Page>(Page page, long revision, long index)) {

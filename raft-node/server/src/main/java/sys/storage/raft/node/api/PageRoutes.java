@@ -14,11 +14,11 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import sys.storage.raft.client.Problem;
+import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HeadRequests;
-import sys.storage.raft.node.http.LeavingAnswer;
-import sys.storage.raft.node.http.Places;
 import sys.storage.raft.node.http.PortPath;
 import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.ClusterSight;
 import sys.storage.raft.node.page.Feed;
@@ -27,30 +27,30 @@ import sys.storage.raft.node.page.MemberSight;
 import sys.storage.raft.node.page.WebPage;
 
 /**
- * {@code GET /}: the cluster as a page, for whoever asks for HTML. {@code GET /events}: what the
- * page shows, as server-sent events; with {@code ?alone=true} what this member does, which the
- * other members ask for.
+ * {@code GET /} serves the cluster's web page to clients that accept HTML. {@code GET /events}
+ * streams the page's data as server-sent events. With {@code ?alone=true} it streams only this
+ * member's activity, which the other members request.
  */
 final class PageRoutes {
 
-  /** People who look on, and the other members for theirs. */
+  /** Covers both browsers and the other members, which subscribe on behalf of their own viewers. */
   private static final int MAX_STREAMS = 64;
 
-  /** Well below the time after which clients give an idle connection up. */
+  /** Well below the time after which clients close an idle connection. */
   private static final long QUIET_MILLIS = 2_000;
 
-  /** Between two events: more than an eye can see need not be sent. */
+  /** The pause between events. A viewer could not perceive faster updates. */
   private static final long PAUSE_MILLIS = 50;
 
   private static final String SIGN_IN = "sign-in";
 
   private final MemberFeed member;
   private final ClusterFeed cluster;
-  private final Places places = Places.ofWatches("api", MAX_STREAMS);
+  private final ClientQuota quota = ClientQuota.ofWatches("api", MAX_STREAMS);
   private volatile boolean closed;
 
-  /** Read when the first one asks. */
-  private static final class Loaded {
+  /** Loads the page lazily, on the first request. */
+  private static final class PageHolder {
     private static final WebPage PAGE =
         WebPage.of(
             "Raft cluster",
@@ -76,28 +76,29 @@ final class PageRoutes {
 
   private static void page(Context ctx) {
     ctx.header("Vary", "Accept");
-    if (!RequestText.header(ctx, "Accept").orElse("").contains("text/html")) {
-      throw new NotFoundResponse(); // What earlier releases say; a program has no use for the page.
+    if (!RequestParser.header(ctx, "Accept").orElse("").contains("text/html")) {
+      // As in earlier releases; programs have no use for the page.
+      throw new NotFoundResponse();
     }
-    RequestText.checkParameters(ctx, SIGN_IN);
-    if (RequestText.parameter(ctx, SIGN_IN).isPresent()) {
-      RequestUsers.of(ctx).requireUser(ctx);
+    RequestParser.checkParameters(ctx, SIGN_IN);
+    if (RequestParser.parameter(ctx, SIGN_IN).isPresent()) {
+      RequestAuth.of(ctx).requireUser(ctx);
     }
-    Loaded.PAGE.headers().forEach(ctx::header);
-    ctx.html(Loaded.PAGE.html());
+    PageHolder.PAGE.headers().forEach(ctx::header);
+    ctx.html(PageHolder.PAGE.html());
   }
 
   private void events(Context ctx) {
-    RequestText.checkParameters(ctx, "alone");
-    boolean alone = RequestText.flag("alone", RequestText.parameter(ctx, "alone"));
+    RequestParser.checkParameters(ctx, "alone");
+    boolean alone = RequestParser.flag("alone", RequestParser.parameter(ctx, "alone"));
     InetAddress client = InetAddress.ofLiteral(ctx.req().getRemoteAddr());
-    Optional<Places.Limit> reached = places.take(client);
+    Optional<ClientQuota.Limit> reached = quota.take(client);
     if (reached.isPresent()) {
       throw ProblemException.retryLater(
-          Problem.OVERLOADED, "Overloaded", places.text(reached.get()) + ": retry later");
+          Problem.OVERLOADED, "Overloaded", quota.text(reached.get()) + ": retry later");
     }
     try {
-      OutputStream out = SentEvents.begin(ctx);
+      OutputStream out = ServerSentEvents.begin(ctx);
       if (HeadRequests.isHead(ctx)) {
         return;
       }
@@ -107,17 +108,17 @@ final class PageRoutes {
         follow(ctx, out, cluster, ClusterSight::notices, ClusterSight::shown);
       }
     } catch (IOException e) {
-      // The client has gone, the usual end.
+      // The client disconnected, which is how a stream normally ends.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      places.giveBack(client);
+      quota.giveBack(client);
     }
   }
 
   /**
-   * Sends every item with a notice, and of the others the latest. It waits until the client has
-   * taken them: what happens meanwhile is left out for a slow one.
+   * Sends every item that has a notice, and only the latest of the other items. Waits until the
+   * client has read them, so a slow client misses intermediate updates.
    */
   private <T> void follow(
       Context ctx,
@@ -126,19 +127,20 @@ final class PageRoutes {
       Function<T, List<String>> notices,
       BiFunction<T, Predicate<Optional<ByteString>>, Object> shown)
       throws IOException, InterruptedException {
-    LeavingAnswer answer = LeavingAnswer.of(ctx);
-    Predicate<Optional<ByteString>> mayRead = RequestUsers.of(ctx).reader(ctx);
+    SpooledResponse answer = SpooledResponse.of(ctx);
+    Predicate<Optional<ByteString>> mayRead = RequestAuth.of(ctx).reader(ctx);
     try (Feed<T>.Reader reader = feed.read()) {
       while (!closed) {
         List<T> happened = reader.take(QUIET_MILLIS);
         for (int i = 0; i < happened.size(); i++) {
           T it = happened.get(i);
           if (i + 1 == happened.size() || !notices.apply(it).isEmpty()) {
-            SentEvents.write(out, SentEvents.MESSAGE, Optional.empty(), shown.apply(it, mayRead));
+            ServerSentEvents.write(
+                out, ServerSentEvents.MESSAGE, Optional.empty(), shown.apply(it, mayRead));
           }
         }
         if (happened.isEmpty()) {
-          SentEvents.writeNothing(out);
+          ServerSentEvents.writeNothing(out);
         }
         out.flush();
         answer.awaitTaken();

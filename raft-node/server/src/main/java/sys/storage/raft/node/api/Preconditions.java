@@ -24,7 +24,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
   static final String IF_MATCH = "If-Match";
   static final String IF_NONE_MATCH = "If-None-Match";
 
-  /** An entity tag, or a revision without quotes. */
+  /** Matches an entity tag, or a revision without quotes. */
   private static final Pattern ELEMENT =
       Pattern.compile("(W/)?\"([\\x21\\x23-\\x7E\\x80-\\uFFFF]*)\"|(\\d+)");
 
@@ -32,27 +32,28 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
 
   private static final Pattern REVISION = Pattern.compile("[1-9]\\d{0,17}");
 
-  /** No key has it: a condition with it never holds. */
+  /** No key has this revision, so a condition on it always fails. */
   private static final long NO_REVISION = Long.MAX_VALUE;
 
   /**
-   * What a header lists. Tags that are no revision are none of this store's, and are left out.
+   * The entity tags in a header. Tags that are not revisions cannot come from this store, and are
+   * dropped.
    *
-   * @param any {@code *}
-   * @param revisions of strong and of weak tags
-   * @param strong of strong tags alone
+   * @param any whether the header is {@code *}
+   * @param revisions the revisions of both strong and weak tags
+   * @param strong the revisions of strong tags only
    */
   record Tags(boolean any, SortedSet<Long> revisions, SortedSet<Long> strong) {}
 
   /**
-   * @throws ProblemException 400 when a header is not what RFC 9110 knows
+   * @throws ProblemException 400 if a header does not conform to RFC 9110
    */
   static Preconditions of(Context ctx) {
     return new Preconditions(tags(ctx, IF_MATCH), tags(ctx, IF_NONE_MATCH));
   }
 
   private static Optional<Tags> tags(Context ctx, String header) {
-    return RequestText.listHeader(ctx, header).map(text -> parse(header, text));
+    return RequestParser.listHeader(ctx, header).map(text -> parse(header, text));
   }
 
   static Tags parse(String header, String text) {
@@ -100,13 +101,14 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
   }
 
   /**
-   * What must hold when a write is executed. It is the state that decides, also when the write is
-   * repeated: so a condition that cannot hold goes there as well.
+   * Returns the conditions that must hold when a write executes. Even an impossible condition is
+   * submitted, because the state machine must decide the outcome, also for a retried write.
    *
-   * @param store makes sure that the state is the newest
-   * @param state of this member
+   * @param store ensures that the state is up to date
+   * @param state this member's state machine
    */
-  List<Condition> ofWrite(StoreCalls store, KeyValueState state, Key key) throws NotLeaderHere {
+  List<Condition> ofWrite(BlockingStore store, KeyValueState state, Key key)
+      throws NotLeaderException {
     var conditions = new ArrayList<Condition>();
     if (match.isPresent()) {
       conditions.add(matching(match.get(), store, state, key));
@@ -116,15 +118,16 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
         conditions.add(new Condition.Absent(key));
       } else if (!noneMatch.get().revisions().isEmpty()
           && noneMatch.get().revisions().contains(revisionNow(store, state, key))) {
-        // A revision never comes back: a key that has another one now needs no condition.
+        // Revisions are never reused, so a key whose current revision is not listed needs no
+        // condition.
         conditions.add(new Condition.Absent(key));
       }
     }
     return conditions;
   }
 
-  private static Condition matching(Tags tags, StoreCalls store, KeyValueState state, Key key)
-      throws NotLeaderHere {
+  private static Condition matching(Tags tags, BlockingStore store, KeyValueState state, Key key)
+      throws NotLeaderException {
     if (tags.any()) {
       return new Condition.Exists(key);
     }
@@ -139,17 +142,17 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
     return new Condition.ModRevisionIs(key, revision);
   }
 
-  private static long revisionNow(StoreCalls store, KeyValueState state, Key key)
-      throws NotLeaderHere {
+  private static long revisionNow(BlockingStore store, KeyValueState state, Key key)
+      throws NotLeaderException {
     store.awaitReadable(false);
     return state.get(key).value().map(KeyValue::modRevision).orElse(0L);
   }
 
   /**
-   * Whether a read may tell what it found.
+   * Returns whether a read should send the value that it found.
    *
-   * @return false when the client has it already: 304
-   * @throws ProblemException 412 when {@code If-Match} does not hold
+   * @return false if the client already has the value (304)
+   * @throws ProblemException 412 if {@code If-Match} does not hold
    */
   boolean allowRead(KeyValue found) {
     long revision = found.modRevision();
@@ -162,7 +165,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
         || !(noneMatch.get().any() || noneMatch.get().revisions().contains(revision));
   }
 
-  /** What a write expected of the key, for people. */
+  /** Describes, for an error message, what a write expected of the key. */
   static String describe(Condition.ModRevisionIs condition) {
     return condition.modRevision() == NO_REVISION
         ? "to match a strong entity tag in " + IF_MATCH + " (the header contains no valid revision)"

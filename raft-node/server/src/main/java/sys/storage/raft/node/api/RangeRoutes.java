@@ -42,33 +42,33 @@ final class RangeRoutes {
   }
 
   private void page(Context ctx) {
-    RequestText.checkParameters(ctx, "prefix", "after", "limit", "revision", "consistency");
+    RequestParser.checkParameters(ctx, "prefix", "after", "limit", "revision", "consistency");
     RangeQuery query = query(ctx);
     router.read(ctx, (state, stale) -> answer(ctx, state, query, stale));
   }
 
   private static RangeQuery query(Context ctx) {
     long limit =
-        RequestText.parameter(ctx, "limit")
-            .map(text -> RequestText.number("limit", text))
+        RequestParser.parameter(ctx, "limit")
+            .map(text -> RequestParser.number("limit", text))
             .orElse((long) DEFAULT_PAGE_KEYS);
     if (limit < 1 || limit > MAX_PAGE_KEYS) {
       throw ProblemException.badRequest(
           "limit %d is outside 1..%d".formatted(limit, MAX_PAGE_KEYS));
     }
     OptionalLong revision =
-        RequestText.parameter(ctx, "revision").stream()
-            .mapToLong(text -> RequestText.number("revision", text))
+        RequestParser.parameter(ctx, "revision").stream()
+            .mapToLong(text -> RequestParser.number("revision", text))
             .findFirst();
     return new RangeQuery(
-        RequestText.keyParameter(ctx, "prefix"),
-        RequestText.keyParameter(ctx, "after"),
+        RequestParser.keyParameter(ctx, "prefix"),
+        RequestParser.keyParameter(ctx, "after"),
         (int) limit,
         revision);
   }
 
   private static void answer(Context ctx, KeyValueState state, RangeQuery query, boolean stale) {
-    RequestUsers.of(ctx).requireRead(ctx, query.prefix());
+    RequestAuth.of(ctx).requireRead(ctx, query.prefix());
     switch (RequestMemory.of(ctx).read(() -> state.range(query), RangeRoutes::pageBytes)) {
       case Read.Found<Page>(Page page, long revision, long index) -> {
         Replies.position(ctx, index, revision);
@@ -84,15 +84,15 @@ final class RangeRoutes {
     }
   }
 
-  /** What a read found, in bytes of keys and values. */
+  /** Returns the size of a page's keys and values in bytes. */
   static int pageBytes(Read<Page> read) {
     return read instanceof Read.Found<Page>(Page page, long _, long _) ? page.bytes() : 0;
   }
 
   private void batch(Context ctx) {
-    RequestText.checkParameters(ctx);
+    RequestParser.checkParameters(ctx);
     for (String header : List.of("If-Match", "If-None-Match")) {
-      if (RequestText.header(ctx, header).isPresent()) {
+      if (RequestParser.header(ctx, header).isPresent()) {
         throw ProblemException.badRequest(
             header + " does not apply to a batch: use 'ifRevision' or 'ifAbsent' in an operation");
       }
@@ -113,8 +113,8 @@ final class RangeRoutes {
       String field = "operations[%d].key".formatted(i);
       Key key =
           part.action().equals(BatchOperation.DELETE)
-              ? RequestText.storedKey(field, part.key())
-              : RequestText.key(field, part.key());
+              ? RequestParser.storedKey(field, part.key())
+              : RequestParser.key(field, part.key());
       condition(part, key).ifPresent(conditions::add);
       if (!part.action().equals(BatchOperation.CHECK) && !written.add(key)) {
         throw ProblemException.badRequest(

@@ -11,7 +11,7 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.Bodies;
 
-/** Writes answers. Each says at which log index and at which revision of the store it was made. */
+/** Writes responses. Each response states the log index and the store revision that it reflects. */
 final class Replies {
 
   private static final ObjectWriter PART =
@@ -31,13 +31,13 @@ final class Replies {
     }
   }
 
-  /** Writes an answer that may be large while it is made. */
+  /** Streams a potentially large response while it is serialized. */
   static void json(Context ctx, KeyJson answer) {
     ctx.contentType(Bodies.JSON);
     try {
       write(ctx.res().getOutputStream(), answer);
     } catch (IOException e) {
-      // The client has gone.
+      // The client has disconnected.
     }
   }
 

@@ -41,8 +41,8 @@ import sys.storage.raft.node.telemetry.StreamMetrics.Method;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * One stream: operations go to the member as they come, and {@link StreamAnswers} sends what comes
- * of them. While too many wait for their answers nothing more is read.
+ * One stream. Operations go to the member as they arrive, and {@link StreamReplyWriter} sends the
+ * results. Reading pauses while too many operations are unanswered.
  */
 final class StreamConnection {
 
@@ -57,13 +57,14 @@ final class StreamConnection {
   private final StreamMetrics metrics;
   private final Session session;
 
-  /** The operations that may still be taken before others have been answered. */
+  /** How many more operations may be accepted before earlier ones are answered. */
   private final Semaphore window = new Semaphore(WINDOW);
 
-  private final StreamAnswers answers;
+  private final StreamReplyWriter answers;
 
-  /** A request in hand, and what it takes until its reply has been written. */
-  private record Asked(long id, Method method, long sinceNanos, RequestMemory.Taken memory) {}
+  /** A request in progress, with the memory that it holds until its reply is written. */
+  private record PendingRequest(
+      long id, Method method, long sinceNanos, RequestMemory.Reservation memory) {}
 
   StreamConnection(
       RaftNode node,
@@ -80,13 +81,13 @@ final class StreamConnection {
     this.user = user;
     this.metrics = metrics;
     this.session = session;
-    this.answers = new StreamAnswers(node, session);
+    this.answers = new StreamReplyWriter(node, session);
   }
 
   /**
-   * Takes requests in order, by one thread at a time, and never blocks.
+   * Accepts requests in order without blocking. Only one thread may call this at a time.
    *
-   * @return those from the first on that would have to wait for the answers of others
+   * @return the remaining requests, starting with the first one that would have to wait
    */
   List<StreamRequest> acceptAtOnce(List<StreamRequest> requests) {
     if (!user.isKnown()) {
@@ -94,7 +95,7 @@ final class StreamConnection {
     }
     for (int next = 0; next < requests.size(); next++) {
       StreamRequest request = requests.get(next);
-      RequestMemory.Taken taken = memory.nothingTaken();
+      RequestMemory.Reservation taken = memory.newReservation();
       if (!window.tryAcquire()) {
         return requests.subList(next, requests.size());
       }
@@ -107,13 +108,13 @@ final class StreamConnection {
     return List.of();
   }
 
-  /** Takes requests in order, by one thread at a time; may block. */
+  /** Accepts requests in order, and may block. Only one thread may call this at a time. */
   void accept(List<StreamRequest> requests) {
     user.look();
     try {
       for (StreamRequest request : requests) {
         window.acquire();
-        Asked asked = asked(request, memory.nothingTaken());
+        PendingRequest asked = asked(request, memory.newReservation());
         try {
           asked.memory().take(valueBytes(request));
           start(asked, request);
@@ -130,11 +131,11 @@ final class StreamConnection {
     return request instanceof StreamRequest.Put put ? put.value().length : 0;
   }
 
-  private static Asked asked(StreamRequest request, RequestMemory.Taken taken) {
-    return new Asked(request.id(), method(request), System.nanoTime(), taken);
+  private static PendingRequest asked(StreamRequest request, RequestMemory.Reservation taken) {
+    return new PendingRequest(request.id(), method(request), System.nanoTime(), taken);
   }
 
-  private void start(Asked asked, StreamRequest request) {
+  private void start(PendingRequest asked, StreamRequest request) {
     Optional<RaftMember> member = node.member();
     if (member.isEmpty()) {
       error(asked, Status.NO_LEADER, node.self().name() + " belongs to no cluster yet");
@@ -142,7 +143,7 @@ final class StreamConnection {
     }
     try {
       Key key = Key.of(request.key());
-      if (!RequestText.isKeyText(request.key())) {
+      if (!RequestParser.isKeyText(request.key())) {
         throw new IllegalArgumentException("the key is not UTF-8, or contains U+0000");
       }
       switch (request) {
@@ -171,7 +172,7 @@ final class StreamConnection {
   }
 
   private void write(
-      RaftMember member, Asked asked, UUID clientId, long sequence, Operation operation) {
+      RaftMember member, PendingRequest asked, UUID clientId, long sequence, Operation operation) {
     if (sequence < 0) {
       throw new IllegalArgumentException(
           "sequence %d is negative: use a positive number, or 0 for no session"
@@ -194,13 +195,13 @@ final class StreamConnection {
                 result -> {
                   written(member, asked, result);
                   if (retry.isEmpty()) {
-                    member.tellCommitted(); // Members alone ask without a session.
+                    member.tellCommitted(); // Only other members write without a session.
                   }
                 })
             .exceptionally(failure -> failed(asked, failure));
   }
 
-  private void written(RaftMember member, Asked asked, CommandResult result) {
+  private void written(RaftMember member, PendingRequest asked, CommandResult result) {
     switch (result) {
       case CommandResult.Executed(long index, byte[] reply) -> executed(asked, index, reply);
       case CommandResult.Unknown(String why) -> error(asked, Status.OUTCOME_UNKNOWN, why);
@@ -208,7 +209,7 @@ final class StreamConnection {
     }
   }
 
-  private void executed(Asked asked, long index, byte[] reply) {
+  private void executed(PendingRequest asked, long index, byte[] reply) {
     switch (OutcomeCodec.decode(reply)) {
       case Outcome.Done(long revision, List<OperationResult> results) -> {
         boolean missing =
@@ -240,7 +241,7 @@ final class StreamConnection {
 
   private void read(
       RaftMember member,
-      Asked asked,
+      PendingRequest asked,
       Consistency consistency,
       Key key,
       Function<KeyValue, byte[]> payload) {
@@ -251,7 +252,7 @@ final class StreamConnection {
               .exceptionally(failure -> failed(asked, failure));
       return;
     }
-    // Looking the key up is not for the thread that says when it may be looked up.
+    // The key lookup must not run on the thread that confirms reads.
     var unused =
         member
             .readable(consistency == Consistency.LEASE)
@@ -266,10 +267,10 @@ final class StreamConnection {
             .exceptionally(failure -> failed(asked, failure));
   }
 
-  private void found(Asked asked, Key key, Function<KeyValue, byte[]> payload) {
+  private void found(PendingRequest asked, Key key, Function<KeyValue, byte[]> payload) {
     Optional<String> refusal = user.refusal(key);
     if (refusal.isPresent()) {
-      // How far this member is may be known: followers ask for nothing else.
+      // The applied index is not secret, and followers send reads only to learn it.
       byte[] text = refusal.get().getBytes(StandardCharsets.UTF_8);
       answer(asked, new StreamReply(asked.id(), Status.FORBIDDEN, 0, state.appliedIndex(), text));
       return;
@@ -293,13 +294,16 @@ final class StreamConnection {
                         asked.id(), Status.NOT_FOUND, 0, read.appliedIndex(), NOTHING)));
   }
 
-  /** A client that came by TLS must not go on to the leader in plain text. */
+  /**
+   * Returns the leader's address. A TLS client gets {@code https}, so that it does not continue in
+   * plain text.
+   */
   private String address(MemberId leader) {
     String address = addresses.client(leader).toString();
     return session.isSecure() ? address.replaceFirst("^http:", "https:") : address;
   }
 
-  private void refused(RaftMember member, Asked asked, NotNow notNow) {
+  private void refused(RaftMember member, PendingRequest asked, NotNow notNow) {
     switch (notNow.why()) {
       case NOT_LEADING ->
           member
@@ -315,23 +319,23 @@ final class StreamConnection {
     }
   }
 
-  private Void failed(Asked asked, Throwable failure) {
+  private Void failed(PendingRequest asked, Throwable failure) {
     Uncaught.report(failure);
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    // There was no memory for the value, or the node met a fault.
+    // Either there was no memory for the value, or the node hit an internal error.
     Status status = cause instanceof ProblemException ? Status.OVERLOADED : Status.INTERNAL;
     error(asked, status, String.valueOf(cause.getMessage()));
     return null;
   }
 
-  private void error(Asked asked, Status status, String text) {
+  private void error(PendingRequest asked, Status status, String text) {
     answer(asked, new StreamReply(asked.id(), status, 0, 0, text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private void answer(Asked asked, StreamReply reply) {
+  private void answer(PendingRequest asked, StreamReply reply) {
     metrics.answered(asked.method(), reply.status(), System.nanoTime() - asked.sinceNanos());
     answers.add(
         reply,

@@ -31,10 +31,13 @@ final class StreamRoute {
   private final KeyValueState state;
   private final PeerAddresses addresses;
   private final RequestMemory memory;
-  private final RequestUsers users;
+  private final RequestAuth users;
   private final StreamMetrics metrics;
 
-  /** Not that of the operations: a frame must not hold what the operations in it wait for. */
+  /**
+   * A separate budget for frames. A frame must not hold the memory that its own operations are
+   * waiting for.
+   */
   private final RequestMemory frames = RequestMemory.ofHeap();
 
   StreamRoute(
@@ -42,7 +45,7 @@ final class StreamRoute {
       KeyValueState state,
       PeerAddresses addresses,
       RequestMemory memory,
-      RequestUsers users,
+      RequestAuth users,
       StreamMetrics metrics) {
     this.node = node;
     this.state = state;
@@ -53,7 +56,7 @@ final class StreamRoute {
   }
 
   void addTo(JavalinConfig config) {
-    // Javalin would collect whole frames in memory, however slowly they come.
+    // Use Jetty directly: Javalin would buffer whole frames in memory, however slowly they arrive.
     config.jetty.modifyServletContextHandler(
         context ->
             JettyWebSocketServletContainerInitializer.configure(
@@ -90,7 +93,10 @@ final class StreamRoute {
         });
   }
 
-  /** One without a user may still ask how far the leader is, as followers do. */
+  /**
+   * Captures the credentials. A client without a user may still ask for the leader's position, as
+   * followers do.
+   */
   private StreamUser.Login login(JettyServerUpgradeRequest request) {
     Optional<String> authorization = Optional.ofNullable(request.getHeader("Authorization"));
     Optional<X509Certificate> certificate = PeerCertificate.of(request.getHttpServletRequest());

@@ -12,13 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamRequest;
-import sys.storage.raft.node.http.FrameInbox;
 import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.jetty.WebSocketSpool;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 
 /**
- * The receiving side of a stream: one frame after the other, each when it is there and the one
- * before it has been taken. Public, as Jetty calls it by reflection.
+ * The receiving side of a stream. A frame is processed once it is complete and the previous frame
+ * has been accepted. The class is public because Jetty calls it by reflection.
  */
 public final class StreamSocket implements Session.Listener {
 
@@ -32,7 +32,7 @@ public final class StreamSocket implements Session.Listener {
   private final Function<Session, StreamConnection> opener;
   private final RequestMemory memory;
   private final StreamMetrics metrics;
-  private final FrameInbox inbox = new FrameInbox();
+  private final WebSocketSpool inbox = new WebSocketSpool();
 
   /** Present while the stream is open. */
   private volatile Optional<Open> open = Optional.empty();
@@ -40,7 +40,7 @@ public final class StreamSocket implements Session.Listener {
   private record Open(Session session, StreamConnection connection) {}
 
   /**
-   * @param memory for frames that are taken apart
+   * @param memory the budget for frames that are being decoded
    */
   StreamSocket(
       Function<Session, StreamConnection> opener, RequestMemory memory, StreamMetrics metrics) {
@@ -57,8 +57,8 @@ public final class StreamSocket implements Session.Listener {
   }
 
   /**
-   * Leaves large frames to another thread: they go to a file, for which the one that reads for all
-   * clients must not wait.
+   * Hands large frames to another thread. They are spooled to a file, and the selector thread must
+   * not wait for the disk.
    */
   @Override
   public void onWebSocketPartialBinary(ByteBuffer part, boolean last, Callback callback) {
@@ -92,7 +92,10 @@ public final class StreamSocket implements Session.Listener {
     }
   }
 
-  /** A few small operations are taken at once; for others this may have to wait. */
+  /**
+   * Processes a small frame on this thread. A larger frame may have to wait, so it goes to another
+   * thread.
+   */
   private void take(Open stream) {
     int bytes = inbox.bytes();
     if (bytes <= RequestMemory.SMALL_BYTES) {
@@ -103,7 +106,7 @@ public final class StreamSocket implements Session.Listener {
   }
 
   private void takeLarge(Open stream, int bytes) {
-    RequestMemory.Taken taken = memory.nothingTaken();
+    RequestMemory.Reservation taken = memory.newReservation();
     try {
       taken.take(bytes);
       decode()
@@ -130,7 +133,10 @@ public final class StreamSocket implements Session.Listener {
     }
   }
 
-  /** Does what may block. What it throws ends the stream, and not the node, but for an Error. */
+  /**
+   * Runs blocking work on a new thread. An exception closes the stream; only an Error stops the
+   * node.
+   */
   private void apart(Runnable work) {
     Thread.ofVirtual()
         .name("stream")

@@ -11,79 +11,79 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * The user of a stream. What the stream showed when it was opened is looked at anew after each
- * change of users and roles: users may be asked for only since, or have other passwords.
+ * The user of a stream. The stream's credentials are verified again after every change to users or
+ * roles, because authentication may have been enabled or a password changed.
  */
 final class StreamUser {
 
   private final KeyValueState state;
   private final Login login;
 
-  /** As of the last look; replaced as a whole. */
-  private volatile Known known;
+  /** The result of the last verification. It is replaced atomically. */
+  private volatile Verification known;
 
-  /** What a stream showed when it was opened. */
+  /** The credentials that a stream presented when it was opened. */
   @FunctionalInterface
   interface Login {
 
     /**
-     * The caller that it proves now; may block.
+     * Returns the caller that the credentials identify now; may block.
      *
-     * @throws EtcdFailure when it is wrong
+     * @throws EtcdFailure if the credentials are invalid
      */
     Caller caller() throws EtcdFailure;
   }
 
   /**
-   * @param rights by which the login was looked at
-   * @param refusal why it proves no caller
+   * @param rights the users and roles that the login was verified against
+   * @param refusal why the login is invalid, if it is
    */
-  private record Known(Rights rights, Caller caller, Optional<EtcdFailure> refusal) {}
+  private record Verification(Rights rights, Caller caller, Optional<EtcdFailure> refusal) {}
 
   /**
-   * May block.
+   * Verifies the login; may block.
    *
-   * @param state knows what the user may do
-   * @throws EtcdFailure when the login is wrong now
+   * @param state holds the user's permissions
+   * @throws EtcdFailure if the login is invalid
    */
   StreamUser(KeyValueState state, Login login) throws EtcdFailure {
     this.state = state;
     this.login = login;
-    this.known = new Known(state.rights(), login.caller(), Optional.empty());
+    this.known = new Verification(state.rights(), login.caller(), Optional.empty());
   }
 
-  /** Whether nothing has changed since the last look. */
+  /** Returns whether users and roles are unchanged since the last verification. */
   boolean isKnown() {
     return known.rights().equals(state.rights());
   }
 
-  /** Looks at the login again if anything has changed; may block. */
+  /** Verifies the login again if users or roles have changed; may block. */
   void look() {
     Rights rights = state.rights();
     if (known.rights().equals(rights)) {
       return;
     }
     try {
-      known = new Known(rights, login.caller(), Optional.empty());
+      known = new Verification(rights, login.caller(), Optional.empty());
     } catch (EtcdFailure wrong) {
-      known = new Known(rights, Caller.ANONYMOUS, Optional.of(wrong));
+      known = new Verification(rights, Caller.ANONYMOUS, Optional.of(wrong));
     }
   }
 
   private Caller caller() throws EtcdFailure {
-    Known now = known;
+    Verification now = known;
     if (now.refusal().isPresent()) {
       throw now.refusal().get();
     }
     return now.caller();
   }
 
-  /** Adds the user to a command, where users are asked for. */
+  /** Adds the user to a command if authentication is enabled. */
   byte[] named(byte[] command) throws EtcdFailure {
     return state.rights().areChecked() ? CallerCommand.encode(caller(), command) : command;
   }
 
-  /** Says why the user may not read a key; empty when that is allowed. */
+  /** Returns why the user may not read a key, or empty if the read is allowed. */
   Optional<String> refusal(Key key) {
     if (!state.rights().areChecked()) {
       return Optional.empty();

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.client.Problem;
+import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HeadRequests;
-import sys.storage.raft.node.http.HttpPort;
-import sys.storage.raft.node.http.LeavingAnswer;
-import sys.storage.raft.node.http.Places;
 import sys.storage.raft.node.http.PortPath;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.Changes;
 import sys.storage.raft.node.state.KeyValueState;
@@ -25,35 +25,34 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * {@code GET /watch}: changes as server-sent events, from any node. The id of an event is its
- * revision, and stands only at the last event of a revision: a client that resumes behind the last
- * id it saw loses nothing of a batch that was cut in the middle, though it may see parts of it
- * again. Without changes an event {@code progress} comes now and then, from which can be resumed as
- * well.
+ * {@code GET /watch}: changes as server-sent events, from any node. An event's id is its revision,
+ * and only the last event of a revision has an id. A client that resumes after the last id it saw
+ * therefore loses nothing of an interrupted batch, but may see parts of it again. While nothing
+ * changes, periodic {@code progress} events provide an id to resume from.
  */
 final class WatchRoute {
 
-  /** The others are for whoever reads and writes. */
+  /** Watches may use a quarter of the connections. The rest are for reads and writes. */
   private static final int SHARE_OF_CONNECTIONS = 4;
 
   private static final int MAX_WATCHES = HttpPort.clientConnections() / SHARE_OF_CONNECTIONS;
 
   /**
-   * So many watches that each looks at every write would take all processors: the more there are,
-   * the longer each collects what it sends.
+   * Many watches that each woke for every write would use all CPUs. So the more watches there are,
+   * the longer each one batches its events.
    */
   private static final long PAUSE_NANOS_PER_WATCH = 50_000;
 
   private static final int MAX_CHUNK_BYTES = 1 << 20;
   private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
 
-  /** Shorter than the connection's idle timeout. */
+  /** Keeps the interval between progress events below the connection's idle timeout. */
   private static final int LOOKS_PER_PROGRESS = 10;
 
   private final LeaderRouter router;
-  private final Places places = Places.ofWatches("api", MAX_WATCHES);
+  private final ClientQuota quota = ClientQuota.ofWatches("api", MAX_WATCHES);
 
-  /** Memory of the watches alone: slow readers hold up other watches only. */
+  /** A separate budget for watches, so that slow readers delay only other watches. */
   private final RequestMemory memory = RequestMemory.ofHeap();
 
   private volatile boolean closed;
@@ -67,7 +66,7 @@ final class WatchRoute {
   }
 
   int open() {
-    return places.open();
+    return quota.open();
   }
 
   /** Ends all watches within about a second. */
@@ -76,13 +75,14 @@ final class WatchRoute {
   }
 
   private void watch(Context ctx) {
-    RequestText.checkParameters(ctx, "prefix", "from");
-    Optional<Key> prefix = RequestText.keyParameter(ctx, "prefix");
-    RequestUsers.of(ctx).requireRead(ctx, prefix);
-    var unused = router.member(); // A removed one does not see any more what happens.
+    RequestParser.checkParameters(ctx, "prefix", "from");
+    Optional<Key> prefix = RequestParser.keyParameter(ctx, "prefix");
+    RequestAuth.of(ctx).requireRead(ctx, prefix);
+    // Throws if the member was removed, because it would see no more changes.
+    var unused = router.member();
     KeyValueState state = router.state();
     long from = from(ctx, state.revision());
-    RequestMemory.Taken taken = memory.nothingTaken();
+    RequestMemory.Reservation taken = memory.newReservation();
     Changes first = taken.read(() -> state.changes(prefix, from, 1), Changes::bytes);
     taken.giveBack();
     if (first instanceof Changes.Compacted(long oldest)) {
@@ -92,15 +92,15 @@ final class WatchRoute {
               .formatted(from, oldest));
     }
     InetAddress client = InetAddress.ofLiteral(ctx.req().getRemoteAddr());
-    Optional<Places.Limit> reached = places.take(client);
+    Optional<ClientQuota.Limit> reached = quota.take(client);
     if (reached.isPresent()) {
       throw ProblemException.retryLater(
-          Problem.OVERLOADED, "Overloaded", places.text(reached.get()) + ": retry later");
+          Problem.OVERLOADED, "Overloaded", quota.text(reached.get()) + ": retry later");
     }
     try {
       answer(ctx, state, prefix, from, taken);
     } finally {
-      places.giveBack(client);
+      quota.giveBack(client);
     }
   }
 
@@ -109,15 +109,15 @@ final class WatchRoute {
       KeyValueState state,
       Optional<Key> prefix,
       long from,
-      RequestMemory.Taken taken) {
+      RequestMemory.Reservation taken) {
     try {
-      OutputStream out = SentEvents.begin(ctx);
+      OutputStream out = ServerSentEvents.begin(ctx);
       if (!HeadRequests.isHead(ctx)) {
-        follow(state, prefix, from, out, LeavingAnswer.of(ctx), taken);
+        follow(state, prefix, from, out, SpooledResponse.of(ctx), taken);
       }
     } catch (IOException | ProblemException e) {
-      // The client has gone, the usual end of a watch, or others do not read what they asked for:
-      // the client goes on from the last event.
+      // Either the client disconnected, which is how a watch normally ends, or slow watchers hold
+      // all the memory. The client resumes from its last event.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -126,12 +126,12 @@ final class WatchRoute {
   }
 
   private static long from(Context ctx, long newestRevision) {
-    return RequestText.header(ctx, "Last-Event-ID")
-        .map(id -> behind(RequestText.number("Last-Event-ID", id)))
+    return RequestParser.header(ctx, "Last-Event-ID")
+        .map(id -> behind(RequestParser.number("Last-Event-ID", id)))
         .or(
             () ->
-                RequestText.parameter(ctx, "from")
-                    .map(text -> Math.max(1, RequestText.number("from", text))))
+                RequestParser.parameter(ctx, "from")
+                    .map(text -> Math.max(1, RequestParser.number("from", text))))
         .orElse(newestRevision + 1);
   }
 
@@ -144,8 +144,8 @@ final class WatchRoute {
       Optional<Key> prefix,
       long from,
       OutputStream out,
-      LeavingAnswer answer,
-      RequestMemory.Taken taken)
+      SpooledResponse answer,
+      RequestMemory.Reservation taken)
       throws IOException, InterruptedException {
     long next = from;
     int quietLooks = 0;
@@ -166,7 +166,8 @@ final class WatchRoute {
           TimeUnit.NANOSECONDS.sleep(PAUSE_NANOS_PER_WATCH * (open() - 1));
         }
         case Changes.Compacted(long oldest) -> {
-          SentEvents.write(out, "compacted", Optional.empty(), Map.of("oldestRevision", oldest));
+          ServerSentEvents.write(
+              out, "compacted", Optional.empty(), Map.of("oldestRevision", oldest));
           out.flush();
           return;
         }
@@ -175,7 +176,7 @@ final class WatchRoute {
   }
 
   private static void progress(OutputStream out, long revision) throws IOException {
-    SentEvents.write(out, "progress", Optional.of(revision), Map.of("revision", revision));
+    ServerSentEvents.write(out, "progress", Optional.of(revision), Map.of("revision", revision));
     out.flush();
   }
 
@@ -187,9 +188,9 @@ final class WatchRoute {
       Optional<Long> id = lastOfRevision ? Optional.of(change.revision()) : Optional.empty();
       switch (change) {
         case ChangeEvent.Written(KeyValue keyValue, Optional<KeyValue> _) ->
-            SentEvents.write(out, "put", id, new KeyJson.Put(keyValue));
+            ServerSentEvents.write(out, "put", id, new KeyJson.Put(keyValue));
         case ChangeEvent.Deleted(Key key, long revision, Optional<KeyValue> _) ->
-            SentEvents.write(
+            ServerSentEvents.write(
                 out, "delete", id, Map.of("key", key.toString(), "revision", revision));
       }
     }

@@ -13,25 +13,25 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
 
-/** One write of the HTTP API: execution and answer. */
+/** Executes a write of the HTTP API and sends its response. */
 final class Writes {
 
   private Writes() {}
 
   /**
-   * Executes and answers.
+   * Executes a command and writes the response.
    *
-   * @param answer makes the body of what was executed
+   * @param answer builds the response body from the result
    */
   static void execute(
       Context ctx,
-      StoreCalls store,
+      BlockingStore store,
       List<Condition> conditions,
       List<Operation> operations,
       Function<Done, Object> answer)
-      throws NotLeaderHere {
-    var command = new Command(RequestText.session(ctx), conditions, operations);
-    StoreCalls.Executed executed = store.execute(ctx, command);
+      throws NotLeaderException {
+    var command = new Command(RequestParser.session(ctx), conditions, operations);
+    BlockingStore.Executed executed = store.execute(ctx, command);
     Outcome outcome = executed.outcome();
     Replies.position(ctx, executed.index(), outcome.revision());
     switch (outcome) {
@@ -43,7 +43,7 @@ final class Writes {
     }
   }
 
-  /** A command that was executed, with its place in the log. */
+  /** The result of an executed command, with its log index. */
   record Done(Outcome.Done outcome, long index) {}
 
   static ProblemException rejected(Outcome.Rejected rejected) {

@@ -1,6 +1,6 @@
 /**
- * The key-value API on port 8080: what is asked of the store becomes commands and reads of the
- * member, here or, forwarded, at the leader.
+ * The key-value API on port 8080. Requests become commands and reads, which run on this member or
+ * are forwarded to the leader.
  */
 @NullMarked
 package sys.storage.raft.node.api;

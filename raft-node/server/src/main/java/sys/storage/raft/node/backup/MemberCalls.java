@@ -22,7 +22,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.http.Bodies;
-import sys.storage.raft.node.http.MemberHttp;
+import sys.storage.raft.node.jetty.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
 /** Calls the admin API of members, as other members do. By one thread. */
@@ -52,7 +52,7 @@ final class MemberCalls implements AutoCloseable {
   MemberCalls(Optional<NodeTls> tls, AdminSecrets secrets) throws IOException {
     this.tls = tls;
     this.secrets = secrets.values().isEmpty() ? List.of("") : secrets.values();
-    this.http = MemberHttp.client("backup", tls);
+    this.http = HttpClients.client("backup", tls);
     http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
     http.setIdleTimeout(LONGEST_CALL.toMillis());
     http.setFollowRedirects(false);

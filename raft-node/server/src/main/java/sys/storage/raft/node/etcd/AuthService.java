@@ -62,7 +62,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   private static final int TOKEN_KEY_BYTES = 32;
 
-  /** What the role of administrators may do, whatever was granted to it. */
+  /** The permission of the root role, regardless of what was granted to it. */
   private static final Permission EVERYTHING =
       Permission.newBuilder()
           .setPermType(Permission.Type.READWRITE)
@@ -71,7 +71,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   private final KeyValueState state;
   private final LeaderCalls leader;
-  private final FreshCalls fresh;
+  private final LinearizableCalls fresh;
   private final Credentials credentials;
   private final Passwords passwords;
   private final SecureRandom random = new SecureRandom();
@@ -79,7 +79,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   AuthService(
       KeyValueState state,
       LeaderCalls leader,
-      FreshCalls fresh,
+      LinearizableCalls fresh,
       Credentials credentials,
       Passwords passwords) {
     this.state = state;
@@ -104,7 +104,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         (member, asked) ->
             member.state().featureLevel() < KeyValueState.LEVEL_OF_USERS
                 ? CompletableFuture.failedFuture(
-                    Failures.notHere(
+                    EtcdErrors.notHere(
                         "etcdserver: some members still run a release that knows no users"))
                 : leader.execute(member, kind, asked, parser));
   }
@@ -132,22 +132,22 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   /**
-   * Goes on with the hash of a password; hashing takes long.
+   * Hashes a password on another thread, because hashing is slow, and passes the hash on.
    *
-   * @param hashed what the member has made of it that passes the call on
+   * @param hashed the hash that the forwarding member computed, if the call was forwarded
    */
   private void hash(String password, String hashed, StreamObserver<?> out, Consumer<String> then) {
     if (CallHeaders.isForwarded()) {
       then.accept(hashed);
       return;
     }
-    Calls.threads()
+    BlockingCalls.threads()
         .execute(
             () -> {
               try {
                 then.accept(passwords.hash(password));
               } catch (EtcdFailure refused) {
-                out.onError(Failures.of(refused));
+                out.onError(EtcdErrors.of(refused));
               }
             });
   }
@@ -240,7 +240,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     try {
       EtcdChecks.check(request);
     } catch (EtcdFailure mistake) {
-      out.onError(Failures.of(mistake));
+      out.onError(EtcdErrors.of(mistake));
       return;
     }
     change(
@@ -263,9 +263,9 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         AuthRoleRevokePermissionResponse.parser());
   }
 
-  // Questions, which the newest state answers.
+  // Queries, which are answered from the latest state.
 
-  /** Finds an answer among the accounts, if the caller may have it. */
+  /** Answers a query about users and roles, if the caller is permitted to see the answer. */
   @FunctionalInterface
   private interface Question<Q, A> {
     A answer(RaftMember member, Q request, Rights rights) throws EtcdFailure;
@@ -281,13 +281,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
               try {
                 return question.answer(member, asked, state.rights());
               } catch (EtcdFailure refused) {
-                throw Failures.of(refused);
+                throw EtcdErrors.of(refused);
               }
             }),
         out);
   }
 
-  /** For all clients: one without a user may ask whether a user is needed. */
+  /** Open to all clients, so that a client without a user can find out whether it needs one. */
   @Override
   public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> out) {
     look(
@@ -296,13 +296,15 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         out,
         (member, _, rights) ->
             AuthStatusResponse.newBuilder()
-                .setHeader(Headers.of(member))
+                .setHeader(ResponseHeaders.of(member))
                 .setEnabled(rights.areChecked())
                 .setAuthRevision(rights.accounts().revision())
                 .build());
   }
 
-  /** Some clients show the token that they want to replace: it does not matter. */
+  /**
+   * Ignores any token on the call, because some clients send the token that they want to replace.
+   */
   @Override
   public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> out) {
     look(
@@ -313,7 +315,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
           Accounts accounts = rights.accounts();
           Caller user = passwords.check(accounts, asked.getName(), asked.getPassword());
           return AuthenticateResponse.newBuilder()
-              .setHeader(Headers.of(member))
+              .setHeader(ResponseHeaders.of(member))
               .setToken(credentials.token(accounts, user))
               .build();
         });
@@ -332,7 +334,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             throw new EtcdFailure(Reason.USER_NOT_FOUND);
           }
           return AuthUserGetResponse.newBuilder()
-              .setHeader(Headers.of(member))
+              .setHeader(ResponseHeaders.of(member))
               .addAllRoles(user.roles())
               .build();
         });
@@ -347,7 +349,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         (member, _, rights) -> {
           rights.requireAdministrator(credentials.caller());
           return AuthUserListResponse.newBuilder()
-              .setHeader(Headers.of(member))
+              .setHeader(ResponseHeaders.of(member))
               .addAllUsers(rights.accounts().users().keySet())
               .build();
         });
@@ -366,7 +368,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             throw new EtcdFailure(Reason.ROLE_NOT_FOUND);
           }
           return AuthRoleGetResponse.newBuilder()
-              .setHeader(Headers.of(member))
+              .setHeader(ResponseHeaders.of(member))
               .addAllPerm(asked.getRole().equals(Accounts.ROOT) ? List.of(EVERYTHING) : permissions)
               .build();
         });
@@ -381,7 +383,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         (member, _, rights) -> {
           rights.requireAdministrator(credentials.caller());
           return AuthRoleListResponse.newBuilder()
-              .setHeader(Headers.of(member))
+              .setHeader(ResponseHeaders.of(member))
               .addAllRoles(rights.accounts().roles().keySet())
               .build();
         });

@@ -7,7 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/** Keeps, for the services, what the headers of a call say. */
+/** Makes the headers of a call available to the services. */
 final class CallHeaders implements ServerInterceptor {
 
   private static final Metadata.Key<String> FORWARDED_BY = key("raft-forwarded");
@@ -20,19 +20,19 @@ final class CallHeaders implements ServerInterceptor {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }
 
-  /** Headers of what a member passes on. */
+  /** Returns the headers that mark a call as forwarded by the member. */
   static Metadata forwardedBy(String member) {
     var headers = new Metadata();
     headers.put(FORWARDED_BY, member);
     return headers;
   }
 
-  /** Whether another member has passed the call on: then it is not passed on again. */
+  /** Returns whether another member forwarded the call. Such a call is not forwarded again. */
   static boolean isForwarded() {
     return FORWARDED.get() != null;
   }
 
-  /** Whether the client wants the stream to end while its member knows of no leader. */
+  /** Returns whether the client wants its stream to end when this member has no known leader. */
   static boolean needsLeader() {
     return NEEDS_LEADER.get() != null;
   }

@@ -14,7 +14,10 @@ import java.util.Optional;
 import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.http.RequestLog;
 
-/** Names calls in the log, and lets the leader call those that are passed on to it the same. */
+/**
+ * Logs calls with a request id, and sends the id with forwarded calls so that the leader logs the
+ * same one.
+ */
 final class CallLog extends ServerStreamTracer.Factory implements ClientInterceptor {
 
   private static final Metadata.Key<String> HEADER =
@@ -23,22 +26,22 @@ final class CallLog extends ServerStreamTracer.Factory implements ClientIntercep
   private static final ServerStreamTracer NAMELESS = new ServerStreamTracer() {};
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** Without a name that the client chose, a call needs one only where it is logged. */
+  /** Assigns a request id only if the client sent one or calls are being logged. */
   @Override
   public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
     Optional<String> given = Optional.ofNullable(headers.get(HEADER)).filter(RequestId::isValid);
     return given.isPresent() || RequestLog.isOn()
-        ? new Named(given.orElseGet(RequestId::draw), method)
+        ? new LoggingTracer(given.orElseGet(RequestId::draw), method)
         : NAMELESS;
   }
 
-  private static final class Named extends ServerStreamTracer {
+  private static final class LoggingTracer extends ServerStreamTracer {
 
     private final String id;
     private final String method;
     private final long sinceNanos = System.nanoTime();
 
-    private Named(String id, String method) {
+    private LoggingTracer(String id, String method) {
       this.id = id;
       this.method = method;
     }

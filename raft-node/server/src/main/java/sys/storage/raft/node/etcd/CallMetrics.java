@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import sys.storage.raft.node.telemetry.RequestMetrics;
 
 /**
- * Counts calls by the names that etcd gives: dashboards and alerts made for etcd work here as well.
- * Any thread.
+ * Counts calls under etcd's metric names, so that dashboards and alerts for etcd work here too.
+ * Thread-safe.
  */
 final class CallMetrics extends ServerStreamTracer.Factory {
 
@@ -32,7 +32,10 @@ final class CallMetrics extends ServerStreamTracer.Factory {
     return new Call();
   }
 
-  /** A method that no service has gets no meters: clients could make up any number of them. */
+  /**
+   * Traces one call. Unknown methods get no meters, because clients could invent any number of
+   * them.
+   */
   private final class Call extends ServerStreamTracer {
 
     private final long sinceNanos = System.nanoTime();
@@ -52,7 +55,7 @@ final class CallMetrics extends ServerStreamTracer.Factory {
     }
   }
 
-  /** Those of one method. */
+  /** The meters of one method. */
   private final class Meters {
 
     private final Tags tags;
@@ -96,7 +99,7 @@ final class CallMetrics extends ServerStreamTracer.Factory {
     return type.name().toLowerCase(Locale.ROOT).replace("streaming", "stream");
   }
 
-  /** {@code NOT_FOUND} is {@code NotFound} there. */
+  /** Spells a status code as Go does: {@code NOT_FOUND} becomes {@code NotFound}. */
   private static String inGo(Status.Code code) {
     if (code == Status.Code.OK) {
       return "OK";

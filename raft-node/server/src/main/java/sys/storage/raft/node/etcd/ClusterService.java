@@ -20,17 +20,17 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** The members. Only the operator changes them. */
+/** Lists the members. Only the operator can change the membership. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
-  private final ThisMember self;
+  private final LocalMember self;
   private final PeerAddresses addresses;
   private final Optional<NodeTls> tls;
 
   /**
-   * @param tls empty: the node speaks none
+   * @param tls empty if the node does not use TLS
    */
-  ClusterService(ThisMember self, PeerAddresses addresses, Optional<NodeTls> tls) {
+  ClusterService(LocalMember self, PeerAddresses addresses, Optional<NodeTls> tls) {
     this.self = self;
     this.addresses = addresses;
     this.tls = tls;
@@ -39,14 +39,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   @Override
   public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> out) {
     RaftMember member = self.present();
-    var response = MemberListResponse.newBuilder().setHeader(Headers.of(member));
-    // A client takes these for its endpoints: plain text goes on where it is spoken.
+    var response = MemberListResponse.newBuilder().setHeader(ResponseHeaders.of(member));
+    // Clients use these URLs as endpoints, so advertise plain text for as long as it is allowed.
     String scheme = tls.filter(NodeTls::isRequired).isPresent() ? "https" : "http";
     var configuration = member.status().configuration();
     for (MemberId each : configuration.members()) {
       response.addMembers(
           Member.newBuilder()
-              .setID(Headers.id(each))
+              .setID(ResponseHeaders.id(each))
               .setName(each.name())
               .addPeerURLs(scheme + addresses.peer(each).toString().substring("ws".length()))
               .addClientURLs(scheme + addresses.etcd(each).toString().substring("http".length()))

@@ -18,28 +18,28 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.tls.UserNames;
 
-/** The user who makes a call: that of its token, or else that of the client's certificate. */
+/** Identifies the user of a call by its token, or else by the client certificate. */
 final class Credentials implements ServerInterceptor {
 
   private static final Metadata.Key<String> TOKEN = key("token");
 
-  /** Gateways from HTTP send the token under this name. */
+  /** HTTP gateways send the token under this name. */
   private static final Metadata.Key<String> AUTHORIZATION = key("authorization");
 
   private static final String BEARER = "Bearer ";
 
-  private static final Context.Key<Shown> SHOWN = Context.key("credentials");
+  private static final Context.Key<Presented> PRESENTED = Context.key("credentials");
 
-  /** What a call shows, which may be a stream that stays open for days. */
-  private static final class Shown {
+  /** The credentials of a call, which may be a stream that stays open for days. */
+  private static final class Presented {
 
     private final Optional<String> token;
     private final Optional<SSLSession> session;
 
-    /** Whether the token was good at an earlier look of the same call. */
+    /** Whether the token passed an earlier check in the same call. */
     private volatile boolean wasGood;
 
-    private Shown(Optional<String> token, Optional<SSLSession> session) {
+    private Presented(Optional<String> token, Optional<SSLSession> session) {
       this.token = token;
       this.session = session;
     }
@@ -60,7 +60,7 @@ final class Credentials implements ServerInterceptor {
   private final Optional<TlsChannels> tls;
 
   /**
-   * @param tls knows the certificates of clients; empty: the port speaks plain text alone
+   * @param tls provides the client certificates; empty if the port accepts only plain text
    */
   Credentials(KeyValueState state, Optional<TlsChannels> tls) {
     this.state = state;
@@ -78,7 +78,7 @@ final class Credentials implements ServerInterceptor {
         Optional.ofNullable(headers.get(TOKEN))
             .or(() -> Optional.ofNullable(headers.get(AUTHORIZATION)))
             .map(it -> it.startsWith(BEARER) ? it.substring(BEARER.length()) : it);
-    // What a member passes on comes with the certificate of the member.
+    // A forwarded call carries the forwarding member's certificate, not the user's.
     Optional<SSLSession> session =
         CallHeaders.isForwarded()
             ? Optional.empty()
@@ -86,17 +86,20 @@ final class Credentials implements ServerInterceptor {
     return token.isEmpty() && session.isEmpty()
         ? next.startCall(call, headers)
         : Contexts.interceptCall(
-            Context.current().withValue(SHOWN, new Shown(token, session)), call, headers, next);
+            Context.current().withValue(PRESENTED, new Presented(token, session)),
+            call,
+            headers,
+            next);
   }
 
   /**
-   * The caller of the present call.
+   * Returns the caller of the current call.
    *
-   * @throws EtcdFailure when it shows a token that is no good
+   * @throws EtcdFailure if the call's token is invalid
    */
   Caller caller() throws EtcdFailure {
     Accounts accounts = state.rights().accounts();
-    Shown shown = SHOWN.get();
+    Presented shown = PRESENTED.get();
     if (!accounts.enabled() || shown == null) {
       return Caller.ANONYMOUS;
     }
@@ -111,19 +114,19 @@ final class Credentials implements ServerInterceptor {
     return shown.userOfCertificate().map(accounts::caller).orElse(Caller.ANONYMOUS);
   }
 
-  /** Adds a caller to a command where users are asked for. */
+  /** Adds the caller to a command if authentication is enabled. */
   byte[] named(Caller caller, byte[] command) {
     return state.rights().areChecked() ? CallerCommand.encode(caller, command) : command;
   }
 
-  /** Makes a token for a user who has proved now to be one. */
+  /** Issues a token for a user who has just authenticated. */
   String token(Accounts accounts, Caller user) {
     return tokens.sign(accounts, user);
   }
 
-  /** Adds to a call that is passed on to the leader whom it is made for. */
+  /** Adds the caller's token to the headers of a call that is forwarded to the leader. */
   Metadata addTo(Metadata headers) {
-    Optional<String> token = Optional.ofNullable(SHOWN.get()).flatMap(this::forLeader);
+    Optional<String> token = Optional.ofNullable(PRESENTED.get()).flatMap(this::forLeader);
     if (token.isEmpty()) {
       return headers;
     }
@@ -133,8 +136,8 @@ final class Credentials implements ServerInterceptor {
     return all;
   }
 
-  /** The leader does not know which tokens are in use here: it gets a fresh one. */
-  private Optional<String> forLeader(Shown shown) {
+  /** Issues a fresh token for the leader, which does not know which tokens are in use here. */
+  private Optional<String> forLeader(Presented shown) {
     Accounts accounts = state.rights().accounts();
     try {
       Caller caller = caller();
@@ -142,7 +145,7 @@ final class Credentials implements ServerInterceptor {
           ? shown.token
           : Optional.of(tokens.sign(accounts, caller));
     } catch (EtcdFailure unknown) {
-      return shown.token; // The leader may have heard of it already.
+      return shown.token; // The leader may already know this token.
     }
   }
 }

@@ -23,7 +23,7 @@ import sys.storage.raft.etcd.api.ResignResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.state.KeyValueState;
 
-/** Elections among clients: who stands first in a line leads. */
+/** Leader elections among clients. The first client in a {@link LockQueue} is the leader. */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
@@ -39,10 +39,10 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   @Override
   public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> observer) {
     var out = (ServerCallStreamObserver<CampaignResponse>) observer;
-    Calls.start(
+    BlockingCalls.start(
         out,
         () -> {
-          LockQueue.Place place =
+          LockQueue.Entry place =
               line.enter(request.getName(), request.getLease(), request.getValue());
           if (!line.awaitTurn(request.getName(), place, out::isCancelled)) {
             var unused = line.leave(place.key());
@@ -68,7 +68,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> observer) {
     var out = (ServerCallStreamObserver<ProclaimResponse>) observer;
     LeaderKey leader = request.getLeader();
-    Calls.start(
+    BlockingCalls.start(
         out,
         () -> {
           var put =
@@ -96,7 +96,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   @Override
   public void leader(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
     var out = (ServerCallStreamObserver<LeaderResponse>) observer;
-    Calls.start(
+    BlockingCalls.start(
         out,
         () -> {
           RangeResponse first =
@@ -118,11 +118,11 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         .build();
   }
 
-  /** Tells who leads, and each change of it or of what the leader proclaims. */
+  /** Streams the current leader, and every change of the leader or of its proclaimed value. */
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
     var out = (ServerCallStreamObserver<LeaderResponse>) observer;
-    Calls.start(
+    BlockingCalls.start(
         out,
         () -> {
           KeyValue told = KeyValue.getDefaultInstance();
@@ -142,7 +142,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   public void resign(ResignRequest request, StreamObserver<ResignResponse> observer) {
     var out = (ServerCallStreamObserver<ResignResponse>) observer;
     LeaderKey leader = request.getLeader();
-    Calls.start(
+    BlockingCalls.start(
         out,
         () -> {
           var deletion = DeleteRangeRequest.newBuilder().setKey(leader.getKey());

@@ -22,9 +22,9 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import sys.storage.raft.node.gateway.Gateway;
 import sys.storage.raft.node.gateway.Pages;
-import sys.storage.raft.node.http.HttpPort;
-import sys.storage.raft.node.http.Places;
+import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Passwords;
@@ -40,38 +40,38 @@ public final class EtcdPort implements AutoCloseable {
   private static final int FLOW_WINDOW_BYTES = 256 << 10;
   private static final int PAGE_BYTES = 8 << 10;
 
-  /** Netty takes memory in chunks of so many pages, doubled as often as this says. */
+  /** Netty allocates memory in chunks of {@code PAGE_BYTES << CHUNK_ORDER} bytes. */
   private static final int CHUNK_ORDER = 5;
 
-  /** Buffers that a thread keeps for the next time. */
+  /** How many buffers each thread caches for reuse. */
   private static final int SMALL_BUFFERS = 64;
 
   private static final int LARGE_BUFFERS = 16;
   private static final long ANSWER_MILLIS = 1_000;
 
   /**
-   * The library complains of each client that goes in the middle of a call. A logger keeps its
-   * level only as long as it is held.
+   * This logger is turned down because gRPC warns about every client that disconnects during a
+   * call. The field keeps it referenced, because a collected logger loses its level.
    */
   private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 
   private final int port;
-  private final Door door;
+  private final PortLifecycle lifecycle;
   private final EventLoopGroup threads;
   private final LeaderCalls leader;
 
-  private EtcdPort(int port, Door door, EventLoopGroup threads, LeaderCalls leader) {
+  private EtcdPort(int port, PortLifecycle lifecycle, EventLoopGroup threads, LeaderCalls leader) {
     this.port = port;
-    this.door = door;
+    this.lifecycle = lifecycle;
     this.threads = threads;
     this.leader = leader;
   }
 
   /**
-   * @param tls empty: the node speaks none
-   * @param metrics that calls are counted in, and that the port shows
-   * @param connectionsPerClient see {@link Places#divided}
-   * @throws IOException when the port cannot be opened
+   * @param tls empty if the node does not use TLS
+   * @param metrics records the calls, and is also served on this port
+   * @param connectionsPerClient see {@link ClientQuota#divided}
+   * @throws IOException if the port cannot be opened
    */
   public static EtcdPort open(
       RaftNode node,
@@ -86,26 +86,26 @@ public final class EtcdPort implements AutoCloseable {
       int port)
       throws IOException {
     GRPC_LOG.setLevel(Level.SEVERE);
-    var self = new ThisMember(node);
+    var self = new LocalMember(node);
     Optional<TlsChannels> channels = tls.map(TlsChannels::new);
     var credentials = new Credentials(state, channels);
     var leader = new LeaderCalls(node, addresses, store, tls, credentials);
-    var fresh = new FreshCalls(self, leader, store);
+    var fresh = new LinearizableCalls(self, leader, store);
     var keys = new KvService(state, self, leader, fresh, credentials, RequestMemory.ofHeap());
     var leases = new LeaseService(node, state, leader, credentials);
     var watches = new WatchService(state, self, credentials);
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     var line = new LockQueue(state, keys, leases);
     EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    var arrivals = new Arrivals();
+    var inboundLimiter = new InboundRequestLimiter();
     var calls = new OpenCalls();
-    Places places =
-        Places.divided("etcd", HttpPort.clientConnections(), connectionsPerClient)
+    ClientQuota quota =
+        ClientQuota.divided("etcd", HttpPort.clientConnections(), connectionsPerClient)
             .showIn(metrics.registry());
     var unused =
         threads.scheduleWithFixedDelay(
             () -> {
-              arrivals.endSlowOnes();
+              inboundLimiter.endSlowOnes();
               channels.ifPresent(TlsChannels::endForbidden);
               store.connect();
             },
@@ -130,11 +130,11 @@ public final class EtcdPort implements AutoCloseable {
                     ServerInterceptors.intercept(
                         service,
                         TransmitStatusRuntimeExceptionInterceptor.instance(),
-                        arrivals,
-                        new CallRights(state, credentials),
+                        inboundLimiter,
+                        new AuthorizationInterceptor(state, credentials),
                         credentials,
                         new CallHeaders(),
-                        calls)) // The last one is the first to be asked.
+                        calls)) // The last interceptor runs first.
             .toList();
     var pages =
         new Pages(
@@ -145,7 +145,7 @@ public final class EtcdPort implements AutoCloseable {
         NettyServerBuilder.forAddress(address)
             .bossEventLoopGroup(threads)
             .workerEventLoopGroup(threads)
-            .channelFactory(() -> new LimitedPort(places, channels, gateway))
+            .channelFactory(() -> new LimitedServerChannel(quota, channels, gateway))
             .withChildOption(
                 ChannelOption.ALLOCATOR,
                 new PooledByteBufAllocator(
@@ -155,7 +155,7 @@ public final class EtcdPort implements AutoCloseable {
             .maxInboundMessageSize(Gateway.MAX_REQUEST_BYTES)
             .permitKeepAliveTime(5, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
-            .addServices(services.stream().map(ReadableRequests::of).toList());
+            .addServices(services.stream().map(MalformedRequestGuard::of).toList());
     tracers.forEach(builder::addStreamTracerFactory);
     Server server = builder.build();
     Runnable endStreams =
@@ -166,7 +166,7 @@ public final class EtcdPort implements AutoCloseable {
         };
     try {
       return new EtcdPort(
-          port, new Door(node, server, address, endStreams, calls::stop), threads, leader);
+          port, new PortLifecycle(node, server, address, endStreams, calls::stop), threads, leader);
     } catch (IOException e) {
       server.shutdownNow();
       end(threads, leader);
@@ -179,15 +179,15 @@ public final class EtcdPort implements AutoCloseable {
     var unused = threads.shutdownGracefully(0, ANSWER_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** The port that is listened on as long as the node is a member. */
+  /** Returns the port number, which is bound only while the node is a member. */
   public int port() {
     return port;
   }
 
-  /** Ends the streams, gives other answers a moment to leave, and closes the port. */
+  /** Ends the streams, waits briefly for other responses to be sent, and closes the port. */
   @Override
   public void close() {
-    door.close();
+    lifecycle.close();
     end(threads, leader);
   }
 }

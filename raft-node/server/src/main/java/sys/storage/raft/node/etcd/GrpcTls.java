@@ -10,13 +10,13 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import javax.net.ssl.SSLContext;
 
-/** TLS as a client of gRPC takes it. */
+/** Adapts a JDK TLS context for a gRPC client. */
 public final class GrpcTls {
 
   private GrpcTls() {}
 
   /**
-   * @param context what the client shows, and the authorities that it trusts
+   * @param context the client's certificate and the authorities that it trusts
    */
   public static SslContext of(SSLContext context) {
     return new JdkSslContext(

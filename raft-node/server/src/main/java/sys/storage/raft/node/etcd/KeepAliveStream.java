@@ -6,7 +6,9 @@ import java.util.function.Function;
 import sys.storage.raft.etcd.api.LeaseKeepAliveRequest;
 import sys.storage.raft.etcd.api.LeaseKeepAliveResponse;
 
-/** Renewals of one client: each is answered, in order; a failure ends the stream. */
+/**
+ * The lease renewals of one client. Renewals are answered in order, and a failure ends the stream.
+ */
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   private final StreamObserver<LeaseKeepAliveResponse> out;
@@ -33,8 +35,8 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
                     out.onNext(found);
                     return true;
                   }
-                  out.onError(Failures.of(failure));
-                  throw Failures.of(failure);
+                  out.onError(EtcdErrors.of(failure));
+                  throw EtcdErrors.of(failure);
                 });
   }
 

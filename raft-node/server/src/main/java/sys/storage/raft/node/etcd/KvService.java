@@ -33,28 +33,28 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 final class KvService extends KVGrpc.KVImplBase {
 
   /**
-   * A client that asks for a limited number of keys goes on where an answer ends: kube-apiserver
-   * asks for 10,000 objects, however large they are. Many clients take no message of more than 4
-   * MiB, header included, unless they are told to.
+   * The size limit of a paged response. A client that sets a key limit continues where a response
+   * ends; kube-apiserver asks for 10,000 objects regardless of their size. By default, many clients
+   * reject messages over 4 MiB, including the header.
    */
   private static final int PAGE_BYTES = (4 << 20) - 128;
 
-  /** A value is in memory as it came, and as a command. */
+  /** A value is in memory twice: as received and as a command. */
   private static final int COPIES = 2;
 
   private final KeyValueState state;
-  private final ThisMember self;
+  private final LocalMember self;
   private final LeaderCalls leader;
-  private final FreshCalls fresh;
+  private final LinearizableCalls fresh;
   private final Credentials credentials;
   private final RequestMemory memory;
   private final LargeDeletion deletion;
 
   KvService(
       KeyValueState state,
-      ThisMember self,
+      LocalMember self,
       LeaderCalls leader,
-      FreshCalls fresh,
+      LinearizableCalls fresh,
       Credentials credentials,
       RequestMemory memory) {
     this.state = state;
@@ -66,7 +66,7 @@ final class KvService extends KVGrpc.KVImplBase {
     this.deletion = new LargeDeletion(state, leader);
   }
 
-  /** A check of a request, before anything is asked of the cluster. */
+  /** Validates a request before it is submitted to the cluster. */
   @FunctionalInterface
   private interface Check {
     void run() throws EtcdFailure;
@@ -77,7 +77,7 @@ final class KvService extends KVGrpc.KVImplBase {
       check.run();
       return true;
     } catch (EtcdFailure refused) {
-      out.onError(Failures.of(refused));
+      out.onError(EtcdErrors.of(refused));
       return false;
     }
   }
@@ -98,21 +98,23 @@ final class KvService extends KVGrpc.KVImplBase {
         return;
       }
       var out = (ServerCallStreamObserver<RangeStreamResponse>) observer;
-      Calls.start(
+      BlockingCalls.start(
           out, new RangeDownload(this, state, self.present(), credentials, memory, request, out));
     }
   }
 
-  /** Reads here if this member can know what is newest, or else at the leader. */
+  /**
+   * Reads locally if this member can guarantee the requested consistency, otherwise at the leader.
+   */
   CompletableFuture<RangeResponse> range(RangeRequest request) {
     RaftMember member = self.present();
     return request.getSerializable()
-        ? CompletableFuture.supplyAsync(() -> read(member, request), Calls.threads())
+        ? CompletableFuture.supplyAsync(() -> read(member, request), BlockingCalls.threads())
         : fresh.ask(KVGrpc.getRangeMethod(), request, this::read);
   }
 
   private RangeResponse read(RaftMember member, RangeRequest request) {
-    RequestMemory.Taken taken = memory.nothingTaken();
+    RequestMemory.Reservation taken = memory.newReservation();
     var bytes = new AtomicLong();
     try {
       state
@@ -134,10 +136,10 @@ final class KvService extends KVGrpc.KVImplBase {
                 taken.take(more);
               });
       return response.toBuilder()
-          .setHeader(Headers.of(member, response.getHeader().getRevision()))
+          .setHeader(ResponseHeaders.of(member, response.getHeader().getRevision()))
           .build();
     } catch (EtcdFailure refused) {
-      throw Failures.of(refused);
+      throw EtcdErrors.of(refused);
     } finally {
       taken.giveBack();
     }
@@ -154,13 +156,16 @@ final class KvService extends KVGrpc.KVImplBase {
     }
   }
 
-  /** Keeps account of a request until it is answered: many large ones must not fill the heap. */
+  /**
+   * Reserves memory for a request until it is answered, so that many large requests cannot fill the
+   * heap.
+   */
   private <A> CompletableFuture<A> holding(
       MessageLite request, Supplier<CompletableFuture<A>> answer) {
-    RequestMemory.Taken taken = memory.nothingTaken();
+    RequestMemory.Reservation taken = memory.newReservation();
     if (!taken.tryTakeAny(request.getSerializedSize() * COPIES)) {
       return CompletableFuture.failedFuture(
-          Failures.tooManyRequests("those in hand take all memory that they may: retry later"));
+          EtcdErrors.tooManyRequests("those in hand take all memory that they may: retry later"));
     }
     return answer.get().whenComplete((_, _) -> taken.giveBack());
   }

@@ -16,8 +16,9 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
 /**
- * Deletes what is too large for one command in parts, from the first key to the last: other
- * commands come between them, and the history never has to hold all of it. Each part is a revision.
+ * Deletes a range that is too large for one command in parts, in key order. Other commands can run
+ * between the parts, and the history never has to hold the whole range. Each part gets its own
+ * revision.
  */
 final class LargeDeletion {
 
@@ -32,15 +33,15 @@ final class LargeDeletion {
     this.leader = leader;
   }
 
-  /** Deletes at once if that may be, or else in parts. */
+  /** Deletes the range with one command if possible, otherwise in parts. */
   CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request) {
-    Executor threads = Calls.threads();
-    // The member that was asked first divides: the leader may be another one for each part.
+    Executor threads = BlockingCalls.threads();
+    // The member that received the request splits it, because the leader may change between parts.
     boolean mayDivide = !CallHeaders.isForwarded() && !request.getPrevKv();
     return deleteAtOnce(request)
         .exceptionallyCompose(
             failure ->
-                mayDivide && Failures.isFor(failure, Reason.TOO_MUCH_AT_ONCE)
+                mayDivide && EtcdErrors.isFor(failure, Reason.TOO_MUCH_AT_ONCE)
                     ? CompletableFuture.supplyAsync(() -> inParts(request), threads)
                     : CompletableFuture.failedFuture(failure));
   }
@@ -64,7 +65,7 @@ final class LargeDeletion {
       }
       rest = rest.toBuilder().setKey(behind.get()).build();
     }
-    throw Failures.timedOut();
+    throw EtcdErrors.timedOut();
   }
 
   private Optional<ByteString> keyBehindPart(DeleteRangeRequest rest) {

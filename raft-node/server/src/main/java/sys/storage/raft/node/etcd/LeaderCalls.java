@@ -36,8 +36,9 @@ import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * Lets the leader answer a request: this member, or the one that leads. A write is sent once. While
- * no leader is known it waits for an election to end. Any thread; nothing here blocks.
+ * Runs a request at the leader, which may be this member or another one. A write is sent only once.
+ * While no leader is known, the request waits for an election to finish. Thread-safe and
+ * non-blocking.
  */
 final class LeaderCalls implements AutoCloseable {
 
@@ -67,7 +68,7 @@ final class LeaderCalls implements AutoCloseable {
   private final Metadata mark;
 
   /**
-   * @param tls empty: the node speaks none
+   * @param tls empty if the node does not use TLS
    */
   LeaderCalls(
       RaftNode node,
@@ -83,13 +84,13 @@ final class LeaderCalls implements AutoCloseable {
     this.mark = CallHeaders.forwardedBy(node.self().name());
   }
 
-  /** What the leader does. */
+  /** The work that the leader does for a request. */
   @FunctionalInterface
   interface AtLeader<Q, A> {
     CompletableFuture<A> answer(RaftMember member, Q request);
   }
 
-  /** Answers a call with what the leader says. */
+  /** Answers a call with the leader's response. */
   <Q, A> void answer(
       MethodDescriptor<Q, A> method, Q request, StreamObserver<A> out, AtLeader<Q, A> atLeader) {
     respond(ask(method, request, atLeader), out);
@@ -100,28 +101,28 @@ final class LeaderCalls implements AutoCloseable {
         answer.whenComplete(
             (found, failure) -> {
               if (failure != null) {
-                out.onError(Failures.of(failure));
+                out.onError(EtcdErrors.of(failure));
                 return;
               }
               try {
                 out.onNext(found);
                 out.onCompleted();
               } catch (StatusRuntimeException _) {
-                // The client has gone.
+                // The client has disconnected.
               }
             });
   }
 
-  /** Lets the leader answer, wherever it is. */
+  /** Runs a request on whichever member leads. */
   <Q, A> CompletableFuture<A> ask(
       MethodDescriptor<Q, A> method, Q request, AtLeader<Q, A> atLeader) {
     return ask(new Question<>(method, request, atLeader, false));
   }
 
   /**
-   * Lets the leader execute a command of the caller, wherever the leader is.
+   * Executes a command for the caller on whichever member leads.
    *
-   * @param parser of the response that the kind of command has
+   * @param parser parses the response for this kind of command
    */
   <Q extends MessageLite, A extends MessageLite> CompletableFuture<A> command(
       MethodDescriptor<Q, A> method, EtcdCommand.Kind kind, Q request, Parser<A> parser) {
@@ -130,10 +131,10 @@ final class LeaderCalls implements AutoCloseable {
   }
 
   /**
-   * What is to be answered.
+   * A request for the leader.
    *
-   * @param method by which a leader is asked that cannot be asked by the {@link Store}
-   * @param isCommand whether nothing is asked of the leader but to execute a command
+   * @param method the RPC to call if the leader cannot be reached through the {@link Store}
+   * @param isCommand whether the leader only has to execute a command
    */
   private record Question<Q, A>(
       MethodDescriptor<Q, A> method, Q request, AtLeader<Q, A> atLeader, boolean isCommand) {}
@@ -147,8 +148,8 @@ final class LeaderCalls implements AutoCloseable {
   private <Q, A> CompletableFuture<A> attempt(
       Question<Q, A> question, boolean mayForward, long deadline, Executor inContext) {
     if (Context.current().isCancelled()) {
-      // A client that has gone must not find later that its write was made after all.
-      return CompletableFuture.failedFuture(Failures.timedOut());
+      // A client that has cancelled must not find out later that its write was applied anyway.
+      return CompletableFuture.failedFuture(EtcdErrors.timedOut());
     }
     CompletableFuture<A> answer = once(question, mayForward);
     return answer.exceptionallyCompose(
@@ -160,18 +161,18 @@ final class LeaderCalls implements AutoCloseable {
   }
 
   private static boolean mayRepeat(Question<?, ?> question, Throwable failure) {
-    return Failures.isNotExecuted(failure)
+    return EtcdErrors.isNotExecuted(failure)
         || (IDEMPOTENT.contains(question.method())
-            && Failures.of(failure).getStatus().getCode() == Status.Code.UNAVAILABLE);
+            && EtcdErrors.of(failure).getStatus().getCode() == Status.Code.UNAVAILABLE);
   }
 
   private <Q, A> CompletableFuture<A> once(Question<Q, A> question, boolean mayForward) {
     Optional<RaftMember> member = node.member();
     if (member.isEmpty()) {
-      return CompletableFuture.failedFuture(Failures.noLeader());
+      return CompletableFuture.failedFuture(EtcdErrors.noLeader());
     }
     CoreStatus status = member.get().status();
-    // By the store, the leader's log would not name the request.
+    // Bypass the store while requests are logged, or the leader would not log the request id.
     boolean byStore = question.isCommand() && mayForward && !RequestLog.isOn();
     if (status.role() == Role.LEADER || (byStore && store.takesCommands())) {
       return question.atLeader().answer(member.get(), question.request());
@@ -188,30 +189,30 @@ final class LeaderCalls implements AutoCloseable {
                         addresses.etcd(leader),
                         credentials.addTo(mark))
                     .thenCompose(answer -> executedHere(member.get(), answer)))
-        .orElseGet(() -> CompletableFuture.failedFuture(Failures.noLeader()));
+        .orElseGet(() -> CompletableFuture.failedFuture(EtcdErrors.noLeader()));
   }
 
   /**
-   * Makes the leader's answer this member's own. As in etcd, that is given when this member has
-   * executed the request as well: whoever reads or watches here next finds what it has written.
+   * Relays the leader's response as this member's own. As in etcd, the member first waits until it
+   * has executed the request too, so that the next read or watch here sees the write.
    */
   private <A> CompletableFuture<A> executedHere(RaftMember member, A answer) {
     return store
-        .executedHere(member, Headers.executedIndex(answer), WhenBehind.FAIL)
-        .thenApply(_ -> Headers.ofThis(member, answer));
+        .executedHere(member, ResponseHeaders.executedIndex(answer), WhenBehind.FAIL)
+        .thenApply(_ -> ResponseHeaders.ofThis(member, answer));
   }
 
   /**
-   * Lets the leader execute a command for the caller of the present call.
+   * Has the leader execute a command for the current caller.
    *
-   * @param parser of the response that the kind of command has
+   * @param parser parses the response for this kind of command
    */
   <A extends MessageLite> CompletableFuture<A> execute(
       RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
     return prepare(member, kind, request, parser).get();
   }
 
-  /** A command for the caller of the present call, to be executed later. */
+  /** Captures the current caller for a command that is executed later. */
   <A extends MessageLite> Supplier<CompletableFuture<A>> prepare(
       RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
     boolean forwarded = CallHeaders.isForwarded();
@@ -223,7 +224,7 @@ final class LeaderCalls implements AutoCloseable {
     }
   }
 
-  /** Lets the leader execute a command of the cluster itself. */
+  /** Has the leader execute a command on behalf of the cluster itself. */
   <A extends MessageLite> CompletableFuture<A> executeForCluster(
       RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
     return execute(member, Caller.CLUSTER, false, kind, request, parser);
@@ -241,7 +242,7 @@ final class LeaderCalls implements AutoCloseable {
       Parser<A> parser) {
     if (member.state().featureLevel() < KeyValueState.LEVEL_OF_ETCD) {
       return CompletableFuture.failedFuture(
-          Failures.notHere("etcdserver: some members still run a release without this API"));
+          EtcdErrors.notHere("etcdserver: some members still run a release without this API"));
     }
     if (member.state().featureLevel() < Rules.LEVEL && EtcdChecks.writesLongValue(request)) {
       return CompletableFuture.failedFuture(new EtcdFailure(EtcdFailure.Reason.VALUE_TOO_LONG));
@@ -258,7 +259,7 @@ final class LeaderCalls implements AutoCloseable {
       RaftMember member, boolean forwarded, CommandResult result, Parser<A> parser) {
     return switch (result) {
       case CommandResult.Executed(long index, byte[] reply) -> {
-        ResponseHeader header = Headers.withoutRevision(member);
+        ResponseHeader header = ResponseHeaders.withoutRevision(member);
         if (forwarded) {
           header = header.toBuilder().setExecutedIndex(index).build();
           member.tellCommitted();
@@ -266,11 +267,11 @@ final class LeaderCalls implements AutoCloseable {
         try {
           yield EtcdCommand.response(reply, parser, header);
         } catch (EtcdFailure refused) {
-          throw Failures.of(refused);
+          throw EtcdErrors.of(refused);
         }
       }
-      case CommandResult.Unknown _ -> throw Failures.timedOut();
-      case NotNow notNow -> throw Failures.of(notNow);
+      case CommandResult.Unknown _ -> throw EtcdErrors.timedOut();
+      case NotNow notNow -> throw EtcdErrors.of(notNow);
     };
   }
 

@@ -23,13 +23,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
 import sys.storage.raft.node.tls.NodeTls;
 
-/** The connection by which a member passes calls on to the leader. Any thread; nothing blocks. */
+/**
+ * The connection over which a member forwards gRPC calls to the leader. Thread-safe and
+ * non-blocking.
+ */
 final class LeaderChannel implements AutoCloseable {
 
   private static final long CALL_MILLIS = 7_000;
   private static final int CONNECT_MILLIS = 1_000;
 
-  /** Between two looks for a leader that cannot be reached. */
+  /** The minimum pause between attempts to reconnect to an unreachable leader. */
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Optional<NodeTls> tls;
@@ -37,23 +40,23 @@ final class LeaderChannel implements AutoCloseable {
   private long lookedNanos = System.nanoTime() - REST_NANOS;
 
   /**
-   * @param leader begins with {@code https} when TLS is spoken there
-   * @param certificate that is shown there
+   * @param leader has the scheme {@code https} if the connection uses TLS
+   * @param certificate the TLS context that the connection was opened with
    */
   private record Open(URI leader, Optional<SSLContext> certificate, ManagedChannel channel) {}
 
   /**
-   * @param tls empty: the node speaks none
+   * @param tls empty if the node does not use TLS
    */
   LeaderChannel(Optional<NodeTls> tls) {
     this.tls = tls;
   }
 
   /**
-   * Repeats a call at the leader.
+   * Forwards a call to the leader.
    *
-   * @param headers to send with it
-   * @return fails with {@link Failures#noLeader} when for certain nothing was sent
+   * @param headers the headers to send with the call
+   * @return fails with {@link EtcdErrors#noLeader} if the call was definitely not sent
    */
   <Q, A> CompletableFuture<A> call(
       MethodDescriptor<Q, A> method, Q request, URI leader, Metadata headers) {
@@ -114,20 +117,21 @@ final class LeaderChannel implements AutoCloseable {
               lookAgain(channel);
             }
             answer.completeExceptionally(
-                untouched ? Failures.noLeader() : Failures.atLeader(failure));
+                untouched ? EtcdErrors.noLeader() : EtcdErrors.atLeader(failure));
           }
 
           @Override
           public void onCompleted() {
-            answer.completeExceptionally(Failures.timedOut()); // Unless there was an answer.
+            // No effect after a response.
+            answer.completeExceptionally(EtcdErrors.timedOut());
           }
         });
     return answer;
   }
 
   /**
-   * Lets the next call ask DNS and connect anew: a pod that was replaced has its name and another
-   * address. By itself the channel would go on with what it knows for a minute.
+   * Makes the next call resolve the name and reconnect, because a replaced pod keeps its name but
+   * gets a new address. Otherwise the channel would use the old address for a minute.
    */
   private synchronized void lookAgain(ManagedChannel channel) {
     if (System.nanoTime() - lookedNanos > REST_NANOS) {
@@ -142,7 +146,7 @@ final class LeaderChannel implements AutoCloseable {
     if (open.isEmpty()
         || !open.get().leader().equals(leader)
         || !open.get().certificate().equals(certificate)) {
-      open.ifPresent(old -> old.channel().shutdown()); // What it was asked is still answered.
+      open.ifPresent(old -> old.channel().shutdown()); // Calls in progress still complete.
       var channel =
           NettyChannelBuilder.forAddress(leader.getHost(), leader.getPort())
               .directExecutor()

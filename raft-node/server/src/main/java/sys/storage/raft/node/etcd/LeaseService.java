@@ -36,7 +36,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.command.Key;
 
-/** Leases: what clients ask of them, and their end when no client renews them. */
+/** Serves the lease RPCs, and revokes leases that no client renews. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(LeaseService.class);
@@ -69,11 +69,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
         node.member().ifPresent(lessor::look);
       }
     } catch (InterruptedException e) {
-      // The port closes.
+      // The port is closing.
     }
   }
 
-  /** The leases of the state machine, and their end by a command in the log. */
+  /** Gives the lessor access to the state machine's leases, and revokes them through the log. */
   private final class Replicated implements Lessor.Leases {
 
     @Override
@@ -98,13 +98,13 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   @Override
   public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> out) {
     if (request.getTTL() > LONGEST_SECONDS) {
-      out.onError(Failures.of(new EtcdFailure(Reason.LEASE_TOO_LONG)));
+      out.onError(EtcdErrors.of(new EtcdFailure(Reason.LEASE_TOO_LONG)));
       return;
     }
     LeaderCalls.respond(grant(request), out);
   }
 
-  /** Grants a lease; draws its number if none is wished. */
+  /** Grants a lease, with a random id if the request specifies none. */
   CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request) {
     LeaseGrantRequest whole =
         request.toBuilder()
@@ -128,7 +128,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
     leader.answer(LeaseGrpc.getLeaseRevokeMethod(), request, out, this::revoke);
   }
 
-  /** A lease of very many keys loses them in several revisions. */
+  /**
+   * Revokes a lease. A lease with very many keys takes several commands, each with its own
+   * revision.
+   */
   private CompletableFuture<LeaseRevokeResponse> revoke(
       RaftMember member, LeaseRevokeRequest request) {
     return leader
@@ -159,7 +162,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
         });
   }
 
-  /** Requires rights of a caller. */
+  /** Checks a caller's permissions. */
   @FunctionalInterface
   private interface Check {
     void of(Caller caller) throws EtcdFailure;
@@ -170,20 +173,20 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
       try {
         rights.of(credentials.caller());
       } catch (EtcdFailure refused) {
-        throw Failures.of(refused);
+        throw EtcdErrors.of(refused);
       }
     }
   }
 
   private static LeaseKeepAliveResponse renewed(RaftMember member, long id, Renewal renewal) {
     return LeaseKeepAliveResponse.newBuilder()
-        .setHeader(Headers.of(member))
+        .setHeader(ResponseHeaders.of(member))
         .setID(id)
         .setTTL(
             switch (renewal) {
               case Renewal.Renewed(long seconds) -> seconds;
               case Renewal.Over() -> 0;
-              case Renewal.NotLeading() -> throw Failures.noLeader();
+              case Renewal.NotLeading() -> throw EtcdErrors.noLeader();
             })
         .build();
   }
@@ -208,7 +211,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
               .thenApply(
                   result -> {
                     if (result instanceof NotNow notNow) {
-                      throw Failures.of(notNow);
+                      throw EtcdErrors.of(notNow);
                     }
                     return timeToLive(member, asked);
                   });
@@ -217,7 +220,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
 
   private LeaseTimeToLiveResponse timeToLive(RaftMember member, LeaseTimeToLiveRequest request) {
     long id = request.getID();
-    var response = LeaseTimeToLiveResponse.newBuilder().setHeader(Headers.of(member)).setID(id);
+    var response =
+        LeaseTimeToLiveResponse.newBuilder().setHeader(ResponseHeaders.of(member)).setID(id);
     OptionalLong granted = state.secondsOfLease(id);
     if (granted.isEmpty()) {
       return response.setTTL(-1).build();
@@ -245,7 +249,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
                   state.requireKeysOfLease(Use.READ, caller, id);
                 }
               });
-          var response = LeaseLeasesResponse.newBuilder().setHeader(Headers.of(member));
+          var response = LeaseLeasesResponse.newBuilder().setHeader(ResponseHeaders.of(member));
           lessor
               .inOrderOfTheirEnds(state.leases().keySet())
               .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));

@@ -21,15 +21,16 @@ import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.state.KeyValueState;
 
 /**
- * Lets clients stand in a line, as etcd's own libraries do: each has a key under a common prefix,
- * which ends with its lease, and it is the turn of the oldest. Blocks; for threads of their own.
+ * A queue of waiting clients, built as in etcd's own libraries. Each client has a key under a
+ * common prefix, attached to its lease. The client with the oldest key is first. Methods block, so
+ * each call needs its own thread.
  */
 final class LockQueue {
 
   private static final long PATIENCE_MILLIS = 7_000;
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
-  /** Time of a lease that no client renews, as in etcd. */
+  /** The TTL of a lease that is granted implicitly and never renewed, as in etcd. */
   private static final long OWN_LEASE_SECONDS = 60;
 
   private final KeyValueState state;
@@ -43,20 +44,20 @@ final class LockQueue {
   }
 
   /**
-   * A place in the line.
+   * A client's entry in the queue.
    *
-   * @param lease with which it ends
-   * @param created revision of its key
+   * @param lease the lease that the entry expires with
+   * @param created the revision that created the entry's key
    */
-  record Place(ByteString key, long lease, long created, ResponseHeader header) {}
+  record Entry(ByteString key, long lease, long created, ResponseHeader header) {}
 
   /**
-   * Stands in line, or takes the place again that the lease has already, with a new value.
+   * Joins the queue. If the lease already has an entry, reuses the entry and updates its value.
    *
-   * @param wishedLease 0: a new one for this caller alone, since two with the same lease have the
-   *     same place
+   * @param wishedLease 0 grants a new lease for this caller, because callers with the same lease
+   *     share an entry
    */
-  Place enter(ByteString name, long wishedLease, ByteString value) {
+  Entry enter(ByteString name, long wishedLease, ByteString value) {
     long lease = wishedLease == 0 ? grantOwn() : wishedLease;
     ByteString key = prefix(name).concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
     TxnResponse entered =
@@ -76,17 +77,17 @@ final class LockQueue {
                             .setRequestRange(RangeRequest.newBuilder().setKey(key)))
                     .build()));
     if (entered.getSucceeded()) {
-      return new Place(key, lease, entered.getHeader().getRevision(), entered.getHeader());
+      return new Entry(key, lease, entered.getHeader().getRevision(), entered.getHeader());
     }
     KeyValue present = entered.getResponses(0).getResponseRange().getKvs(0);
     if (present.getValue().equals(value)) {
-      return new Place(key, lease, present.getCreateRevision(), entered.getHeader());
+      return new Entry(key, lease, present.getCreateRevision(), entered.getHeader());
     }
     var put = PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
     return change(
             key, present.getCreateRevision(), RequestOp.newBuilder().setRequestPut(put).build())
-        .map(header -> new Place(key, lease, present.getCreateRevision(), header))
-        .orElseGet(() -> enter(name, lease, value)); // It has just left the line.
+        .map(header -> new Entry(key, lease, present.getCreateRevision(), header))
+        .orElseGet(() -> enter(name, lease, value)); // The entry was just deleted.
   }
 
   private long grantOwn() {
@@ -106,12 +107,12 @@ final class LockQueue {
   }
 
   /**
-   * Waits until all who came before have gone.
+   * Waits until all earlier entries are gone.
    *
-   * @param gaveUp whether the client waits no more
-   * @return whether it is this one's turn; if not, the client has gone or its lease has ended
+   * @param gaveUp whether the client has stopped waiting
+   * @return true if the entry is now first; false if the client gave up or its lease expired
    */
-  boolean awaitTurn(ByteString name, Place place, BooleanSupplier gaveUp)
+  boolean awaitTurn(ByteString name, Entry place, BooleanSupplier gaveUp)
       throws InterruptedException {
     while (!gaveUp.getAsBoolean()) {
       RangeResponse before =
@@ -125,7 +126,7 @@ final class LockQueue {
     return false;
   }
 
-  /** The oldest place, if there is any. */
+  /** Returns the oldest entry, if any. */
   Optional<RangeResponse> first(ByteString name) {
     RangeResponse first =
         join(
@@ -140,14 +141,14 @@ final class LockQueue {
 
   private static RangeRequest.Builder members(ByteString name) {
     ByteString prefix = prefix(name);
-    ByteString end = name.concat(ByteString.copyFromUtf8("0")); // Follows the slash.
+    ByteString end = name.concat(ByteString.copyFromUtf8("0")); // '0' follows '/'.
     return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end);
   }
 
   /**
-   * Writes to the key of a place, if it is still the same.
+   * Changes an entry's key, unless the key has been deleted or recreated.
    *
-   * @return empty when it is not
+   * @return empty if the key was not changed
    */
   Optional<ResponseHeader> change(ByteString key, long created, RequestOp change) {
     TxnResponse changed =
@@ -160,12 +161,12 @@ final class LockQueue {
     return changed.getSucceeded() ? Optional.of(changed.getHeader()) : Optional.empty();
   }
 
-  /** Leaves the line. */
+  /** Leaves the queue. */
   ResponseHeader leave(ByteString key) {
     return join(keys.delete(DeleteRangeRequest.newBuilder().setKey(key).build())).getHeader();
   }
 
-  /** The key of a place, as it was found. */
+  /** Returns the single entry in a range response. */
   static KeyValue only(RangeResponse found) {
     return found.getKvs(0);
   }
@@ -174,7 +175,7 @@ final class LockQueue {
     try {
       return answer.orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
     } catch (CompletionException e) {
-      throw Failures.of(e);
+      throw EtcdErrors.of(e);
     }
   }
 }

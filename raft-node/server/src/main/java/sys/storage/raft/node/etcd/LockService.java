@@ -10,7 +10,7 @@ import sys.storage.raft.etcd.api.LockResponse;
 import sys.storage.raft.etcd.api.UnlockRequest;
 import sys.storage.raft.etcd.api.UnlockResponse;
 
-/** Locks: who stands first in a line has it. */
+/** Distributed locks. The first client in a {@link LockQueue} holds the lock. */
 final class LockService extends LockGrpc.LockImplBase {
 
   private final LockQueue line;
@@ -22,10 +22,10 @@ final class LockService extends LockGrpc.LockImplBase {
   @Override
   public void lock(LockRequest request, StreamObserver<LockResponse> observer) {
     var out = (ServerCallStreamObserver<LockResponse>) observer;
-    Calls.start(
+    BlockingCalls.start(
         out,
         () -> {
-          LockQueue.Place place =
+          LockQueue.Entry place =
               line.enter(request.getName(), request.getLease(), ByteString.EMPTY);
           if (line.awaitTurn(request.getName(), place, out::isCancelled)) {
             out.onNext(
@@ -43,7 +43,7 @@ final class LockService extends LockGrpc.LockImplBase {
   @Override
   public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> observer) {
     var out = (ServerCallStreamObserver<UnlockResponse>) observer;
-    Calls.start(
+    BlockingCalls.start(
         out,
         () -> {
           out.onNext(UnlockResponse.newBuilder().setHeader(line.leave(request.getKey())).build());

@@ -32,20 +32,20 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.store.Store;
 
-/** How a member is, and what is done to it by hand. */
+/** Reports a member's status and serves manual maintenance operations. */
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
-  /** Clients derive from it which parts of the protocol they may use. */
+  /** Clients use this version to decide which parts of the protocol are available. */
   static final String PROTOCOL_VERSION = "3.7.0";
 
   private static final String STORAGE_VERSION = "3.7";
 
   private final KeyValueState state;
-  private final ThisMember self;
+  private final LocalMember self;
   private final Store store;
   private final Credentials credentials;
 
-  MaintenanceService(KeyValueState state, ThisMember self, Store store, Credentials credentials) {
+  MaintenanceService(KeyValueState state, LocalMember self, Store store, Credentials credentials) {
     this.state = state;
     this.self = self;
     this.store = store;
@@ -58,12 +58,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     CoreStatus status = member.status();
     var response =
         StatusResponse.newBuilder()
-            .setHeader(Headers.of(member))
+            .setHeader(ResponseHeaders.of(member))
             .setVersion(PROTOCOL_VERSION)
             .setStorageVersion(STORAGE_VERSION)
             .setDbSize(state.memoryBytes())
             .setDbSizeInUse(state.memoryBytes())
-            .setLeader(status.leader().map(Headers::id).orElse(0L))
+            .setLeader(status.leader().map(ResponseHeaders::id).orElse(0L))
             .setRaftIndex(status.commitIndex())
             .setRaftTerm(status.term())
             .setRaftAppliedIndex(state.appliedIndex())
@@ -76,7 +76,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     out.onCompleted();
   }
 
-  /** An alarm lasts as long as its cause: there is nothing to take back. */
+  /** Lists alarms. Disarming does nothing, because an alarm lasts exactly as long as its cause. */
   @Override
   public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> out) {
     RaftMember member = self.present();
@@ -84,22 +84,22 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
       try {
         state.rights().requireAdministrator(credentials.caller());
       } catch (EtcdFailure refused) {
-        out.onError(Failures.of(refused));
+        out.onError(EtcdErrors.of(refused));
         return;
       }
     }
-    var response = AlarmResponse.newBuilder().setHeader(Headers.of(member));
+    var response = AlarmResponse.newBuilder().setHeader(ResponseHeaders.of(member));
     if (request.getAction() == AlarmRequest.AlarmAction.GET && member.full().isPresent()) {
       response.addAlarms(
           AlarmMember.newBuilder()
-              .setMemberID(Headers.id(member.self()))
+              .setMemberID(ResponseHeaders.id(member.self()))
               .setAlarm(AlarmType.NOSPACE));
     }
     out.onNext(response.build());
     out.onCompleted();
   }
 
-  /** Memory and files of a member come back by themselves. */
+  /** Does nothing, because a member reclaims memory and disk space automatically. */
   @Override
   public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> out) {
     out.onNext(DefragmentResponse.getDefaultInstance());
@@ -110,13 +110,16 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   public void hash(HashRequest request, StreamObserver<HashResponse> out) {
     out.onNext(
         HashResponse.newBuilder()
-            .setHeader(Headers.of(self.present()))
+            .setHeader(ResponseHeaders.of(self.present()))
             .setHash((int) state.hash().hash())
             .build());
     out.onCompleted();
   }
 
-  /** Members that are equally far have the same hash. It is known of the newest revision alone. */
+  /**
+   * Returns the state's hash, which is equal on members at the same revision. Only the latest
+   * revision has a hash.
+   */
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> out) {
     RaftMember member = self.present();
@@ -132,7 +135,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     }
     out.onNext(
         HashKVResponse.newBuilder()
-            .setHeader(Headers.of(member, revision))
+            .setHeader(ResponseHeaders.of(member, revision))
             .setHash((int) state.hash().hash())
             .setHashRevision(revision)
             .setCompactRevision(
@@ -146,7 +149,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
     var out = (ServerCallStreamObserver<SnapshotResponse>) observer;
-    Calls.start(out, new SnapshotDownload(self.present(), store, out));
+    BlockingCalls.start(out, new SnapshotDownload(self.present(), store, out));
   }
 
   @Override
@@ -162,7 +165,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     }
     Optional<MemberId> target =
         status.configuration().voters().stream()
-            .filter(voter -> Headers.id(voter) == request.getTargetID())
+            .filter(voter -> ResponseHeaders.id(voter) == request.getTargetID())
             .findFirst();
     if (target.isEmpty()) {
       out.onError(badTarget());
@@ -176,7 +179,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                   if (!(reply instanceof Reply.TransferDone)) {
                     throw badTarget();
                   }
-                  return MoveLeaderResponse.newBuilder().setHeader(Headers.of(member)).build();
+                  return MoveLeaderResponse.newBuilder()
+                      .setHeader(ResponseHeaders.of(member))
+                      .build();
                 }),
         out);
   }

@@ -13,10 +13,10 @@ import sys.storage.raft.node.gateway.Health;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 
-/** How this member is, as probes of etcd ask for it. */
+/** Answers etcd's health probes for this member. */
 final class MemberHealth implements Health {
 
-  /** A probe has given up by then. */
+  /** A probe has timed out after this long. */
   private static final long READ_SECONDS = 7;
 
   private static final Set<Status.Code> REFUSED =
@@ -64,8 +64,8 @@ final class MemberHealth implements Health {
       var unused = keys.range(ONE_KEY).orTimeout(READ_SECONDS, TimeUnit.SECONDS).join();
       return Optional.empty();
     } catch (CompletionException e) {
-      Status status = Failures.of(e).getStatus();
-      // A probe has no user: where one is asked for, the member could read as far as that.
+      Status status = EtcdErrors.of(e).getStatus();
+      // A probe has no user, so an authorization error still shows that the member can read.
       return REFUSED.contains(status.getCode())
           ? Optional.empty()
           : Optional.of(String.valueOf(status.getDescription()));

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The calls in hand. A port that closes would end them as if their clients had given them up, and
- * clients of etcd repeat what ends so, writes as well. So each gets an answer first.
+ * Tracks the calls in progress, so that each gets a response before the port closes. Closing the
+ * port would end them as cancelled, and etcd clients retry cancelled calls, even writes.
  */
 final class OpenCalls implements ServerInterceptor {
 
@@ -38,12 +38,12 @@ final class OpenCalls implements ServerInterceptor {
     };
   }
 
-  /** Answers whatever is not answered yet: what became of it is not known. */
+  /** Fails all unanswered calls with an error that leaves their outcome unknown. */
   void stop() {
     calls.forEach(Open::stop);
   }
 
-  /** One call. What its service says after {@link #stop} is not sent. */
+  /** One call. Anything that its service sends after {@link #stop} is dropped. */
   private static final class Open<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
     private boolean closed;
@@ -78,7 +78,7 @@ final class OpenCalls implements ServerInterceptor {
     private synchronized void stop() {
       if (!closed && !stopped) {
         stopped = true;
-        super.close(Failures.stopped().getStatus(), new Metadata());
+        super.close(EtcdErrors.stopped().getStatus(), new Metadata());
       }
     }
   }

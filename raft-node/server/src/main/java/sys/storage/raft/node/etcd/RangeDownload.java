@@ -13,8 +13,8 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Rights.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
-/** Reads a range of any size in this member's state and sends it part by part. */
-final class RangeDownload implements Calls.Work {
+/** Reads a range of any size from this member's state, and streams it in parts. */
+final class RangeDownload implements BlockingCalls.Work {
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -24,7 +24,7 @@ final class RangeDownload implements Calls.Work {
   private final Credentials credentials;
   private final RequestMemory memory;
   private final RangeRequest request;
-  private final PacedAnswers<RangeStreamResponse> out;
+  private final FlowControlledSender<RangeStreamResponse> out;
 
   RangeDownload(
       KvService keys,
@@ -40,7 +40,7 @@ final class RangeDownload implements Calls.Work {
     this.credentials = credentials;
     this.memory = memory;
     this.request = request;
-    this.out = new PacedAnswers<>(out);
+    this.out = new FlowControlledSender<>(out);
   }
 
   @Override
@@ -59,28 +59,31 @@ final class RangeDownload implements Calls.Work {
       }
       out.end();
     } catch (EtcdFailure refused) {
-      throw Failures.of(refused);
+      throw EtcdErrors.of(refused);
     }
   }
 
-  /** Asks for a single key as any client would, here or at the leader: the answer tells how far. */
+  /**
+   * Waits until this member is up to date. A linearizable read of one key, here or at the leader,
+   * gives the revision to wait for.
+   */
   private void awaitNewest() throws InterruptedException {
     RangeRequest first =
         RangeRequest.newBuilder().setKey(request.getKey()).setCountOnly(true).build();
     long revision = keys.range(first).join().getHeader().getRevision();
     if (!state.awaitRevision(revision - EtcdRange.FIRST_REVISION, PATIENCE)) {
-      throw Failures.timedOut();
+      throw EtcdErrors.timedOut();
     }
   }
 
   private void send(RangeResponse part) {
-    RequestMemory.Taken taken = memory.nothingTaken();
+    RequestMemory.Reservation taken = memory.newReservation();
     taken.take(part.getSerializedSize());
     try {
       RangeResponse whole =
           part.hasHeader()
               ? part.toBuilder()
-                  .setHeader(Headers.of(member, part.getHeader().getRevision()))
+                  .setHeader(ResponseHeaders.of(member, part.getHeader().getRevision()))
                   .build()
               : part;
       out.send(RangeStreamResponse.newBuilder().setRangeResponse(whole).build());

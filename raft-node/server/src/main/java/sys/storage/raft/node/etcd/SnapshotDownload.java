@@ -13,20 +13,20 @@ import sys.storage.raft.node.snapshot.SavedSnapshot;
 import sys.storage.raft.node.store.Store;
 
 /** Saves a snapshot and sends it, as fast as the client takes it. */
-final class SnapshotDownload implements Calls.Work {
+final class SnapshotDownload implements BlockingCalls.Work {
 
   private static final int CHUNK_BYTES = 64 << 10;
 
   private final RaftMember member;
   private final Store store;
-  private final PacedAnswers<SnapshotResponse> out;
+  private final FlowControlledSender<SnapshotResponse> out;
   private final MessageDigest hash = SavedSnapshot.newHash();
   private long left;
 
   SnapshotDownload(RaftMember member, Store store, ServerCallStreamObserver<SnapshotResponse> out) {
     this.member = member;
     this.store = store;
-    this.out = new PacedAnswers<>(out);
+    this.out = new FlowControlledSender<>(out);
   }
 
   @Override
@@ -34,7 +34,7 @@ final class SnapshotDownload implements Calls.Work {
     try (HeldSnapshot snapshot = NewestSnapshot.take(member, store)) {
       send(snapshot);
     } catch (IOException | CompletionException e) {
-      throw Failures.of(e);
+      throw EtcdErrors.of(e);
     }
     out.end();
   }
@@ -59,7 +59,7 @@ final class SnapshotDownload implements Calls.Work {
     left -= chunk.length;
     out.send(
         SnapshotResponse.newBuilder()
-            .setHeader(Headers.of(member))
+            .setHeader(ResponseHeaders.of(member))
             .setRemainingBytes(left)
             .setBlob(ByteString.copyFrom(chunk))
             .setVersion(MaintenanceService.PROTOCOL_VERSION)

@@ -21,9 +21,9 @@ import sys.storage.raft.node.tls.Callers;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**
- * Stands at the bottom of each connection and speaks TLS, or plain text as long as the node's mode
- * allows it: the client's first byte tells. What it speaks inside is known above, in {@link
- * ProtocolChoice}.
+ * Handles TLS at the bottom of each pipeline. Plain text is also accepted while the node's TLS mode
+ * allows it; the client's first byte shows which one is used. {@link ProtocolSwitch} then detects
+ * the application protocol.
  */
 final class TlsChannels {
 
@@ -33,38 +33,40 @@ final class TlsChannels {
 
   private final NodeTls node;
 
-  /** Those that began by plain text. */
+  /** The plain-text connections. */
   private final Set<Channel> plain = ConcurrentHashMap.newKeySet();
 
-  /** Those by TLS that were not asked for a certificate. */
+  /** The TLS connections whose clients were not asked for a certificate. */
   private final Set<Channel> unasked = ConcurrentHashMap.newKeySet();
 
-  /** Those by TLS, by which the certificate of a client is found: gRPC knows nothing of TLS. */
-  private final Map<Ends, SSLSession> sessions = new ConcurrentHashMap<>();
+  /**
+   * The TLS sessions, for looking up client certificates. gRPC itself is unaware of the TLS layer.
+   */
+  private final Map<AddressPair, SSLSession> sessions = new ConcurrentHashMap<>();
 
-  /** The two addresses of a connection, as calls tell them. */
-  private record Ends(SocketAddress client, SocketAddress server) {}
+  /** The two addresses of a connection, as a call reports them. */
+  private record AddressPair(SocketAddress client, SocketAddress server) {}
 
   TlsChannels(NodeTls node) {
     this.node = node;
   }
 
-  /** Takes a connection that nothing was read from yet. */
+  /** Sets up a connection from which nothing has been read yet. */
   void take(Channel connection) {
-    connection.pipeline().addFirst(new Greeting());
+    connection.pipeline().addFirst(new TlsDetector());
   }
 
-  /** The session of the connection by which a call has come; empty when it came in plain text. */
+  /** Returns the TLS session of a call's connection, or empty for plain text. */
   Optional<SSLSession> sessionOf(Attributes call) {
     return Optional.ofNullable(call.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
         .flatMap(
             client ->
                 Optional.ofNullable(call.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR))
-                    .map(server -> new Ends(client, server)))
+                    .map(server -> new AddressPair(client, server)))
         .map(sessions::get);
   }
 
-  /** Ends what the node's files do not allow any more; to be called now and then. */
+  /** Closes the connections that the node's TLS files no longer allow. Call this periodically. */
   void endForbidden() {
     if (node.isRequired()) {
       plain.forEach(TlsChannels::end);
@@ -74,7 +76,7 @@ final class TlsChannels {
     }
   }
 
-  /** Closes a connection below gRPC, which would wait for the end of all its streams. */
+  /** Closes a connection below gRPC, because gRPC would wait for all its streams to end. */
   private static void end(Channel connection) {
     Optional.ofNullable(connection.pipeline().firstContext())
         .ifPresent(
@@ -97,7 +99,7 @@ final class TlsChannels {
     parameters.setApplicationProtocols(PROTOCOLS);
     engine.setSSLParameters(parameters);
     var handler = new SslHandler(engine);
-    var ends = new Ends(connection.remoteAddress(), connection.localAddress());
+    var ends = new AddressPair(connection.remoteAddress(), connection.localAddress());
     var unused =
         handler
             .handshakeFuture()
@@ -111,7 +113,7 @@ final class TlsChannels {
     return handler;
   }
 
-  private final class Greeting extends ChannelInboundHandlerAdapter {
+  private final class TlsDetector extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
@@ -145,7 +147,7 @@ final class TlsChannels {
         keep(plain, connection);
         context.pipeline().remove(this);
       }
-      // What is passed on from here goes to the handler that has taken this one's place.
+      // The bytes go to the handler that now has this handler's position.
       context.fireChannelRead(bytes);
     }
   }

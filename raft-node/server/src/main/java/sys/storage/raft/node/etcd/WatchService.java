@@ -13,11 +13,11 @@ import sys.storage.raft.node.state.KeyValueState;
 final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseable {
 
   private final KeyValueState state;
-  private final ThisMember self;
+  private final LocalMember self;
   private final Credentials credentials;
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
 
-  WatchService(KeyValueState state, ThisMember self, Credentials credentials) {
+  WatchService(KeyValueState state, LocalMember self, Credentials credentials) {
     this.state = state;
     this.self = self;
     this.credentials = credentials;

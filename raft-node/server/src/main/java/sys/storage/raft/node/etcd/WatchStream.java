@@ -23,12 +23,12 @@ import sys.storage.raft.node.watch.Watches;
 import sys.storage.raft.node.watch.WatchingClient;
 
 /**
- * One client connection with its {@link Watches}. One thread does everything in turn, and goes on
- * only when the client has taken what it was sent.
+ * One client stream with its {@link Watches}. A single thread does all the work, and continues only
+ * when the client has read what was sent.
  */
 final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient {
 
-  /** What a client has not taken yet is in memory, once for each stream. */
+  /** Each stream keeps up to this much data in memory until its client reads it. */
   private static final int MAX_CHUNK_BYTES = 64 << 10;
 
   private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -49,7 +49,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
   private long lastProgressNanos = System.nanoTime();
   private long ledNanos = lastProgressNanos;
 
-  /** Watches of this stream, for others to read. */
+  /** The number of watches on this stream, published for other threads. */
   private volatile int open;
 
   private volatile boolean over;
@@ -83,7 +83,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
     return open;
   }
 
-  /** Ends the stream soon, because the node does: the client goes on at another member. */
+  /** Ends the stream soon because the node is stopping. The client resumes on another member. */
   void stop() {
     stopped = true;
     end();
@@ -106,7 +106,8 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
   }
 
   /**
-   * The client has nothing more to ask, and goes on watching: so do grpcurl and clients in Rust.
+   * Keeps the watches running after the client half-closes the stream, as grpcurl and Rust clients
+   * do.
    */
   @Override
   public void onCompleted() {}
@@ -125,7 +126,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
         checkLeader();
       }
       if (stopped) {
-        throw Failures.notHere("etcdserver: server stopped");
+        throw EtcdErrors.notHere("etcdserver: server stopped");
       }
       if (!out.isCancelled()) {
         out.onCompleted();
@@ -134,19 +135,22 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       if (!out.isCancelled()) {
-        out.onError(Failures.of(e));
+        out.onError(EtcdErrors.of(e));
       }
     } finally {
       ended.accept(this);
     }
   }
 
-  /** A member that is cut off sees nothing new: the client finds another one. */
+  /**
+   * Fails the stream if the client requires a leader and there is none. A partitioned member sees
+   * no changes, so the client should switch members.
+   */
   private void checkLeader() {
     if (member.status().leader().isPresent()) {
       ledNanos = System.nanoTime();
     } else if (needsLeader && System.nanoTime() - ledNanos > LEADERLESS_NANOS) {
-      throw Failures.noLeader();
+      throw EtcdErrors.noLeader();
     }
   }
 
@@ -162,7 +166,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
 
   @Override
   public ResponseHeader header(long etcdRevision) {
-    return Headers.of(member, etcdRevision);
+    return ResponseHeaders.of(member, etcdRevision);
   }
 
   @Override
@@ -171,7 +175,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
       state.rights().require(Use.READ, credentials.caller(), key, rangeEnd);
       return Optional.empty();
     } catch (EtcdFailure refused) {
-      return Optional.of(Failures.text(refused));
+      return Optional.of(EtcdErrors.text(refused));
     }
   }
 
@@ -183,7 +187,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
       }
       var unused = news.tryAcquire(1, TimeUnit.SECONDS);
     }
-    news.release(); // Requests may have come meanwhile.
+    news.release(); // Requests may have arrived meanwhile.
   }
 
   private void tellProgress() {

@@ -34,7 +34,7 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
 
   private final Gateway gateway;
   private final Supplier<Attributes> client;
-  private final RequestMemory.Taken memory;
+  private final RequestMemory.Reservation memory;
 
   /** What came while a request was answered. */
   private final Queue<Object> later = new ArrayDeque<>();
@@ -72,7 +72,7 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
   HttpRequests(Gateway gateway, Supplier<Attributes> client, RequestMemory memory) {
     this.gateway = gateway;
     this.client = client;
-    this.memory = memory.nothingTaken();
+    this.memory = memory.newReservation();
   }
 
   @Override

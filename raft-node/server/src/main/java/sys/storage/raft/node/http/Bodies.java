@@ -9,13 +9,13 @@ import java.util.Locale;
 import java.util.Optional;
 import sys.storage.raft.client.Json;
 
-/** Reads request bodies, and says in words what is wrong with them. */
+/** Reads request bodies, and rejects invalid ones with a descriptive error. */
 public final class Bodies {
 
   public static final String JSON = "application/json";
   public static final String BYTES = "application/octet-stream";
 
-  /** JSON is there as it came, as text, and as what the text says. */
+  /** A JSON body is in memory three times: as bytes, as text and as parsed objects. */
   private static final int PARSED_COPIES = 3;
 
   private static final long MAX_DISCARDED_BYTES = 64 << 20;
@@ -34,8 +34,8 @@ public final class Bodies {
   }
 
   /**
-   * @throws ProblemException 413 when the body is longer than {@code maxBytes}, 415 when it is
-   *     compressed, 400 when it broke off, 503 when too many others are in hand
+   * @throws ProblemException 413 if the body is longer than {@code maxBytes}, 415 if it is
+   *     compressed, 400 if it is incomplete, 503 if other requests hold all request memory
    */
   public static byte[] read(Context ctx, int maxBytes) {
     String encoding = Optional.ofNullable(ctx.header("Content-Encoding")).orElse(PLAIN);
@@ -48,8 +48,8 @@ public final class Bodies {
     try {
       InputStream in = ctx.bodyInputStream();
       if (declared > maxBytes) {
-        // The client may send all of it before it looks for an answer, and use the connection
-        // again.
+        // Drain the body: the client may send all of it before it reads the response, and may reuse
+        // the connection.
         in.skipNBytes(Math.min(declared, MAX_DISCARDED_BYTES));
         throw tooLarge(maxBytes);
       }
@@ -66,7 +66,7 @@ public final class Bodies {
       }
       return body;
     } catch (IOException e) {
-      // The client's doing: it hung up, was silent for too long, or broke off a chunk.
+      // A client error: the client disconnected, timed out or sent an incomplete chunk.
       throw ProblemException.badRequest("the body is incomplete: send the whole body");
     }
   }
@@ -78,8 +78,8 @@ public final class Bodies {
   }
 
   /**
-   * @throws ProblemException 415 when the body is not declared as JSON, 400 when it is not what the
-   *     record asks for
+   * @throws ProblemException 415 if the body is not declared as JSON, 400 if it does not match
+   *     {@code type}
    */
   public static <T> T json(Context ctx, int maxBytes, Class<T> type) {
     requireJson(ctx);
@@ -98,10 +98,10 @@ public final class Bodies {
   }
 
   /**
-   * @throws ProblemException 400 when the bytes are not what the record asks for
+   * @throws ProblemException 400 if the bytes are not JSON that matches {@code type}
    */
   public static <T> T parse(byte[] body, Class<T> type) {
-    JsonFaults.requireUtf8(body);
+    JsonErrors.requireUtf8(body);
     try {
       T value = Json.MAPPER.readValue(body, type);
       if (value == null) {
@@ -109,7 +109,7 @@ public final class Bodies {
       }
       return value;
     } catch (JsonProcessingException e) {
-      throw ProblemException.badRequest(JsonFaults.describe(e));
+      throw ProblemException.badRequest(JsonErrors.describe(e));
     } catch (IOException e) {
       throw ProblemException.badRequest("the body is not valid UTF-8 text: " + e.getMessage());
     }

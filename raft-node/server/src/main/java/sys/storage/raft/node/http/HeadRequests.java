@@ -8,8 +8,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Lets the routes answer HEAD as they answer GET (RFC 9110, 9.3.2): the connection knows the real
- * method and sends no content. Javalin alone says 200 to HEAD wherever there is a GET.
+ * Lets the GET routes answer HEAD requests (RFC 9110, 9.3.2). The connection knows the real method
+ * and omits the content. By default, Javalin answers HEAD with 200 for every path that has a GET
+ * route.
  */
 public final class HeadRequests extends Handler.Wrapper {
 
@@ -17,7 +18,9 @@ public final class HeadRequests extends Handler.Wrapper {
 
   HeadRequests() {}
 
-  /** Whether the request asks for the head alone: an answer without end has to end there. */
+  /**
+   * Returns whether the real method is HEAD. An endless response must then stop after its headers.
+   */
   public static boolean isHead(Context ctx) {
     return ctx.req().getAttribute(MARK) != null;
   }

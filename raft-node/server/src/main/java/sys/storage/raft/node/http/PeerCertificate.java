@@ -9,26 +9,28 @@ import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
-/** The certificate that a caller has shown on its connection. */
+/** Looks up the certificate that a client presented on its connection. */
 public final class PeerCertificate {
 
   private PeerCertificate() {}
 
-  /** Whether a request came by TLS. */
+  /** Returns whether a request arrived over TLS. */
   public static boolean isSecure(Context request) {
     return isSecure(ServletContextRequest.getServletContextRequest(request.req()));
   }
 
-  static boolean isSecure(Request request) {
+  /** Returns whether a Jetty request arrived over TLS. */
+  public static boolean isSecure(Request request) {
     return connection(request).isSecure();
   }
 
-  /** What the caller has shown, signed by an authority that the node trusts. */
+  /** Returns the client's certificate, if any. An authority that the node trusts has signed it. */
   public static Optional<X509Certificate> of(HttpServletRequest request) {
     return of(ServletContextRequest.getServletContextRequest(request));
   }
 
-  static Optional<X509Certificate> of(Request request) {
+  /** Returns the client certificate of a Jetty request, if any. */
+  public static Optional<X509Certificate> of(Request request) {
     EndPoint.SslSessionData data = connection(request).getSslSessionData();
     if (data == null) {
       return Optional.empty();

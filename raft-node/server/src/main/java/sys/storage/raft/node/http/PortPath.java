@@ -7,19 +7,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The paths of the client port and of the peer port, and what a port has to know of each before its
- * handler is asked. Handlers are added by these names alone, so that none is forgotten here.
+ * The paths of the client port and the peer port, with the traits that a port needs to know before
+ * it calls a handler. Routes are registered only through these constants, so no path can be missing
+ * here.
  */
 public enum PortPath {
   KEYS("/kv"),
   KEY("/kv/<key>"),
-  /** A key that is missing. */
+  /** The key path without a key. */
   NO_KEY("/kv/"),
   WATCH("/watch", Trait.STAYS),
   STREAM("/stream", Trait.WEB_SOCKET),
-  /** The cluster in a browser. */
+  /** The cluster's web page. */
   PAGE("/", Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
-  /** What that page shows; it hides the keys that its reader may not read. */
+  /** The data for the web page, without the keys that the user may not read. */
   EVENTS("/events", Trait.STAYS, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   HEALTH("/health", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   LIVE("/health/live", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
@@ -29,24 +30,25 @@ public enum PortPath {
   STATE("/state", Trait.WITHOUT_USER),
   OPERATE_DATA("/operate_data"),
   GET_ALL_DATA("/get_all_data"),
-  /** Messages of the protocol. */
+  /** Raft messages between members. */
   PEER("/peer", Trait.WEB_SOCKET),
-  /** What a member asks of its leader. Earlier releases know no such path. */
+  /** Requests that a member forwards to its leader. Earlier releases do not have this path. */
   ASK("/ask", Trait.WEB_SOCKET);
 
-  /** What sets requests for a path apart. */
+  /** A property that changes how requests for a path are handled. */
   public enum Trait {
     /** Requests that never wait, are answered where others are refused, and are not logged. */
     HEALTH_CHECK,
     /**
-     * Requests about the node itself: they come as long as it is there, even while it goes down.
+     * Requests about the node itself. They keep arriving for as long as the node runs, even during
+     * shutdown.
      */
     ABOUT_THE_NODE,
-    /** Requests that need no user where users are asked for. */
+    /** Requests that need no user even when authentication is enabled. */
     WITHOUT_USER,
-    /** Requests that last as long as their client, and would keep a place from all others. */
+    /** Requests that last until the client disconnects, and so must not occupy a pooled thread. */
     STAYS,
-    /** Requests that become WebSockets, which have no answer of HTTP. */
+    /** Requests that are upgraded to WebSockets, and so have no ordinary HTTP response. */
     WEB_SOCKET
   }
 
@@ -62,13 +64,13 @@ public enum PortPath {
     this.traits = ImmutableSet.copyOf(traits);
   }
 
-  /** The path as routes are written: a part in angle brackets stands for any text. */
+  /** Returns the path in route syntax, where a part in angle brackets matches any text. */
   public String path() {
     return path;
   }
 
   /**
-   * @param requested the path of a request, which may be none of these
+   * @param requested the path of a request, which need not be a known path
    */
   public static boolean has(String requested, Trait trait) {
     return TRAITS.getOrDefault(requested, Set.of()).contains(trait);

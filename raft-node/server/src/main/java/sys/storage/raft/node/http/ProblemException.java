@@ -6,7 +6,8 @@ import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Problem;
 
 /**
- * Ends a request with a problem document. It carries no stack: the caller's mistake is no crash.
+ * Ends a request with a problem document. The exception has no stack trace, because a client's
+ * mistake is not a crash.
  */
 public final class ProblemException extends RuntimeException {
 
@@ -34,7 +35,7 @@ public final class ProblemException extends RuntimeException {
     return unauthorized(detail, "Bearer");
   }
 
-  /** Asks for a user with a password; browsers show a form. */
+  /** Asks for a user name and password, which makes browsers show a login form. */
   public static ProblemException loginRequired(String detail) {
     return unauthorized(detail, "Basic realm=\"raft\", charset=\"UTF-8\"");
   }
@@ -51,7 +52,7 @@ public final class ProblemException extends RuntimeException {
   }
 
   /**
-   * @param epoch the highest that this node has seen
+   * @param epoch the highest operator epoch that this node has seen
    */
   public static ProblemException staleOperator(String detail, long epoch) {
     return new ProblemException(
@@ -112,7 +113,7 @@ public final class ProblemException extends RuntimeException {
         Map.of());
   }
 
-  /** Worth another try after a moment; nothing has changed. */
+  /** Reports a temporary failure. The request had no effect, so the client can retry shortly. */
   public static ProblemException retryLater(String type, String title, String detail) {
     return new ProblemException(
         new Problem(type, title, 503, detail, Optional.empty(), Optional.empty()),

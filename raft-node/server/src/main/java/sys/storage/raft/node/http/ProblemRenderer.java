@@ -26,9 +26,9 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.member.Uncaught;
 
 /**
- * Turns every failure of a request into {@code application/problem+json} (RFC 9457). The type is a
- * URI for whoever says what he accepts, as browsers, curl and most libraries do. The clients of the
- * first release say nothing, and compare the bare name.
+ * Turns every failure of a request into {@code application/problem+json} (RFC 9457). The problem
+ * type is a URI if the request has an {@code Accept} header, as those of browsers, curl and most
+ * libraries do. Clients of the first release send no such header and expect the bare type name.
  */
 public final class ProblemRenderer {
 
@@ -40,7 +40,7 @@ public final class ProblemRenderer {
       "the path cannot be read: each '%' needs two hex digits, '%00' is refused since no key holds"
           + " U+0000, and '..' must not lead above the root";
 
-  /** What Jetty says of characters that a path may not have. */
+  /** Jetty's message for a character that is not allowed in a path. */
   private static final String ILLEGAL = "Illegal Path Character";
 
   private static final String UNENCODED =
@@ -49,7 +49,12 @@ public final class ProblemRenderer {
 
   private ProblemRenderer() {}
 
-  static void install(JavalinConfig config) {
+  /**
+   * Installs the error handlers of a port.
+   *
+   * @param maxHeadBytes the port's limit for a request head, which an error message quotes
+   */
+  public static void install(JavalinConfig config, int maxHeadBytes) {
     config.routes.exception(
         ProblemException.class,
         (e, ctx) -> {
@@ -60,12 +65,15 @@ public final class ProblemRenderer {
     config.routes.exception(Exception.class, ProblemRenderer::failed);
     config.jetty.modifyServer(
         server -> {
-          server.setErrorHandler(new JettyErrors());
+          server.setErrorHandler(new JettyErrors(maxHeadBytes));
           server.insertHandler(new HeadRequests());
         });
   }
 
-  /** Names the leader by {@code https}: a client that came by TLS must not go on in plain text. */
+  /**
+   * Changes the leader's address to {@code https}, so that a TLS client does not continue in plain
+   * text.
+   */
   private static Problem sentOnByTls(Problem problem) {
     return problem
         .leader()
@@ -83,7 +91,7 @@ public final class ProblemRenderer {
         .orElse(problem);
   }
 
-  /** What Javalin refuses by itself: unknown paths and wrong methods. */
+  /** Renders the errors that Javalin raises itself: unknown paths and wrong methods. */
   private static void refusedByServer(HttpResponseException e, Context ctx) {
     String path = ctx.path();
     switch (e.getStatus()) {
@@ -123,7 +131,10 @@ public final class ProblemRenderer {
     }
   }
 
-  /** Javalin names this detail differently for browsers; it gives no other. */
+  /**
+   * Lists the allowed methods. Javalin reports them as the exception's only detail, under a key
+   * that differs for browsers.
+   */
   private static String allowed(HttpResponseException e) {
     var methods = new TreeSet<String>();
     for (String listed : e.getDetails().values()) {
@@ -137,7 +148,8 @@ public final class ProblemRenderer {
   }
 
   private static void failed(Exception e, Context ctx) {
-    if (e.getCause() instanceof EofException) { // The client went while its WebSocket opened.
+    if (e.getCause() instanceof EofException) {
+      // The client disconnected during the WebSocket upgrade.
       log.debug(
           "{} {} ended because the client disconnected: {}",
           ctx.method(),
@@ -170,14 +182,14 @@ public final class ProblemRenderer {
   /**
    * Writes a problem as JSON.
    *
-   * @param typeAsUri whether the client says what it accepts
+   * @param typeAsUri whether the request has an {@code Accept} header
    */
   public static byte[] bytes(Problem problem, boolean typeAsUri) {
     ObjectNode json = Json.MAPPER.valueToTree(problem);
     if (typeAsUri) {
       json.put("type", problem.typeUri());
     }
-    // What is quoted from a request may hold half a character, which JSON cannot carry.
+    // Text quoted from a request may contain an unpaired surrogate, which JSON cannot carry.
     json.put("detail", new String(problem.detail().getBytes(UTF_8), UTF_8));
     try {
       return Json.MAPPER.writeValueAsBytes(json);
@@ -186,8 +198,18 @@ public final class ProblemRenderer {
     }
   }
 
-  /** What Jetty refuses before a route is looked for: broken request lines, headers, encodings. */
+  /**
+   * Renders the errors that Jetty raises before routing: malformed request lines, headers and
+   * encodings.
+   */
   private static final class JettyErrors extends ErrorHandler {
+
+    private final int maxHeadBytes;
+
+    private JettyErrors(int maxHeadBytes) {
+      this.maxHeadBytes = maxHeadBytes;
+    }
+
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
       int status = response.getStatus();
@@ -202,8 +224,7 @@ public final class ProblemRenderer {
           switch (status) {
             case HttpStatus.URI_TOO_LONG_414, HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431 ->
                 ProblemException.tooLarge(
-                        "the path and headers exceed the limit of %d bytes"
-                            .formatted(HttpPort.MAX_REQUEST_HEAD_BYTES))
+                        "the path and headers exceed the limit of %d bytes".formatted(maxHeadBytes))
                     .problem();
             default ->
                 problem(status >= 500 ? Problem.INTERNAL : Problem.BAD_REQUEST, status, said);

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The name that a request has in log lines and answers, the same at each member that it passes. A
- * client or a proxy may choose it; otherwise the first member does that has to name the request.
+ * The id of a request in log lines and responses. The id stays the same on every member that
+ * handles the request. A client or a proxy may choose it. Otherwise the first member that needs an
+ * id generates one.
  */
 public final class RequestId {
 
@@ -18,12 +19,15 @@ public final class RequestId {
 
   private RequestId() {}
 
-  /** The id of a request that has one already. */
+  /** Returns the request's id if one has been assigned. */
   public static Optional<String> known(Context ctx) {
     return Optional.ofNullable(ctx.attribute(ATTRIBUTE));
   }
 
-  /** The id of a request, which its answer names from now on. */
+  /**
+   * Returns the request's id and adds it to the response. Generates an id if the client sent no
+   * valid one.
+   */
   public static String of(Context ctx) {
     return known(ctx)
         .orElseGet(
@@ -39,8 +43,8 @@ public final class RequestId {
   }
 
   /**
-   * Whether an id may stand in a log line as it is: it has 1 to 128 characters of ASCII, without
-   * spaces and quotes.
+   * Returns whether an id is safe to log unescaped: 1 to 128 ASCII characters, without spaces or
+   * quotes.
    */
   public static boolean isValid(String id) {
     return !id.isEmpty()

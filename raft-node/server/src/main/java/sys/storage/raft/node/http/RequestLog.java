@@ -4,12 +4,12 @@ import io.javalin.http.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A line for each request at the level debug, by which it is followed from member to member. */
+/** Logs one debug line per request, so that a request can be traced from member to member. */
 public final class RequestLog {
 
   private static final Logger log = LoggerFactory.getLogger(RequestLog.class);
 
-  /** The key of the id where log lines are objects. */
+  /** The key of the request id in structured logs. */
   private static final String KEY = "request";
 
   private static final int MAX_SHOWN_CHARACTERS = 256;
@@ -20,24 +20,27 @@ public final class RequestLog {
     return log.isDebugEnabled();
   }
 
-  /** Names a request in its answer if a client has named it, or a line will. */
-  static void begun(Context ctx) {
+  /** Adds the request id to the response if the client sent one or the request will be logged. */
+  public static void begun(Context ctx) {
     if (isOn() || ctx.header(RequestId.HEADER) != null) {
       var unused = RequestId.of(ctx);
     }
   }
 
-  /** Says what a request was answered; kubelets, which ask each second, are left out. */
+  /**
+   * Logs the result of a request. Health checks are skipped, because kubelets send them every
+   * second.
+   */
   public static void answered(Context ctx, double millis) {
-    if (isOn() && !RequestGate.isHealthCheck(ctx.path())) {
+    if (isOn() && !PortPath.has(ctx.path(), PortPath.Trait.HEALTH_CHECK)) {
       answered(RequestId.of(ctx), describe(ctx), ctx.statusCode(), millis);
     }
   }
 
   /**
-   * Says what a request was answered, by any protocol.
+   * Logs the result of a request of any protocol.
    *
-   * @param result the code that the protocol has for it
+   * @param result the protocol's status code
    */
   public static void answered(String id, String request, Object result, double millis) {
     log.atDebug()
@@ -45,7 +48,7 @@ public final class RequestLog {
         .log("request {}: {} answered {} after {} ms", id, request, result, Math.round(millis));
   }
 
-  /** Says that the node is to blame. */
+  /** Logs a request that failed with an internal error. */
   static void failed(Context ctx, Exception fault) {
     String id = RequestId.of(ctx);
     log.atError()
@@ -54,7 +57,7 @@ public final class RequestLog {
         .log("request {}: {} failed", id, describe(ctx));
   }
 
-  /** Shows the path as it came: decoded, it could hold the end of a line. */
+  /** Describes a request by its raw path, because the decoded path could contain a line break. */
   private static String describe(Context ctx) {
     String path = ctx.req().getRequestURI();
     return ctx.method() + " " + path.substring(0, Math.min(path.length(), MAX_SHOWN_CHARACTERS));

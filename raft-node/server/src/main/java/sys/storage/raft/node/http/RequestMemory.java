@@ -11,26 +11,27 @@ import org.eclipse.jetty.server.Request;
 import sys.storage.raft.client.Problem;
 
 /**
- * The memory for what clients send and are sent: bodies of requests in hand and values of answers
- * not yet written, of all connections together. Whoever finds none left waits a moment and is then
- * turned away; so many large values at once make a node slow and never end it. Any thread.
+ * A memory budget, shared by all connections, for request bodies in progress and for values in
+ * unwritten responses. A request that finds the budget exhausted waits briefly and is then
+ * rejected. Many concurrent large values can therefore slow a node down but cannot crash it.
+ * Thread-safe.
  */
 public final class RequestMemory {
 
   /**
-   * A value is in memory several times: as it came, as a command, in a frame of the log and in one
-   * for each peer. Half of the heap is for everything else.
+   * A value is in memory several times: as received, as a command, in a log frame and in one frame
+   * per peer. Half of the heap is left for everything else.
    */
   private static final int SHARE_OF_HEAP = 12;
 
   private static final long HEAP_BYTES_PER_READER = 16 << 20;
 
-  /** Memory comes back soon: its holder is at work, not at the mercy of a client. */
+  /** Memory is released soon, because its holders are working and never wait for a client. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final String TAKEN = RequestMemory.class.getName();
 
-  /** What takes no more has memory of its own: it does not wait behind large values. */
+  /** Requests up to this size have a separate budget, so they do not wait behind large values. */
   public static final int SMALL_BYTES = 16 << 10;
 
   private static final int SHARE_OF_SMALL = 4;
@@ -40,19 +41,22 @@ public final class RequestMemory {
   private final Semaphore leftForSmall;
   private final Duration patience;
 
-  /** Each has something in hand that is not accounted for yet: a value or a page, twice. */
+  /**
+   * Limits concurrent reads. Each read holds two copies of a value or a page that the budget does
+   * not cover yet.
+   */
   private final Semaphore readers =
       new Semaphore(Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_READER, 2, 64));
 
   /**
-   * @param limitBytes a single request may be larger: it then takes all of this
+   * @param limitBytes the budget; a single larger request is allowed and takes all of it
    */
   public RequestMemory(int limitBytes) {
     this(limitBytes, 0, PATIENCE);
   }
 
   /**
-   * @param patience how long a request waits for what others have
+   * @param patience how long a request waits for memory that other requests hold
    */
   RequestMemory(int limitBytes, int smallLimitBytes, Duration patience) {
     this.limitBytes = limitBytes;
@@ -61,44 +65,47 @@ public final class RequestMemory {
     this.patience = patience;
   }
 
-  /** Makes one of as much as this JVM's heap allows. */
+  /** Creates a budget that is sized for this JVM's heap. */
   public static RequestMemory ofHeap() {
     int bytes = (int) Math.min(Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP, Integer.MAX_VALUE);
     return new RequestMemory(bytes, bytes / SHARE_OF_SMALL, PATIENCE);
   }
 
-  /** All that there is. */
+  /** Returns the size of the budget. */
   public int limitBytes() {
     return limitBytes;
   }
 
-  /** For something that takes and gives back; by one thread at a time. */
-  public Taken nothingTaken() {
-    return new Taken();
+  /** Creates an empty reservation, which only one thread at a time may use. */
+  public Reservation newReservation() {
+    return new Reservation();
   }
 
-  /** Notes what the request takes: whoever notes it gives it back, when all is written. */
-  static void note(Request request, Taken taken) {
+  /**
+   * Attaches a reservation to a request. The caller must release it once the response is written.
+   */
+  public static void note(Request request, Reservation taken) {
     request.setAttribute(TAKEN, taken);
   }
 
-  /** What a request has taken. */
-  public static Taken of(Context ctx) {
-    return Objects.requireNonNull(ctx.<Taken>attribute(TAKEN), "a port without request memory");
+  /** Returns the reservation of a request. */
+  public static Reservation of(Context ctx) {
+    return Objects.requireNonNull(
+        ctx.<Reservation>attribute(TAKEN), "a port without request memory");
   }
 
-  /** What one request has taken. */
-  public final class Taken {
+  /** The memory that one request has reserved. */
+  public final class Reservation {
 
     private int bytes;
     private int smallBytes;
 
-    private Taken() {}
+    private Reservation() {}
 
     /**
-     * Blocks.
+     * Reserves more bytes, and blocks until they are available.
      *
-     * @throws ProblemException 503 when others have it all for too long
+     * @throws ProblemException 503 if other requests hold the memory for too long
      */
     public void take(int more) {
       if (takeSmall(more)) {
@@ -121,10 +128,10 @@ public final class RequestMemory {
     }
 
     /**
-     * Reads what is to be answered; again, when it had to wait for memory: nobody waits with a
-     * large value in hand.
+     * Runs a read and reserves memory for its result. If memory is short, discards the result,
+     * waits and reads again, so that no thread waits while it holds a large value.
      *
-     * @throws ProblemException 503 when others have it all for too long
+     * @throws ProblemException 503 if other requests hold the memory for too long
      */
     public <T> T read(Supplier<T> read, ToIntFunction<T> size) {
       int missing = 0;
@@ -147,12 +154,12 @@ public final class RequestMemory {
       }
     }
 
-    /** Takes a little, if there is any at once. */
+    /** Reserves bytes from the budget for small requests, without blocking. */
     public boolean tryTake(int more) {
       return takeSmall(more);
     }
 
-    /** Takes as much as is needed, if that is there at once. */
+    /** Reserves any number of bytes, without blocking. */
     public boolean tryTakeAny(int more) {
       if (takeSmall(more)) {
         return true;

@@ -1,7 +1,8 @@
 /**
- * What the three ports have in common: how a small server is started, how a body is read, how much
- * memory requests may take, how anything that goes wrong becomes a problem document, and how the
- * ports of other nodes are called. No route lives here.
+ * What the routes of the three HTTP ports are written with: the table of paths, request bodies,
+ * problem documents, request ids and logging, and the limits on memory and clients. This package
+ * contains no routes. It does not depend on {@code sys.storage.raft.node.jetty}, which runs the
+ * ports.
  */
 @NullMarked
 package sys.storage.raft.node.http;

@@ -2,7 +2,7 @@ package sys.storage.raft.node.page;
 
 import java.util.function.Consumer;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.NodeCalls;
+import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** What all members of a cluster do, as one of them hears it from the others. */
@@ -11,13 +11,13 @@ public final class ClusterFeed extends Feed<ClusterSight> {
   private final MemberFeed own;
   private final MemberId self;
   private final PeerAddresses addresses;
-  private final NodeCalls calls;
+  private final NodeHttpClient calls;
 
   /**
    * @param own what this member does
    * @param calls reach the client ports of the others
    */
-  public ClusterFeed(MemberFeed own, MemberId self, PeerAddresses addresses, NodeCalls calls) {
+  public ClusterFeed(MemberFeed own, MemberId self, PeerAddresses addresses, NodeHttpClient calls) {
     this.own = own;
     this.self = self;
     this.addresses = addresses;

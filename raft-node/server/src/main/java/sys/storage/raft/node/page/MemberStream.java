@@ -14,7 +14,7 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.NodeCalls;
+import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** What other members tell of themselves. Any thread; blocks. */
@@ -29,10 +29,10 @@ final class MemberStream {
   private static final String DATA = "data: ";
 
   private final PeerAddresses addresses;
-  private final NodeCalls calls;
+  private final NodeHttpClient calls;
   private final Map<String, String> headers;
 
-  MemberStream(PeerAddresses addresses, NodeCalls calls, MemberId self) {
+  MemberStream(PeerAddresses addresses, NodeHttpClient calls, MemberId self) {
     this.addresses = addresses;
     this.calls = calls;
     this.headers = Map.of(KvHeaders.FORWARDED, self.name());
@@ -46,7 +46,7 @@ final class MemberStream {
    */
   boolean follow(MemberId member, Consumer<MemberSight> taker) throws InterruptedException {
     URI client = addresses.client(member);
-    NodeCalls.Answer answer;
+    NodeHttpClient.Answer answer;
     try {
       answer = calls.get(client.resolve("/events?alone=true"), headers, LONGEST);
     } catch (IOException e) {
@@ -76,7 +76,7 @@ final class MemberStream {
 
   private boolean askOnce(URI status, Consumer<MemberSight> taker) throws InterruptedException {
     try {
-      NodeCalls.Answer answer = calls.get(status, headers, STATUS_TIME);
+      NodeHttpClient.Answer answer = calls.get(status, headers, STATUS_TIME);
       try (InputStream body = answer.body()) {
         NodeStatus told = Json.read(body.readNBytes(MAX_STATUS_BYTES), NodeStatus.class);
         taker.accept(new MemberSight(told, List.of(), List.of()));

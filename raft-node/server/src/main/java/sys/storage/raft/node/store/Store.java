@@ -12,38 +12,41 @@ import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.transport.LeaderLink;
 
 /**
- * Executes commands and says when reads may be answered, at any member. A member that follows lets
- * its leader execute a command, and answers when it has executed the command as well: whoever reads
- * or watches there next finds it. Any thread; nothing here blocks.
+ * Executes commands and confirms reads on any member. A follower has the leader execute a command,
+ * and answers only after it has executed the command too. The next read or watch on that follower
+ * therefore sees the write. Thread-safe and non-blocking.
  */
 public final class Store implements AutoCloseable {
 
-  /** For so long a client waits for the outcome of its request at most. */
+  /** The longest time that a client waits for the outcome of a request. */
   public static final long TIMEOUT_MILLIS = 5_000;
 
   private static final long LAG_MILLIS = 1_000;
 
   private final RaftNode node;
   private final LeaderLink leader;
-  private final FreshReads reads;
-  private final AnswerLimit limit = new AnswerLimit(TIMEOUT_MILLIS);
-  private final AnswerLimit lag = new AnswerLimit(LAG_MILLIS);
+  private final LinearizableReads reads;
+  private final TimeoutSweeper limit = new TimeoutSweeper(TIMEOUT_MILLIS);
+  private final TimeoutSweeper lag = new TimeoutSweeper(LAG_MILLIS);
 
-  /** What a member does that is far behind its leader. */
+  /** What a member does if it lags far behind the leader. */
   public enum WhenBehind {
     /** Answers after a second, though the member may not show the write yet. */
     ANSWER,
-    /** Fails with a {@link TimeoutException} when time is up, as etcd does. */
+    /** Fails with a {@link TimeoutException} after the timeout, as etcd does. */
     FAIL
   }
 
   public Store(RaftNode node, LeaderLink leader) {
     this.node = node;
     this.leader = leader;
-    this.reads = new FreshReads(node, leader);
+    this.reads = new LinearizableReads(node, leader);
   }
 
-  /** Whether {@link #execute} will do: this member leads, or reaches the leader, or soon will. */
+  /**
+   * Returns whether {@link #execute} can be used: this member leads or is connected to the leader.
+   * If not, starts connecting.
+   */
   public boolean takesCommands() {
     return node.member().filter(leader::isReady).isPresent();
   }
@@ -53,15 +56,15 @@ public final class Store implements AutoCloseable {
     var unused = takesCommands();
   }
 
-  /** Whether {@link #readable} will do. */
+  /** Returns whether {@link #readable} can be used. */
   public boolean answersReads() {
     return node.member().filter(reads::areHere).isPresent();
   }
 
   /**
-   * Lets the leader execute a command.
+   * Has the leader execute a command.
    *
-   * @param command names its user, where users are asked for
+   * @param command includes its user if authentication is enabled
    */
   public CompletableFuture<CommandResult> execute(byte[] command, WhenBehind whenBehind) {
     if (node.member().isEmpty()) {
@@ -81,7 +84,7 @@ public final class Store implements AutoCloseable {
                     : CompletableFuture.completedFuture(end));
   }
 
-  /** Completes when this member has executed what its leader has answered. */
+  /** Completes when this member has executed the log up to an index that the leader reported. */
   public CompletableFuture<Long> executedHere(
       RaftMember member, long index, WhenBehind whenBehind) {
     // A removed member executes nothing more, and has nothing to wait for.
@@ -116,7 +119,7 @@ public final class Store implements AutoCloseable {
     return new NotNow(NotNow.Why.NOT_LEADING, "no majority has confirmed the leader in time");
   }
 
-  /** Throws what failed, unless only time is up. */
+  /** Rethrows any failure other than a timeout. */
   private static void requireTimeout(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null

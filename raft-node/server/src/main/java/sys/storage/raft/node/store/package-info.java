@@ -1,6 +1,6 @@
 /**
- * The replicated store as every member offers it, whether it leads or follows. The APIs of the node
- * are doors to it: they parse, render and apply their limits.
+ * The replicated store as every member offers it, whether it leads or follows. The node's APIs are
+ * thin layers on top: they parse requests, render responses and apply their limits.
  */
 @NullMarked
 package sys.storage.raft.node.store;

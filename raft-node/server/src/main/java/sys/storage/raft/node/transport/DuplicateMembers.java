@@ -6,21 +6,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices two processes that name themselves the same member: they have copies of one data
- * directory. The one that was here first stays, for as long as it is heard. Any thread.
+ * Detects two processes that claim to be the same member, because they have copies of one data
+ * directory. The process that connected first wins for as long as it keeps sending. Thread-safe.
  */
 final class DuplicateMembers {
 
   /**
-   * A member that was started again is let in after this, where nothing has said that its former
-   * process has ended: its machine is dead, say. Heartbeats and their answers come far more often.
+   * A restarted member is admitted after its old process has been silent for this long. That
+   * matters if the old connection was never closed, for example because the machine died.
+   * Heartbeats and their responses are far more frequent.
    */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** A few for each member: one process has more than one connection. */
+  /** The open connections. One process can have several. */
   private final Set<Caller> callers = ConcurrentHashMap.newKeySet();
 
-  /** A connection of a process, as a member. */
+  /** A connection from a process that claims to be a member. */
   static final class Caller {
 
     private final String member;
@@ -30,8 +31,8 @@ final class DuplicateMembers {
     private volatile long heardNanos = System.nanoTime();
 
     /**
-     * @param process empty for that of an earlier release
-     * @param promisedNanos see {@link HandshakeHeaders#PROMISED}; 0 for that of an earlier release
+     * @param process empty if the process runs an earlier release
+     * @param promisedNanos see {@link HandshakeHeaders#PROMISED}; 0 for an earlier release
      */
     Caller(String member, String process, String address, long promisedNanos) {
       this.member = member;
@@ -53,7 +54,7 @@ final class DuplicateMembers {
     }
   }
 
-  /** Why the process is not let in. */
+  /** Returns why the process must be refused, or empty if it may connect. */
   Optional<String> objection(String member, String process) {
     return callers.stream()
         .filter(first -> first.member.equals(member) && first.isThere())

@@ -15,8 +15,8 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Reads what {@link FrameWriter} wrote. Every length is checked against what is there before
- * anything is allocated, so bytes from anywhere cost no more memory than they bring.
+ * Reads what {@link FrameWriter} wrote. Every length is checked against the remaining bytes before
+ * anything is allocated, so untrusted input cannot use more memory than its own size.
  */
 final class FrameReader {
 
@@ -29,8 +29,8 @@ final class FrameReader {
   }
 
   /**
-   * @param promisedNanos what the sender said in {@link HandshakeHeaders#PROMISED}; 0 for nothing
-   * @throws MalformedFrameException when the bytes are not exactly one frame of the known version
+   * @param promisedNanos the sender's {@link HandshakeHeaders#PROMISED} value, or 0 if it sent none
+   * @throws MalformedFrameException if the bytes are not exactly one frame of the known version
    */
   static List<Message> read(ByteBuffer frame, long promisedNanos) throws MalformedFrameException {
     try {

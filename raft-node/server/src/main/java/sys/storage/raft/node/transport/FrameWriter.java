@@ -26,7 +26,7 @@ final class FrameWriter {
 
   private static final int FIRST_CAPACITY_BYTES = 8 << 10;
 
-  /** A buffer that one large snapshot chunk has grown is not kept for ever. */
+  /** A buffer that has grown beyond this size, for example for a snapshot chunk, is not reused. */
   private static final int KEPT_CAPACITY_BYTES = 512 << 10;
 
   private byte[] bytes = new byte[FIRST_CAPACITY_BYTES];
@@ -91,7 +91,8 @@ final class FrameWriter {
         putLong(m.commit());
         putLong(m.readRound());
       }
-      case Message.HeartbeatResponse m -> { // What it promises was said in the handshake.
+      case Message.HeartbeatResponse m -> {
+        // The promised election timeout is sent in the handshake instead.
         putLong(m.readRound());
         putLong(m.commit());
       }

@@ -1,8 +1,8 @@
 package sys.storage.raft.node.transport;
 
 /**
- * Headers of the WebSocket upgrade, by which a node refuses what is not meant for it at once. Both
- * sides say {@link #PLACE}.
+ * Headers of the WebSocket upgrade, which let a node refuse a misdirected connection immediately.
+ * Both sides send {@link #PLACE}.
  */
 final class HandshakeHeaders {
 
@@ -11,19 +11,25 @@ final class HandshakeHeaders {
   static final String FROM = "X-Raft-From";
   static final String TO = "X-Raft-To";
 
-  /** Where the node runs; without a value where nothing tells it. Earlier releases lack it. */
+  /**
+   * Where the node runs; the value is empty if that is unknown. Earlier releases do not send this
+   * header.
+   */
   static final String PLACE = "X-Raft-Place";
 
-  /** Drawn when the process started. Earlier releases lack it. */
+  /**
+   * A random id that the process generates at startup. Earlier releases do not send this header.
+   */
   static final String PROCESS = "X-Raft-Process";
 
   /**
-   * For how long after a heartbeat the caller votes for no other candidate: it holds for each
-   * answer to a heartbeat on this connection. Earlier releases lack it.
+   * How long after a heartbeat the caller refuses to vote for another candidate. The promise
+   * applies to every heartbeat response on the connection. Earlier releases do not send this
+   * header.
    */
   static final String PROMISED = "X-Raft-Election-Timeout-Nanos";
 
-  /** In the answer: why the connection is refused. */
+  /** A response header with the reason why the connection is refused. */
   static final String REFUSED = "X-Raft-Refused";
 
   private HandshakeHeaders() {}

@@ -17,17 +17,17 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
 
 /**
- * Lets the leader execute commands and say how fresh a read must be, whether this member leads or
- * another one: then by a connection of its own, apart from that of the protocol, which large values
- * must not hold up. Any thread; nothing here blocks.
+ * Sends commands and read index requests to the leader, which may be this member. A remote leader
+ * is reached over a dedicated connection, so that large values do not delay Raft messages.
+ * Thread-safe and non-blocking.
  *
- * <p>A leader of an earlier release refuses the connection, and is asked by its other ports.
+ * <p>A leader of an earlier release refuses the connection. Requests then go to its other ports.
  */
 public final class LeaderLink implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(LeaderLink.class);
 
-  /** Between two attempts to reach a leader that refuses, or is not there. */
+  /** The pause between attempts to connect to a leader that refuses or is unreachable. */
   private static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final byte[] NOTHING = {};
@@ -36,7 +36,7 @@ public final class LeaderLink implements AutoCloseable {
       new NotNow(NotNow.Why.NOT_LEADING, "this member has no connection to a leader");
 
   private final PeerConnector connector;
-  private Optional<AskConnection> present = Optional.empty();
+  private Optional<ForwardingConnection> present = Optional.empty();
   private boolean opening;
   private long triedNanos = System.nanoTime() - REST_NANOS;
   private boolean closed;
@@ -46,8 +46,8 @@ public final class LeaderLink implements AutoCloseable {
   }
 
   /**
-   * Whether {@link #execute} and {@link #position} will do: the member leads, or there is a
-   * connection to the one that does. If not, one is opened.
+   * Returns whether {@link #execute} and {@link #position} can be used: the member leads or is
+   * connected to the leader. If not, starts connecting.
    */
   public boolean isReady(RaftMember member) {
     CoreStatus status = member.status();
@@ -55,9 +55,9 @@ public final class LeaderLink implements AutoCloseable {
   }
 
   /**
-   * Lets the leader replicate and execute a command.
+   * Has the leader replicate and execute a command.
    *
-   * @param command names its user, where users are asked for
+   * @param command includes its user if authentication is enabled
    */
   public CompletableFuture<CommandResult> execute(RaftMember member, byte[] command) {
     CoreStatus status = member.status();
@@ -67,33 +67,37 @@ public final class LeaderLink implements AutoCloseable {
             .map(
                 leader ->
                     leader
-                        .ask(Ask.Kind.EXECUTE, command)
+                        .ask(ForwardedRequest.Kind.EXECUTE, command)
                         .thenApply(answer -> result(member, answer)))
             .orElseGet(() -> CompletableFuture.completedFuture(UNREACHABLE));
   }
 
-  private static CommandResult result(RaftMember member, Answer answer) {
-    if (answer.status() == Answer.Status.EXECUTED) {
+  private static CommandResult result(RaftMember member, ForwardedResponse answer) {
+    if (answer.status() == ForwardedResponse.Status.EXECUTED) {
       member.post(new Event.KnownCommitted(answer.index(), answer.term()));
     }
     return answer.toCommand();
   }
 
   /**
-   * How far a linearizable read must have executed the log.
+   * Asks the leader for the read index, which a linearizable read must wait for.
    *
-   * @param lease trust the leader's lease in place of a quorum round
-   * @return {@link ReadResult.Ready} with an index that this member may not have executed
+   * @param lease trust the leader's lease instead of a quorum round
+   * @return {@link ReadResult.Ready} with an index that this member may not have executed yet
    */
   public CompletableFuture<ReadResult> position(RaftMember member, boolean lease) {
-    Ask.Kind kind = lease ? Ask.Kind.POSITION_BY_LEASE : Ask.Kind.POSITION;
+    ForwardedRequest.Kind kind =
+        lease ? ForwardedRequest.Kind.POSITION_BY_LEASE : ForwardedRequest.Kind.POSITION;
     return to(member, member.status())
-        .map(leader -> leader.ask(kind, NOTHING).thenApply(Answer::toRead))
+        .map(leader -> leader.ask(kind, NOTHING).thenApply(ForwardedResponse::toRead))
         .orElseGet(() -> CompletableFuture.completedFuture(UNREACHABLE));
   }
 
-  /** The connection to the leader, if it stands; if not, it will soon. */
-  private synchronized Optional<AskConnection> to(RaftMember member, CoreStatus status) {
+  /**
+   * Returns the open connection to the leader. If there is none, starts connecting in the
+   * background.
+   */
+  private synchronized Optional<ForwardingConnection> to(RaftMember member, CoreStatus status) {
     Optional<MemberId> leader = status.leader().filter(it -> !it.equals(member.self()));
     if (leader.isEmpty() || status.role() == Role.RETIRED) {
       return Optional.empty();
@@ -109,12 +113,12 @@ public final class LeaderLink implements AutoCloseable {
   }
 
   private void open(RaftMember member, MemberId leader) {
-    var fresh = new AskConnection(leader);
+    var fresh = new ForwardingConnection(leader);
     boolean opened = false;
     try {
       fresh.opened(connector.connect(member.clusterId(), leader, PortPath.ASK.path(), fresh));
       opened = true;
-    } catch (IOException | RuntimeException e) { // An address that is none, say.
+    } catch (IOException | RuntimeException e) { // For example, an invalid address.
       log.debug("cannot forward requests to {} on its peer port: {}", leader.name(), e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -122,7 +126,7 @@ public final class LeaderLink implements AutoCloseable {
     synchronized (this) {
       opening = false;
       if (opened && !closed) {
-        // What the former leader was asked may still be answered; it ends the connection.
+        // Leave the old connection open: the former leader may still answer, and will close it.
         present = Optional.of(fresh);
         return;
       }
@@ -136,6 +140,6 @@ public final class LeaderLink implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    present.ifPresent(AskConnection::close);
+    present.ifPresent(ForwardingConnection::close);
   }
 }

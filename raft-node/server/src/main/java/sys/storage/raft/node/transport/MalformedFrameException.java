@@ -1,6 +1,6 @@
 package sys.storage.raft.node.transport;
 
-/** Bytes from outside that are no frame of this protocol. */
+/** Signals that received bytes are not a valid frame of this protocol. */
 final class MalformedFrameException extends Exception {
 
   private static final long serialVersionUID = 1;

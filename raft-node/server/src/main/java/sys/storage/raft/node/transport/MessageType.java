@@ -2,7 +2,7 @@ package sys.storage.raft.node.transport;
 
 import sys.storage.raft.core.message.Message;
 
-/** The number of each kind of message on the wire. Numbers are never used again. */
+/** The wire code of each message type. Codes must never be reused. */
 enum MessageType {
   PRE_VOTE_REQUEST(1),
   PRE_VOTE_RESPONSE(2),

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.websocket.api.Callback;
 
 /**
- * The sending side of a connection that many threads use. The thread that brings a message writes
- * it; what comes while a frame is being written goes into the next one. Nothing blocks.
+ * The sending side of a connection that many threads share. The thread that flushes a message
+ * writes it. Messages that arrive during a write go into the next frame. Non-blocking.
  */
 final class Outbox {
 
@@ -32,7 +32,7 @@ final class Outbox {
   private volatile long writer;
 
   /**
-   * @param broken runs when a frame could not be written: nothing more will be
+   * @param broken runs if a write fails, after which nothing more is written
    */
   Outbox(Wire wire, Runnable broken) {
     this.wire = wire;
@@ -44,7 +44,7 @@ final class Outbox {
     waiting.add(message);
   }
 
-  /** Sends all that waits, if no other thread does. */
+  /** Sends all queued messages, unless another thread is already sending. */
   void flush() {
     long self = Thread.currentThread().threadId();
     while (!waiting.isEmpty() && writing.compareAndSet(false, true)) {
@@ -59,7 +59,10 @@ final class Outbox {
     }
   }
 
-  /** The writing thread looks again by itself: frame after frame must not nest. */
+  /**
+   * Continues after a write. If the write completed synchronously, the loop in {@link #flush}
+   * continues instead, which avoids recursion.
+   */
   private void written() {
     boolean looksAgain = writer == Thread.currentThread().threadId();
     writing.set(false);

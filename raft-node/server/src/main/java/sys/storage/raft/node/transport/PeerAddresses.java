@@ -4,8 +4,8 @@ import java.net.URI;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * Where a member is found. Only names are given out: they are resolved anew at each connection,
- * because a pod comes back with its name and another address.
+ * The addresses of members. They contain host names, which are resolved for each new connection,
+ * because a restarted pod keeps its name but gets a new IP address.
  */
 public interface PeerAddresses {
 

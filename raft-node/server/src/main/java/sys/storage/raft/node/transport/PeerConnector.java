@@ -15,22 +15,25 @@ import org.eclipse.jetty.websocket.api.Session;
 import org.eclipse.jetty.websocket.client.ClientUpgradeRequest;
 import org.eclipse.jetty.websocket.client.WebSocketClient;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.MemberHttp;
 import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.jetty.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
-/** Opens connections to peers. Any thread; a call blocks for a few times {@link #TIMEOUT}. */
+/**
+ * Opens connections to peers. Thread-safe. A call can block for a small multiple of {@link
+ * #TIMEOUT}.
+ */
 final class PeerConnector implements AutoCloseable {
 
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  /** While many members start, processors take long to agree on keys. */
+  /** TLS key exchange is slow while many members start at once and compete for CPU. */
   private static final Duration TIMEOUT_OF_TLS = Duration.ofSeconds(3);
 
-  /** A peer that has not answered a ping for so long is taken for gone. */
+  /** A peer that has not answered a ping for this long is considered dead. */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A leader's answers may hold all that a transaction has read. */
+  /** A response from the leader may contain everything that a transaction has read. */
   private static final int MAX_ANSWER_BYTES = 64 << 20;
 
   private static final long PING_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -39,38 +42,38 @@ final class PeerConnector implements AutoCloseable {
   private final PeerAddresses addresses;
   private final SeenAddresses seen;
   private final MemberId self;
-  private final Neighbours neighbours;
+  private final PeerLocationCheck locationCheck;
   private final long promisedNanos;
   private final String process = UUID.randomUUID().toString();
   private final Optional<NodeTls> tls;
-  private final Detours detours = new Detours();
+  private final OverridingResolver resolver = new OverridingResolver();
   private final WebSocketClient client;
 
   /**
    * @param promisedNanos see {@link HandshakeHeaders#PROMISED}
-   * @param tls empty: the node speaks none
+   * @param tls empty if the node does not use TLS
    */
   PeerConnector(
       PeerAddresses addresses,
       SeenAddresses seen,
       MemberId self,
-      Neighbours neighbours,
+      PeerLocationCheck locationCheck,
       long promisedNanos,
       Optional<NodeTls> tls) {
     this.seen = seen;
     this.addresses = addresses;
     this.self = self;
-    this.neighbours = neighbours;
+    this.locationCheck = locationCheck;
     this.promisedNanos = promisedNanos;
     this.tls = tls;
     this.client = client();
   }
 
   private WebSocketClient client() {
-    HttpClient http = MemberHttp.client("peer-client", tls);
+    HttpClient http = HttpClients.client("peer-client", tls);
     http.setConnectTimeout(TIMEOUT.toMillis());
     if (tls.isPresent()) {
-      http.setSocketAddressResolver(detours);
+      http.setSocketAddressResolver(resolver);
     }
     var client = new WebSocketClient(http);
     client.setIdleTimeout(Duration.ZERO);
@@ -92,18 +95,18 @@ final class PeerConnector implements AutoCloseable {
     return addresses.peer(peer).resolve(PortPath.PEER.path());
   }
 
-  /** A connection by which the peer sends nothing back. */
+  /** Opens a one-way connection to a peer. */
   Connection connect(UUID clusterId, MemberId peer) throws IOException, InterruptedException {
-    return connect(clusterId, peer, PortPath.PEER.path(), new Pongs());
+    return connect(clusterId, peer, PortPath.PEER.path(), new PongListener());
   }
 
   /**
-   * By its name, and if that does not help, where it was seen last.
+   * Connects to a peer by its host name, and falls back to the address where it was last seen.
    *
-   * @param inbound takes what the peer sends
-   * @throws IOException when the peer does not answer or refuses; the message says which
+   * @param inbound receives what the peer sends
+   * @throws IOException if the peer does not answer or refuses; the message says which
    */
-  Connection connect(UUID clusterId, MemberId peer, String path, Pongs inbound)
+  Connection connect(UUID clusterId, MemberId peer, String path, PongListener inbound)
       throws IOException, InterruptedException {
     URI named = addresses.peer(peer).resolve(path);
     try {
@@ -128,16 +131,19 @@ final class PeerConnector implements AutoCloseable {
     return tls.map(node -> node.toward(address)).orElse(address);
   }
 
-  /** Keeps the host's name where TLS is spoken: the certificate there must have it. */
+  /**
+   * Connects to an IP address. With TLS the request keeps the host name, because the peer's
+   * certificate must match it.
+   */
   private Connection connectAt(
-      String address, UUID clusterId, MemberId peer, URI named, Pongs inbound)
+      String address, UUID clusterId, MemberId peer, URI named, PongListener inbound)
       throws IOException, InterruptedException {
     URI there = at(address, named);
     String scheme = spoken(there).getScheme();
     if (scheme.equals(there.getScheme())) {
       return connect(clusterId, peer, there, inbound);
     }
-    detours.open(named.getHost(), address);
+    resolver.open(named.getHost(), address);
     try {
       return connect(
           clusterId,
@@ -145,7 +151,7 @@ final class PeerConnector implements AutoCloseable {
           URI.create("%s://%s%s".formatted(scheme, named.getAuthority(), named.getPath())),
           inbound);
     } finally {
-      detours.close(named.getHost());
+      resolver.close(named.getHost());
     }
   }
 
@@ -155,24 +161,25 @@ final class PeerConnector implements AutoCloseable {
         "%s://%s:%d%s".formatted(named.getScheme(), host, named.getPort(), named.getPath()));
   }
 
-  private Connection connect(UUID clusterId, MemberId peer, URI address, Pongs pongs)
+  private Connection connect(UUID clusterId, MemberId peer, URI address, PongListener pongs)
       throws IOException, InterruptedException {
     var request = new ClientUpgradeRequest(address);
     request.setHeader(HandshakeHeaders.PROTOCOL, Byte.toString(FrameWriter.VERSION));
     request.setHeader(HandshakeHeaders.CLUSTER, clusterId.toString());
     request.setHeader(HandshakeHeaders.FROM, self.toString());
     request.setHeader(HandshakeHeaders.TO, peer.toString());
-    request.setHeader(HandshakeHeaders.PLACE, neighbours.name());
+    request.setHeader(HandshakeHeaders.PLACE, locationCheck.name());
     request.setHeader(HandshakeHeaders.PROCESS, process);
     request.setHeader(HandshakeHeaders.PROMISED, Long.toString(promisedNanos));
     Duration limit = tls.isPresent() ? TIMEOUT_OF_TLS : TIMEOUT;
     request.setTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
-    var answer = new HandshakeAnswer();
+    var answer = new HandshakeResponse();
     var opening = client.connect(pongs, request, answer);
     try {
       Session session = opening.get(2 * limit.toMillis(), TimeUnit.MILLISECONDS);
-      // Where it was seen last, and behind a name of another cluster's DNS, may be a copy.
-      Optional<String> objection = neighbours.objection(answer.place());
+      // The last seen address, or a name in another cluster's DNS, may lead to a copy of the
+      // member.
+      Optional<String> objection = locationCheck.objection(answer.place());
       if (objection.isPresent()) {
         session.disconnect();
         throw new IOException(objection.get());
@@ -197,15 +204,15 @@ final class PeerConnector implements AutoCloseable {
     }
   }
 
-  /** A connection by which one thread at a time sends. */
+  /** An open connection. Only one thread may send at a time. */
   static final class Connection {
 
     private final URI address;
     private final Session session;
-    private final Pongs pongs;
+    private final PongListener pongs;
     private long lastPingNanos = System.nanoTime();
 
-    private Connection(URI address, Session session, Pongs pongs) {
+    private Connection(URI address, Session session, PongListener pongs) {
       this.address = address;
       this.session = session;
       this.pongs = pongs;
@@ -240,7 +247,7 @@ final class PeerConnector implements AutoCloseable {
       }
     }
 
-    /** Shows by its scheme whether the connection is secure. */
+    /** Returns the address, whose scheme shows whether the connection uses TLS. */
     URI address() {
       return address;
     }

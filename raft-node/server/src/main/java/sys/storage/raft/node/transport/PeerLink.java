@@ -18,12 +18,12 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
 /**
- * One connection to a peer, opened when it is needed. What is small is written at once, by the
- * thread that sends it, as long as nothing else is on its way. For everything else there is a
- * bounded queue, and a thread that turns all that waits into one frame and opens connections.
+ * A connection to a peer, opened on demand. The sending thread writes small messages directly if no
+ * other write is pending. All other messages go to a bounded queue. The link's own thread opens
+ * connections and batches the queued messages into frames.
  *
- * <p>While the peer cannot be reached messages are dropped, not stored: the protocol sends newer
- * ones. A link that nothing was sent by for a while ends.
+ * <p>While the peer is unreachable, messages are dropped, because the protocol sends newer ones. An
+ * idle link closes after a while.
  */
 final class PeerLink implements AutoCloseable {
 
@@ -32,7 +32,7 @@ final class PeerLink implements AutoCloseable {
   private static final int QUEUE_MESSAGES = 2_048;
   private static final int FRAME_TARGET_BYTES = 256 << 10;
 
-  /** Messages that are larger would keep the sender from its work. */
+  /** The most that a sender writes directly. Larger writes would delay the sender's own work. */
   private static final int MOST_AT_ONCE_BYTES = 64 << 10;
 
   private static final long IDLE_MILLIS = 15_000;
@@ -49,23 +49,26 @@ final class PeerLink implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final Thread thread;
 
-  /** Messages that the thread has not written yet: newer ones must not overtake them. */
+  /**
+   * The number of messages that the link's thread has not written yet. Newer messages must not
+   * overtake them.
+   */
   private final AtomicInteger queued = new AtomicInteger();
 
-  /** The right to write: one thread has it at a time. */
+  /** The permit to write, which one thread holds at a time. */
   private final Semaphore turn = new Semaphore(1);
 
-  /** The frame that is written in this turn. */
+  /** The frame buffer, owned by the thread that holds the permit. */
   private final FrameWriter frame = new FrameWriter();
 
   private volatile long lastSentNanos = System.nanoTime();
 
-  /** Only the link's thread changes it. */
+  /** Only the link's thread changes this field. */
   private volatile Optional<PeerConnector.Connection> connection = Optional.empty();
 
   private boolean reportedUnreachable;
 
-  /** Messages that the thread has taken from the queue and not written. */
+  /** The number of messages that the link's thread has dequeued but not written. */
   private int inHand;
 
   PeerLink(
@@ -94,7 +97,7 @@ final class PeerLink implements AutoCloseable {
 
   /** Never blocks. */
   void send(List<Message> messages) {
-    // The thread may give the connection up at any moment: what is sent by it then fails.
+    // The link's thread may close the connection at any moment, in which case the send fails.
     Optional<PeerConnector.Connection> open = connection.filter(PeerConnector.Connection::isOpen);
     if (queued.get() > 0 || open.isEmpty() || !turn.tryAcquire()) {
       enqueue(messages);
@@ -117,7 +120,9 @@ final class PeerLink implements AutoCloseable {
     }
   }
 
-  /** Returns false when the messages are too large for one frame of the sender's own. */
+  /**
+   * Encodes the messages, and returns false if they are too large for the sender to write directly.
+   */
   private boolean fillFrame(List<Message> messages) {
     frame.start(messages.getFirst().envelope().clusterId(), self, peer);
     for (Message message : messages) {
@@ -143,7 +148,8 @@ final class PeerLink implements AutoCloseable {
               turn.release();
             },
             _ -> {
-              // The thread finds it closed when the next message comes, and reports it.
+              // The link's thread finds the connection closed at the next message, and reports
+              // that.
               open.close();
               counters.dropped(messages);
               turn.release();
@@ -169,7 +175,7 @@ final class PeerLink implements AutoCloseable {
         try {
           takeTurnAndDeliver(first);
           backoffMillis = FIRST_BACKOFF_MILLIS;
-        } catch (IOException | RuntimeException e) { // An address that is none, say.
+        } catch (IOException | RuntimeException e) { // For example, an invalid address.
           lose(e);
           Thread.sleep(backoffMillis + ThreadLocalRandom.current().nextLong(backoffMillis));
           backoffMillis = Math.min(backoffMillis * 2, LONGEST_BACKOFF_MILLIS);
@@ -186,7 +192,7 @@ final class PeerLink implements AutoCloseable {
 
   private void takeTurnAndDeliver(Message first) throws IOException, InterruptedException {
     if (!turn.tryAcquire(PeerConnector.WRITE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-      connection.ifPresent(PeerConnector.Connection::close); // What is being written fails now.
+      connection.ifPresent(PeerConnector.Connection::close); // Fails the write in progress.
       turn.acquire();
     }
     inHand = 1;

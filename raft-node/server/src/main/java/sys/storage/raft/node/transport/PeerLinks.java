@@ -10,12 +10,14 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
 
 /**
- * The links to all peers: one for each, and a second one while large entries or snapshots are sent.
+ * The links to all peers: one per peer, plus a second one while large entries or snapshots are
+ * sent.
  *
- * <p>A heartbeat that waits behind a value of a megabyte comes too late where processors are busy,
- * and the followers elect another leader. etcd keeps two streams to each peer for the same reason.
- * Entries never overtake entries: a follower refuses those that come too early, and the leader
- * would send the large ones again. So all entries take the second link until that one has ended.
+ * <p>On busy CPUs, a heartbeat that is queued behind a one-megabyte value arrives too late, and the
+ * followers elect another leader. etcd keeps two streams to each peer for the same reason.
+ *
+ * <p>Entries must not overtake each other: a follower rejects entries that arrive early, and the
+ * leader would then resend the large ones. So all entries use the second link until it closes.
  */
 final class PeerLinks implements AutoCloseable {
 

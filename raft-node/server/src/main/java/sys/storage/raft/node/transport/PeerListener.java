@@ -27,7 +27,7 @@ import sys.storage.raft.node.http.PortPath;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.Uncaught;
 
-/** The peer port: what other members send to this one. */
+/** Receives what other members send to the peer port. */
 final class PeerListener {
 
   /** Longest frame that is accepted. An entry is at most a batch of writes, far below this. */
@@ -35,7 +35,7 @@ final class PeerListener {
 
   private static final Logger log = LoggerFactory.getLogger(PeerListener.class);
 
-  /** Longer than any pause between heartbeats and pings of a living peer. */
+  /** Longer than any pause between the heartbeats and pings of a live peer. */
   private static final Duration IDLE = Duration.ofSeconds(60);
 
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -43,37 +43,37 @@ final class PeerListener {
   /** Attribute of a connection: the {@link DuplicateMembers.Caller} at its other end. */
   private static final String CALLER = "caller";
 
-  /** Attribute of a connection: the {@link LeaderDesk.Visitor} that asks by it. */
-  private static final String VISITOR = "visitor";
+  /** Attribute of a connection: its {@link ForwardedRequestHandler.Connection}. */
+  private static final String FORWARDING = "visitor";
 
   private final MemberId self;
-  private final Neighbours neighbours;
-  private final DuplicateMembers doubles = new DuplicateMembers();
+  private final PeerLocationCheck locationCheck;
+  private final DuplicateMembers duplicates = new DuplicateMembers();
   private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
   private final PeerAddresses addresses;
   private final SeenAddresses seen;
   private final Supplier<Optional<UUID>> clusterId;
   private final TransportCounters counters;
   private final Consumer<Message> inbound;
-  private final LeaderDesk desk;
+  private final ForwardedRequestHandler forwarded;
 
   PeerListener(
       MemberId self,
-      Neighbours neighbours,
+      PeerLocationCheck locationCheck,
       PeerAddresses addresses,
       SeenAddresses seen,
       Supplier<Optional<UUID>> clusterId,
       TransportCounters counters,
       Consumer<Message> inbound,
-      LeaderDesk desk) {
+      ForwardedRequestHandler forwarded) {
     this.self = self;
-    this.neighbours = neighbours;
+    this.locationCheck = locationCheck;
     this.addresses = addresses;
     this.seen = seen;
     this.clusterId = clusterId;
     this.counters = counters;
     this.inbound = inbound;
-    this.desk = desk;
+    this.forwarded = forwarded;
   }
 
   void routes(JavalinConfig config) {
@@ -89,8 +89,8 @@ final class PeerListener {
     config.routes.ws(
         PortPath.PEER.path(),
         ws -> {
-          ws.onConnect(connection -> doubles.connected(caller(connection)));
-          ws.onClose(connection -> doubles.disconnected(caller(connection)));
+          ws.onConnect(connection -> duplicates.connected(caller(connection)));
+          ws.onClose(connection -> duplicates.disconnected(caller(connection)));
           ws.onBinaryMessage(
               message -> {
                 DuplicateMembers.Caller caller = caller(message);
@@ -109,11 +109,12 @@ final class PeerListener {
   }
 
   private void answerAsks(WsConfig ws) {
-    ws.onConnect(asking -> asking.attribute(VISITOR, desk.welcome(asking.session)));
+    ws.onConnect(asking -> asking.attribute(FORWARDING, forwarded.accept(asking.session)));
     ws.onBinaryMessage(
         message -> {
           try {
-            Objects.requireNonNull(message.<LeaderDesk.Visitor>attribute(VISITOR))
+            Objects.requireNonNull(
+                    message.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
                 .receive(message.data());
           } catch (MalformedFrameException e) {
             counters.malformed();
@@ -133,7 +134,7 @@ final class PeerListener {
   }
 
   private void check(Context ctx) {
-    ctx.header(HandshakeHeaders.PLACE, neighbours.name());
+    ctx.header(HandshakeHeaders.PLACE, locationCheck.name());
     String version = header(ctx, HandshakeHeaders.PROTOCOL);
     String to = header(ctx, HandshakeHeaders.TO);
     String cluster = header(ctx, HandshakeHeaders.CLUSTER);
@@ -164,9 +165,9 @@ final class PeerListener {
     String from = header(ctx, HandshakeHeaders.FROM);
     String process = header(ctx, HandshakeHeaders.PROCESS);
     String address = ctx.req().getRemoteAddr();
-    neighbours
+    locationCheck
         .objection(Optional.ofNullable(ctx.header(HandshakeHeaders.PLACE)))
-        .or(() -> doubles.objection(from, process))
+        .or(() -> duplicates.objection(from, process))
         .ifPresent(
             why -> {
               warn(from, address, why);
@@ -176,7 +177,7 @@ final class PeerListener {
     seen.saw(from, address);
   }
 
-  /** A copy tries again all the time. */
+  /** Logs a refusal at most once a minute, because a copy of a member retries constantly. */
   private void warn(String from, String address, String why) {
     long now = System.nanoTime();
     long next = nextWarningNanos.get();
@@ -186,8 +187,8 @@ final class PeerListener {
   }
 
   /**
-   * Why a certificate is not that of the member that the caller says it is. When a session is taken
-   * up again, TLS does not ask whether the certificate still holds.
+   * Returns why a certificate does not belong to the member that the caller claims to be, if so.
+   * Expiry is checked here because TLS skips that check when it resumes a session.
    */
   private Optional<String> strangerIn(X509Certificate certificate, String from) {
     try {
@@ -219,7 +220,8 @@ final class PeerListener {
   private static long promisedNanos(Context ctx) {
     try {
       return Long.parseLong(header(ctx, HandshakeHeaders.PROMISED));
-    } catch (NumberFormatException e) { // Of an earlier release, say: it promises nothing.
+    } catch (NumberFormatException e) {
+      // The peer promises nothing, for example because it runs an earlier release.
       return 0;
     }
   }

@@ -10,16 +10,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.http.HttpPort;
 import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.tls.Callers;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 
 /**
- * Sends messages to members and takes theirs. Delivery is not promised; order is kept within one
- * connection. Any thread.
+ * Sends messages to other members and receives theirs. Delivery is not guaranteed, but order is
+ * preserved within a connection. Thread-safe.
  */
 public final class PeerTransport implements AutoCloseable {
 
@@ -32,19 +32,20 @@ public final class PeerTransport implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * @param neighbours whom this member speaks with
-   * @param promisedNanos for how long after a heartbeat it votes for no other candidate
-   * @param tls empty: the node speaks none
-   * @param clusterId the cluster that this node belongs to; empty while it is blank
-   * @param member answers what other members ask of their leader; empty while the node is blank
-   * @param inbound takes each received message, on the thread that reads from all peers; while it
-   *     blocks, nothing more is read
-   * @param unreachable is told that messages to the peer were lost; must not block
+   * @param locationCheck decides which peers this member may communicate with
+   * @param promisedNanos how long after a heartbeat this member refuses to vote for another
+   *     candidate
+   * @param tls empty if the node does not use TLS
+   * @param clusterId the cluster that this node belongs to; empty while the node is blank
+   * @param member answers the requests that other members forward; empty while the node is blank
+   * @param inbound receives each message on the thread that reads from all peers; nothing is read
+   *     while it blocks
+   * @param unreachable notified when messages to a peer were lost; must not block
    */
   public PeerTransport(
       PeerAddresses addresses,
       MemberId self,
-      Neighbours neighbours,
+      PeerLocationCheck locationCheck,
       long promisedNanos,
       Optional<NodeTls> tls,
       Supplier<Optional<UUID>> clusterId,
@@ -53,22 +54,22 @@ public final class PeerTransport implements AutoCloseable {
       Consumer<MemberId> unreachable) {
     this.tls = tls;
     var seen = new SeenAddresses();
-    this.connector = new PeerConnector(addresses, seen, self, neighbours, promisedNanos, tls);
+    this.connector = new PeerConnector(addresses, seen, self, locationCheck, promisedNanos, tls);
     this.links = new PeerLinks(self, connector, counters, unreachable);
     this.leader = new LeaderLink(connector);
     this.listener =
         new PeerListener(
             self,
-            neighbours,
+            locationCheck,
             addresses,
             seen,
             clusterId,
             counters,
             inbound,
-            new LeaderDesk(member));
+            new ForwardedRequestHandler(member));
   }
 
-  /** Opens the peer port. The caller closes it before this. */
+  /** Opens the peer port. The caller must close the port before it closes this transport. */
   public HttpPort listen(String bindAddress, int port) throws IOException {
     connector.start();
     return HttpPort.open(
@@ -81,7 +82,7 @@ public final class PeerTransport implements AutoCloseable {
         listener::routes);
   }
 
-  /** Never blocks; a message that cannot be taken is dropped. */
+  /** Sends messages without blocking. A message that cannot be queued is dropped. */
   public void send(List<Message> messages) {
     if (closed) {
       return;
@@ -99,7 +100,7 @@ public final class PeerTransport implements AutoCloseable {
     return links.reaches(peer);
   }
 
-  /** Lets the leader execute commands, whichever member leads. */
+  /** Returns the link that executes commands on whichever member leads. */
   public LeaderLink leader() {
     return leader;
   }

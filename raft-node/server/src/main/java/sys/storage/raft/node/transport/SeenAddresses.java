@@ -6,16 +6,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * From which addresses members have connected to this node. A member that was started again has
- * another address, which DNS may hide for half a minute: its own connections show it at once. Any
- * thread.
+ * The addresses from which members have connected to this node. A restarted member has a new
+ * address, which DNS may take half a minute to show. The member's own connections reveal it
+ * immediately. Thread-safe.
  */
 final class SeenAddresses {
 
   private final Map<String, String> byMember = new ConcurrentHashMap<>();
 
   /**
-   * @param member as it writes itself in {@link HandshakeHeaders#FROM}
+   * @param member the member as given in {@link HandshakeHeaders#FROM}
    * @param address an IP address
    */
   void saw(String member, String address) {
@@ -26,7 +26,10 @@ final class SeenAddresses {
     return Optional.ofNullable(byMember.get(member.toString()));
   }
 
-  /** The member does not answer there: behind an address translation it never did. */
+  /**
+   * Forgets an address at which the member does not answer. Behind NAT, the address was never
+   * reachable.
+   */
   void forget(MemberId member) {
     byMember.remove(member.toString());
   }

@@ -3,7 +3,7 @@ package sys.storage.raft.node.transport;
 import java.util.concurrent.atomic.LongAdder;
 import sys.storage.raft.core.message.Message;
 
-/** What passed the peer port since the start. Any thread. */
+/** Counts the traffic of the peer transport since startup. Thread-safe. */
 public final class TransportCounters {
 
   private final LongAdder sentMessages = new LongAdder();
@@ -76,7 +76,7 @@ public final class TransportCounters {
     return receivedBytes.sum();
   }
 
-  /** Given to the transport and never sent, because the peer could not be reached. */
+  /** Returns the number of messages that were dropped because the peer was unreachable. */
   public long droppedMessages() {
     return droppedMessages.sum();
   }
@@ -85,7 +85,9 @@ public final class TransportCounters {
     return malformedFrames.sum();
   }
 
-  /** Connections meant for another member or another cluster. */
+  /**
+   * Returns the number of refused connections, such as those meant for another member or cluster.
+   */
   public long refusedHandshakes() {
     return refusedHandshakes.sum();
   }

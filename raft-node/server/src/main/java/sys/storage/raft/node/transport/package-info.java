@@ -1,6 +1,6 @@
 /**
- * How members' messages travel: one WebSocket for each direction between two members, many messages
- * in one frame. Messages may be lost, doubled or late, never altered; the protocol expects that.
+ * Carries messages between members, with one WebSocket per direction and many messages per frame.
+ * Messages may be lost, duplicated or delayed, but are never altered. The protocol tolerates this.
  */
 @NullMarked
 package sys.storage.raft.node.transport;

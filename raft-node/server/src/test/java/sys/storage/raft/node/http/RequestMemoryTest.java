@@ -17,7 +17,7 @@ class RequestMemoryTest {
   @Test
   void whatIsTakenAndGivenBackCanBeTakenAgain() {
     for (int i = 0; i < 3; i++) {
-      RequestMemory.Taken request = memory.nothingTaken();
+      RequestMemory.Reservation request = memory.newReservation();
       request.take(60);
       request.take(40);
       request.giveBack();
@@ -26,31 +26,31 @@ class RequestMemoryTest {
 
   @Test
   void aRequestLargerThanAllMemoryGetsAllOfIt() {
-    RequestMemory.Taken large = memory.nothingTaken();
+    RequestMemory.Reservation large = memory.newReservation();
     large.take(Integer.MAX_VALUE);
     large.take(Integer.MAX_VALUE);
-    assertOverloaded(memory.nothingTaken(), 1);
+    assertOverloaded(memory.newReservation(), 1);
     large.giveBack();
-    memory.nothingTaken().take(100);
+    memory.newReservation().take(100);
   }
 
   @Test
   void whoFindsNoneLeftIsTurnedAwayAndHasTakenNothing() {
-    RequestMemory.Taken first = memory.nothingTaken();
-    RequestMemory.Taken second = memory.nothingTaken();
+    RequestMemory.Reservation first = memory.newReservation();
+    RequestMemory.Reservation second = memory.newReservation();
     first.take(60);
     assertOverloaded(second, 60);
     second.take(40);
     first.giveBack();
     second.giveBack();
-    memory.nothingTaken().take(100);
+    memory.newReservation().take(100);
   }
 
   @Test
   void whoWaitsGetsWhatAnotherGivesBack() {
-    RequestMemory.Taken first = memory.nothingTaken();
+    RequestMemory.Reservation first = memory.newReservation();
     first.take(100);
-    var second = CompletableFuture.runAsync(() -> memory.nothingTaken().take(100));
+    var second = CompletableFuture.runAsync(() -> memory.newReservation().take(100));
     first.giveBack();
     await().until(second::isDone);
     assertThat(second).isCompleted();
@@ -58,8 +58,8 @@ class RequestMemoryTest {
 
   @Test
   void whatHadToWaitIsReadAnew() {
-    RequestMemory.Taken first = memory.nothingTaken();
-    RequestMemory.Taken second = memory.nothingTaken();
+    RequestMemory.Reservation first = memory.newReservation();
+    RequestMemory.Reservation second = memory.newReservation();
     first.take(100);
     var reads = new AtomicInteger();
     var read =
@@ -69,13 +69,13 @@ class RequestMemoryTest {
     first.giveBack();
     await().until(read::isDone);
     assertThat(read).isCompletedWithValue(20);
-    assertOverloaded(memory.nothingTaken(), 81);
-    memory.nothingTaken().take(80);
+    assertOverloaded(memory.newReservation(), 81);
+    memory.newReservation().take(80);
   }
 
   @Test
   void aFailedReadTakesNothing() {
-    RequestMemory.Taken request = memory.nothingTaken();
+    RequestMemory.Reservation request = memory.newReservation();
     assertThatThrownBy(
             () ->
                 request.read(
@@ -84,11 +84,11 @@ class RequestMemoryTest {
                     },
                     _ -> 100))
         .hasMessage("no");
-    memory.nothingTaken().take(100);
-    assertOverloaded(memory.nothingTaken(), 1);
+    memory.newReservation().take(100);
+    assertOverloaded(memory.newReservation(), 1);
   }
 
-  private static void assertOverloaded(RequestMemory.Taken request, int bytes) {
+  private static void assertOverloaded(RequestMemory.Reservation request, int bytes) {
     assertThatThrownBy(() -> request.take(bytes))
         .isInstanceOfSatisfying(
             ProblemException.class,

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.NodeCalls;
+import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.transport.PeerAddresses;
 
@@ -73,7 +73,7 @@ class MemberStreamTest {
         });
     earlier.start();
     var uri = URI.create("http://127.0.0.1:" + earlier.getAddress().getPort());
-    try (var calls = new NodeCalls(Optional.empty())) {
+    try (var calls = new NodeHttpClient(Optional.empty())) {
       var stream = new MemberStream(new At(uri), calls, new MemberId("demo-0", new UUID(0, 0)));
       List<MemberSight> seen = new ArrayList<>();
       assertThat(stream.follow(OTHER, seen::add)).isTrue();

@@ -19,7 +19,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.http.HttpPort;
+import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 /** What waits for what on the way to a peer. */
@@ -44,7 +44,7 @@ class PeerLinksTest {
     return new PeerTransport(
         new PeerPorts(this::port),
         member,
-        new Neighbours(Optional.empty(), () -> true),
+        new PeerLocationCheck(Optional.empty(), () -> true),
         electionTimeoutNanos,
         Optional.empty(),
         () -> Optional.of(CLUSTER),

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.http.HttpPort;
 import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.TestAuthority;
@@ -76,7 +76,7 @@ class PeerTlsTest {
         new PeerTransport(
             new PeerPorts(this::port),
             id,
-            new Neighbours(Optional.empty(), () -> true),
+            new PeerLocationCheck(Optional.empty(), () -> true),
             300_000_000,
             Optional.of(tls),
             () -> Optional.of(CLUSTER),

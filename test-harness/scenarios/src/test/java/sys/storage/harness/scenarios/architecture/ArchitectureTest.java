@@ -150,6 +150,16 @@ class ArchitectureTest {
           .resideInAnyPackage(RESOURCE, OPERATOR, HARNESS, "io.fabric8..", "io.javaoperatorsdk..");
 
   @ArchTest
+  static final ArchRule theHttpPackageDoesNotDependOnTheJettyPorts =
+      noClasses()
+          .that()
+          .resideInAPackage("sys.storage.raft.node.http..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("sys.storage.raft.node.jetty..")
+          .because("a route can be written without knowing how its port runs");
+
+  @ArchTest
   static final ArchRule theDiskIsTheFileSystemAlone =
       classes()
           .that()

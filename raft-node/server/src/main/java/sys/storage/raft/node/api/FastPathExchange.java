@@ -1,0 +1,250 @@
+package sys.storage.raft.node.api;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.PreEncodedHttpField;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.NanoTime;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.client.kv.KvHeaders;
+import sys.storage.raft.node.http.Bodies;
+import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.ProblemRenderer;
+import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.member.CommandResult;
+import sys.storage.raft.node.member.NotNow;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.state.Read;
+import sys.storage.raft.node.state.command.Command;
+import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.command.Operation;
+import sys.storage.raft.node.state.command.OperationResult;
+import sys.storage.raft.node.state.command.Outcome;
+import sys.storage.raft.node.state.command.OutcomeCodec;
+import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.store.Store.WhenBehind;
+
+/**
+ * One {@link SimpleKvRequest} in progress. If the request cannot simply succeed and has had no
+ * effect, it is retried on the regular path.
+ */
+final class FastPathExchange {
+
+  /** Larger values are read on the regular path, which may wait for memory. */
+  private static final int MAX_VALUE_BYTES = 4 << 10;
+
+  private static final Executor DIRECT = Runnable::run;
+
+  private static final HttpField JSON =
+      new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, Bodies.JSON);
+  private static final HttpField BYTES =
+      new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, Bodies.BYTES);
+  private static final HttpField NOT_STORED =
+      new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
+  private static final HttpField BY_ACCEPT = new PreEncodedHttpField(HttpHeader.VARY, "Accept");
+
+  private final FastPathKvRoute route;
+  private final Request request;
+  private final Response response;
+  private final Callback callback;
+  private final SimpleKvRequest plain;
+  private final RequestMemory.Reservation taken;
+
+  FastPathExchange(
+      FastPathKvRoute route,
+      Request request,
+      Response response,
+      Callback callback,
+      SimpleKvRequest plain,
+      RequestMemory.Reservation taken) {
+    this.route = route;
+    this.request = request;
+    this.response = response;
+    this.callback = callback;
+    this.plain = plain;
+    this.taken = taken;
+  }
+
+  /**
+   * @param body empty if the body has not fully arrived
+   */
+  void begin(RaftMember member, Optional<ByteBuffer> body) {
+    switch (plain.method()) {
+      case GET -> read();
+      case PUT ->
+          body.flatMap(this::value)
+              .ifPresentOrElse(
+                  value -> write(member, new Operation.Put(plain.key(), Value.of(value))),
+                  this::fallBack);
+      case DELETE -> write(member, new Operation.Delete(plain.key()));
+    }
+  }
+
+  private Optional<byte[]> value(ByteBuffer body) {
+    var bytes = new byte[body.remaining()];
+    body.get(bytes);
+    return plain.value(bytes);
+  }
+
+  /** Falls back to the regular path. The request must have had no effect so far. */
+  private void fallBack() {
+    taken.giveBack();
+    route.giveUp(request, response, callback);
+  }
+
+  /**
+   * Continues when the outcome is available. A failed outcome has had no effect, so it falls back
+   * to the regular path.
+   */
+  private <T> void then(CompletableFuture<T> outcome, Executor answers, Consumer<T> next) {
+    var unused =
+        outcome
+            .handleAsync(
+                (found, failure) -> {
+                  if (failure == null) {
+                    next.accept(found);
+                  } else {
+                    Uncaught.report(failure);
+                    fallBack();
+                  }
+                  return true;
+                },
+                answers)
+            .exceptionally(
+                fault -> {
+                  route.giveUp(request, response, callback, fault);
+                  return false;
+                });
+  }
+
+  private void write(RaftMember member, Operation operation) {
+    var command = new Command(Optional.empty(), List.of(), List.of(operation));
+    then(
+        route.store().execute(CommandCodec.encode(command), WhenBehind.ANSWER),
+        written -> (member.answersOne() ? DIRECT : route.answers()).execute(written),
+        this::answer);
+  }
+
+  private void answer(CommandResult result) {
+    switch (result) {
+      case CommandResult.Executed(long index, byte[] reply) -> {
+        if (!(OutcomeCodec.decode(reply) instanceof Outcome.Done done)) {
+          throw new IllegalStateException("a command without conditions was not executed");
+        }
+        boolean existed =
+            done.results().getFirst() instanceof OperationResult.DeleteDone(boolean there) && there;
+        written(existed, done.revision(), index);
+      }
+      case NotNow _ -> fallBack();
+      case CommandResult.Unknown(String why) -> fail(ProblemException.outcomeUnknown(why));
+    }
+  }
+
+  private void read() {
+    CompletableFuture<ReadResult> readable =
+        plain.local()
+            ? CompletableFuture.completedFuture(new ReadResult.Ready(0))
+            : route.store().readable(false);
+    then(
+        readable,
+        route.answers(),
+        result -> {
+          // The selector thread must not block, and a snapshot restore takes seconds.
+          if (result instanceof ReadResult.Ready && !route.state().isRestoring()) {
+            answer(route.state().get(plain.key()));
+          } else {
+            fallBack();
+          }
+        });
+  }
+
+  private void answer(Read.Found<Optional<KeyValue>> read) {
+    int bytes = read.value().map(KeyValue::bytes).orElse(0);
+    // A follower may have only just learned that authentication is enabled.
+    if (route.state().rights().areChecked() || bytes > MAX_VALUE_BYTES || !taken.tryTake(bytes)) {
+      fallBack();
+      return;
+    }
+    response.getHeaders().put(NOT_STORED);
+    position(read.appliedIndex(), read.revision());
+    read.value()
+        .ifPresentOrElse(
+            found -> found(found, read.appliedIndex()),
+            () -> fail(KvRoutes.absent(plain.key(), read)));
+  }
+
+  // Responses.
+
+  private void written(boolean existed, long revision, long index) {
+    String deleted =
+        plain.method() == SimpleKvRequest.Method.DELETE ? ",\"deleted\":" + existed : "";
+    String body =
+        "{\"key\":\""
+            + plain.name()
+            + '"'
+            + deleted
+            + ",\"revision\":"
+            + revision
+            + ",\"index\":"
+            + index
+            + '}';
+    response.getHeaders().put(JSON);
+    position(index, revision);
+    write(200, body.getBytes(US_ASCII));
+  }
+
+  private void found(KeyValue found, long index) {
+    try {
+      byte[] body =
+          plain.json()
+              ? Json.MAPPER.writeValueAsBytes(new KeyJson.Value(found, index, plain.local()))
+              : found.value().bytes();
+      response
+          .getHeaders()
+          .put(plain.json() ? JSON : BYTES)
+          .put(HttpHeader.ETAG, "\"" + found.modRevision() + "\"")
+          .put(BY_ACCEPT);
+      write(200, body);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("cannot write an answer as JSON", e);
+    }
+  }
+
+  private void position(long index, long revision) {
+    response
+        .getHeaders()
+        .put(KvHeaders.INDEX, Long.toString(index))
+        .put(KvHeaders.REVISION, Long.toString(revision));
+  }
+
+  private void fail(ProblemException problem) {
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, ProblemRenderer.MEDIA_TYPE);
+    write(
+        problem.problem().status(),
+        ProblemRenderer.bytes(problem.problem(), request.getHeaders().contains(HttpHeader.ACCEPT)));
+  }
+
+  private void write(int status, byte[] body) {
+    taken.giveBack();
+    route
+        .metrics()
+        .request(request.getMethod(), status, NanoTime.since(request.getBeginNanoTime()));
+    plain.id().ifPresent(response.getHeaders()::put);
+    response.setStatus(status);
+    response.write(true, ByteBuffer.wrap(body), callback);
+  }
+}

@@ -1,0 +1,145 @@
+package sys.storage.raft.node.api;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import sys.storage.raft.core.CoreStatus;
+import sys.storage.raft.core.Role;
+import sys.storage.raft.node.http.RequestLog;
+import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.jetty.FastPathHandler;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.store.Store;
+import sys.storage.raft.node.telemetry.NodeMetrics;
+
+/**
+ * The fast path for a {@link SimpleKvRequest} with a small value, which covers nearly all requests.
+ * {@link KvRoutes} handles the others with identical responses, and reports invalid requests.
+ */
+final class FastPathKvRoute extends FastPathHandler {
+
+  private static final int MAX_BODY_BYTES = 8 << 10;
+
+  /** A body is in memory three times: as bytes, as text and as a command. */
+  private static final int COPIES = 3;
+
+  private final RaftNode node;
+  private final KeyValueState state;
+  private final RequestMemory memory;
+  private final ShutdownDrain drain;
+  private final NodeMetrics metrics;
+  private final Store store;
+
+  FastPathKvRoute(
+      RaftNode node,
+      KeyValueState state,
+      RequestMemory memory,
+      ShutdownDrain drain,
+      NodeMetrics metrics,
+      Store store) {
+    this.node = node;
+    this.state = state;
+    this.memory = memory;
+    this.drain = drain;
+    this.metrics = metrics;
+    this.store = store;
+  }
+
+  Store store() {
+    return store;
+  }
+
+  KeyValueState state() {
+    return state;
+  }
+
+  NodeMetrics metrics() {
+    return metrics;
+  }
+
+  /** Passes an accepted request to the regular path. */
+  void giveUp(Request request, Response response, Callback callback) {
+    goOn(request, response, callback);
+  }
+
+  /** Ends a request that hit an internal error. */
+  void giveUp(Request request, Response response, Callback callback, Throwable fault) {
+    crashed(request, response, callback, fault);
+  }
+
+  @Override
+  protected boolean take(Request request, Response response, Callback callback) {
+    Optional<RaftMember> member = node.member();
+    if (drain.hasBegun() || member.isEmpty() || state.rights().areChecked()) {
+      return false;
+    }
+    if (RequestLog.isOn()) {
+      return false; // The fast path does not log requests.
+    }
+    Optional<SimpleKvRequest> plain = SimpleKvRequest.of(request);
+    if (plain.isEmpty()) {
+      return false;
+    }
+    CoreStatus status = member.get().status();
+    if (status.role() != Role.LEADER && !canFollowerAnswer(status, plain.get())) {
+      return false;
+    }
+    boolean put = plain.get().method() == SimpleKvRequest.Method.PUT;
+    long length = put ? request.getLength() : 0;
+    RequestMemory.Reservation taken = memory.newReservation();
+    if (length < 0 || length > MAX_BODY_BYTES || !taken.tryTake((int) length * COPIES)) {
+      return false;
+    }
+    ByteBuffer body = ByteBuffer.allocate((int) length);
+    boolean whole = !put || read(request, body);
+    if (!whole && body.position() == 0) {
+      taken.giveBack();
+      return false;
+    }
+    body.flip();
+    new FastPathExchange(
+            this,
+            put ? again(request, body.duplicate(), whole) : request,
+            response,
+            callback,
+            plain.get(),
+            taken)
+        .begin(member.get(), whole ? Optional.of(body) : Optional.empty());
+    return true;
+  }
+
+  private boolean canFollowerAnswer(CoreStatus status, SimpleKvRequest plain) {
+    if (plain.method() == SimpleKvRequest.Method.GET && plain.local()) {
+      return status.role() != Role.RETIRED;
+    }
+    return plain.mayForward()
+        && (plain.method() == SimpleKvRequest.Method.GET
+            ? store.answersReads()
+            : store.takesCommands());
+  }
+
+  /**
+   * Reads the part of the body that has arrived.
+   *
+   * @return whether the body is complete
+   */
+  private static boolean read(Request request, ByteBuffer body) {
+    while (true) {
+      Content.Chunk chunk = request.read();
+      if (chunk == null || Content.Chunk.isFailure(chunk)) {
+        return false; // The next read returns the same failure.
+      }
+      body.put(chunk.getByteBuffer());
+      boolean last = chunk.isLast();
+      chunk.release();
+      if (last) {
+        return !body.hasRemaining();
+      }
+    }
+  }
+}

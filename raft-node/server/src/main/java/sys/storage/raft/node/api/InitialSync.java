@@ -1,0 +1,40 @@
+package sys.storage.raft.node.api;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.store.Store;
+
+/**
+ * Tracks whether a read replica has received all data that the leader had when the replica joined.
+ * Until then, local reads would see an empty or very stale store. A voter needs no such check,
+ * because it was a learner until it had the data.
+ */
+final class InitialSync {
+
+  private final Store store;
+  private CompletableFuture<ReadResult> question =
+      CompletableFuture.failedFuture(new IllegalStateException("not asked yet"));
+
+  InitialSync(Store store) {
+    this.store = store;
+  }
+
+  /**
+   * Returns why the replica cannot serve yet, if so. Asks the leader again if the last attempt
+   * failed.
+   */
+  synchronized Optional<String> missing() {
+    if (question.isDone() && !isHere()) {
+      question = store.readable(false);
+    }
+    return isHere()
+        ? Optional.empty()
+        : Optional.of("read replica: does not have the leader's data yet");
+  }
+
+  private boolean isHere() {
+    return question.state() == CompletableFuture.State.SUCCESS
+        && question.resultNow() instanceof ReadResult.Ready;
+  }
+}

@@ -1,0 +1,257 @@
+package sys.storage.raft.node.api;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.kv.KvHeaders;
+import sys.storage.raft.node.http.PeerCertificate;
+import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.PortPath.Trait;
+import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.state.KeyRange;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.auth.Passwords;
+import sys.storage.raft.node.state.auth.Rights;
+import sys.storage.raft.node.state.auth.Tokens;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.CallerCommand;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.tls.UserNames;
+
+/**
+ * Authenticates and authorizes requests on the client port while authentication is enabled. A
+ * request identifies its user by the {@code Authorization} header or by the connection's client
+ * certificate.
+ */
+final class RequestAuth {
+
+  private static final String ATTRIBUTE = RequestAuth.class.getName();
+  private static final String BASIC = "Basic ";
+  private static final String BEARER = "Bearer ";
+
+  private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+  private final KeyValueState state;
+  private final Passwords passwords;
+  private final Tokens tokens = new Tokens();
+
+  /** Caches verified passwords, because checking a password is slow. */
+  private final Cache<HashCode, Caller> known =
+      CacheBuilder.newBuilder()
+          .maximumSize(10_000)
+          .expireAfterAccess(Duration.ofMinutes(5))
+          .build();
+
+  private final HashFunction hash;
+
+  RequestAuth(KeyValueState state, Passwords passwords) {
+    this.state = state;
+    this.passwords = passwords;
+    byte[] key = new byte[32];
+    new SecureRandom().nextBytes(key);
+    hash = Hashing.hmacSha256(key);
+  }
+
+  /** Requires a user for every path that does not have {@link Trait#WITHOUT_USER}. */
+  void addTo(RoutesConfig routes) {
+    routes.before(
+        ctx -> {
+          ctx.attribute(ATTRIBUTE, this);
+          if (!PortPath.has(withoutEnd(ctx.path()), Trait.WITHOUT_USER)) {
+            requireUser(ctx);
+          }
+        });
+  }
+
+  /** Requires an authenticated user, with any permissions, if authentication is enabled. */
+  void requireUser(Context ctx) {
+    Rights rights = state.rights();
+    if (rights.areChecked()) {
+      try {
+        rights.requireUser(caller(ctx));
+      } catch (EtcdFailure refused) {
+        throw problem(ctx, refused);
+      }
+    }
+  }
+
+  /** Strips a trailing slash, which leads to the same route. */
+  private static String withoutEnd(String path) {
+    return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+  }
+
+  /**
+   * Returns a predicate for the keys that the request's user may read. Each test uses the current
+   * permissions. An unknown key is readable only while authentication is disabled.
+   */
+  Predicate<Optional<ByteString>> reader(Context ctx) {
+    return key -> {
+      Rights rights = state.rights();
+      if (!rights.areChecked()) {
+        return true;
+      }
+      try {
+        if (key.isPresent()) {
+          rights.require(Rights.Use.READ, caller(ctx), key.get(), ByteString.EMPTY);
+        }
+        return key.isPresent();
+      } catch (EtcdFailure refused) {
+        return false;
+      }
+    };
+  }
+
+  static RequestAuth of(Context ctx) {
+    return Objects.requireNonNull(ctx.<RequestAuth>attribute(ATTRIBUTE), "a port without users");
+  }
+
+  private Caller caller(Context ctx) throws EtcdFailure {
+    return caller(
+        RequestParser.header(ctx, "Authorization"),
+        // A forwarded request carries the forwarding member's certificate, not the user's.
+        () ->
+            RequestParser.header(ctx, KvHeaders.FORWARDED).isPresent()
+                ? Optional.empty()
+                : PeerCertificate.of(ctx.req()));
+  }
+
+  /**
+   * Returns the caller that the credentials identify.
+   *
+   * @param authorization the value of the header
+   * @throws EtcdFailure if the credentials are invalid
+   */
+  Caller caller(Optional<String> authorization, Supplier<Optional<X509Certificate>> certificate)
+      throws EtcdFailure {
+    Accounts accounts = state.rights().accounts();
+    if (!accounts.enabled()) {
+      return Caller.ANONYMOUS;
+    }
+    if (authorization.isEmpty()) {
+      return certificate
+          .get()
+          .flatMap(shown -> UserNames.of(shown.getSubjectX500Principal()))
+          .map(accounts::caller)
+          .orElse(Caller.ANONYMOUS);
+    }
+    String shown = authorization.get();
+    if (shown.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      return tokens
+          .check(accounts, shown.substring(BEARER.length()), false)
+          .orElseThrow(() -> new EtcdFailure(Reason.INVALID_AUTH_TOKEN));
+    }
+    return byPassword(accounts, shown);
+  }
+
+  private Caller byPassword(Accounts accounts, String shown) throws EtcdFailure {
+    HashCode hashed = hash.hashString(shown, StandardCharsets.UTF_8);
+    Caller before = known.getIfPresent(hashed);
+    if (before != null && before.equals(accounts.caller(before.user()))) {
+      return before;
+    }
+    Caller caller;
+    try {
+      String login =
+          new String(
+              Base64.getDecoder().decode(shown.substring(BASIC.length()).strip()),
+              StandardCharsets.UTF_8);
+      int colon = login.indexOf(':');
+      caller = passwords.check(accounts, login.substring(0, colon), login.substring(colon + 1));
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new EtcdFailure(Reason.AUTH_FAILED);
+    }
+    known.put(hashed, caller);
+    return caller;
+  }
+
+  /**
+   * Returns the {@code Authorization} header for a request that is forwarded to the leader. The
+   * header has a fresh token, because the leader does not know which tokens are in use here.
+   */
+  Optional<String> authorization(Context ctx) {
+    Optional<String> shown = RequestParser.header(ctx, "Authorization");
+    Accounts accounts = state.rights().accounts();
+    try {
+      Caller caller = caller(ctx);
+      return caller.equals(Caller.ANONYMOUS)
+          ? shown
+          : Optional.of(BEARER + tokens.sign(accounts, caller));
+    } catch (EtcdFailure unknown) {
+      return shown; // The leader may already know these credentials.
+    }
+  }
+
+  private static ProblemException problem(Context ctx, EtcdFailure refused) {
+    return switch (refused.reason()) {
+      case PERMISSION_DENIED ->
+          ProblemException.forbidden(
+              Problem.FORBIDDEN,
+              "the user does not have permission for " + ctx.method() + " " + ctx.path());
+      case USER_EMPTY ->
+          ProblemException.loginRequired("this cluster requires a user name and password");
+      default ->
+          ProblemException.loginRequired(
+              "the user name or password is wrong, or the token has expired");
+    };
+  }
+
+  /** Requires a user who may read all keys with the prefix, or all keys if there is no prefix. */
+  void requireRead(Context ctx, Optional<Key> prefix) {
+    KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
+    requireRead(
+        ctx,
+        range.from().map(RequestAuth::bytes).orElse(ZERO),
+        range.to().map(RequestAuth::bytes).orElse(ZERO));
+  }
+
+  /** Requires a user who may read a key. */
+  void requireRead(Context ctx, Key key) {
+    requireRead(ctx, bytes(key), ByteString.EMPTY);
+  }
+
+  private void requireRead(Context ctx, ByteString key, ByteString end) {
+    Rights rights = state.rights();
+    if (rights.areChecked()) {
+      try {
+        rights.require(Rights.Use.READ, caller(ctx), key, end);
+      } catch (EtcdFailure refused) {
+        throw problem(ctx, refused);
+      }
+    }
+  }
+
+  private static ByteString bytes(Key key) {
+    return UnsafeByteOperations.unsafeWrap(key.bytes());
+  }
+
+  /** Adds the request's user to its command if authentication is enabled. */
+  byte[] named(Context ctx, byte[] command) {
+    if (!state.rights().areChecked()) {
+      return command;
+    }
+    try {
+      return CallerCommand.encode(caller(ctx), command);
+    } catch (EtcdFailure refused) {
+      throw problem(ctx, refused);
+    }
+  }
+}

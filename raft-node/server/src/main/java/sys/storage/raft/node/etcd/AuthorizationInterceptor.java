@@ -1,0 +1,82 @@
+package sys.storage.raft.node.etcd;
+
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import java.util.Set;
+import sys.storage.raft.etcd.api.AuthGrpc;
+import sys.storage.raft.etcd.api.ClusterGrpc;
+import sys.storage.raft.etcd.api.ElectionGrpc;
+import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.etcd.api.LeaseGrpc;
+import sys.storage.raft.etcd.api.LockGrpc;
+import sys.storage.raft.etcd.api.MaintenanceGrpc;
+import sys.storage.raft.etcd.api.WatchGrpc;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.command.EtcdFailure;
+
+/**
+ * Authorizes the calls that a member answers locally. Any service that is not listed here,
+ * including one added later, is restricted to administrators.
+ */
+final class AuthorizationInterceptor implements ServerInterceptor {
+
+  private static final Set<String> OPEN =
+      Set.of(HealthGrpc.SERVICE_NAME, ServerReflectionGrpc.SERVICE_NAME);
+
+  /** Services that do their own authorization, based on the keys or users in a call. */
+  private static final Set<String> CHECKED_BY_SUBJECT =
+      Set.of(
+          KVGrpc.SERVICE_NAME,
+          WatchGrpc.SERVICE_NAME,
+          LeaseGrpc.SERVICE_NAME,
+          LockGrpc.SERVICE_NAME,
+          ElectionGrpc.SERVICE_NAME,
+          AuthGrpc.SERVICE_NAME);
+
+  private static final Set<MethodDescriptor<?, ?>> FOR_ALL_USERS =
+      Set.of(
+          ClusterGrpc.getMemberListMethod(),
+          MaintenanceGrpc.getStatusMethod(),
+          MaintenanceGrpc.getAlarmMethod());
+
+  private final KeyValueState state;
+  private final Credentials credentials;
+
+  AuthorizationInterceptor(KeyValueState state, Credentials credentials) {
+    this.state = state;
+    this.credentials = credentials;
+  }
+
+  @Override
+  public <Q, A> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    try {
+      if (state.rights().areChecked()) {
+        check(call.getMethodDescriptor());
+      }
+      return next.startCall(call, headers);
+    } catch (EtcdFailure refused) {
+      StatusRuntimeException refusal = EtcdErrors.of(refused);
+      call.close(refusal.getStatus(), new Metadata());
+      return new ServerCall.Listener<>() {};
+    }
+  }
+
+  private void check(MethodDescriptor<?, ?> method) throws EtcdFailure {
+    String service = String.valueOf(method.getServiceName());
+    if (OPEN.contains(service) || CHECKED_BY_SUBJECT.contains(service)) {
+      return;
+    }
+    if (FOR_ALL_USERS.contains(method)) {
+      state.rights().requireUser(credentials.caller());
+    } else {
+      state.rights().requireAdministrator(credentials.caller());
+    }
+  }
+}

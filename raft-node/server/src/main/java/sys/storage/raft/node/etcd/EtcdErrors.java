@@ -1,0 +1,163 @@
+package sys.storage.raft.node.etcd;
+
+import com.google.common.base.CaseFormat;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeoutException;
+import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.member.NodeBusyException;
+import sys.storage.raft.node.member.NotNow;
+import sys.storage.raft.node.state.command.EtcdFailure;
+
+/** Maps failures to etcd's status codes and messages. Client libraries compare both. */
+final class EtcdErrors {
+
+  /**
+   * Marks a response from a member that did not execute the request, so that another member may be
+   * tried.
+   */
+  static final Metadata.Key<String> NOT_EXECUTED =
+      Metadata.Key.of("raft-not-executed", Metadata.ASCII_STRING_MARSHALLER);
+
+  private EtcdErrors() {}
+
+  /** Creates the error for a request that this member cannot execute now and has not executed. */
+  static StatusRuntimeException notHere(String text) {
+    var trailers = new Metadata();
+    trailers.put(NOT_EXECUTED, "true");
+    return Status.UNAVAILABLE.withDescription(text).asRuntimeException(trailers);
+  }
+
+  static StatusRuntimeException noLeader() {
+    return notHere("etcdserver: no leader");
+  }
+
+  static StatusRuntimeException timedOut() {
+    return Status.UNAVAILABLE.withDescription("etcdserver: request timed out").asRuntimeException();
+  }
+
+  /** Creates the error for a request whose outcome was still unknown when the member stopped. */
+  static StatusRuntimeException stopped() {
+    return Status.UNAVAILABLE.withDescription("etcdserver: server stopped").asRuntimeException();
+  }
+
+  /**
+   * Translates the failure of a forwarded call for the client. A broken connection between the two
+   * members becomes a timeout, because the request may have been executed.
+   */
+  static StatusRuntimeException atLeader(Throwable failure) {
+    StatusRuntimeException told = of(failure);
+    Status status = told.getStatus();
+    boolean ofService = String.valueOf(status.getDescription()).startsWith("etcdserver: ");
+    return status.getCode() == Status.Code.UNAVAILABLE && !ofService ? timedOut() : told;
+  }
+
+  static StatusRuntimeException tooManyRequests(String reason) {
+    return Status.RESOURCE_EXHAUSTED
+        .withDescription("etcdserver: too many requests: " + reason)
+        .asRuntimeException();
+  }
+
+  static boolean isNotExecuted(Throwable failure) {
+    return unwrapped(failure) instanceof StatusRuntimeException status
+        && status.getTrailers() != null
+        && status.getTrailers().containsKey(NOT_EXECUTED);
+  }
+
+  /**
+   * Returns whether a request was refused for the given reason, here or by the member that it was
+   * forwarded to.
+   */
+  static boolean isFor(Throwable failure, EtcdFailure.Reason reason) {
+    return reason.text().equals(of(failure).getStatus().getDescription());
+  }
+
+  static StatusRuntimeException of(Throwable failure) {
+    return switch (unwrapped(failure)) {
+      case StatusRuntimeException status ->
+          switch (status.getStatus().getCode()) {
+            // Clients attribute these codes to their own side, and would retry even a write that
+            // was executed.
+            case DEADLINE_EXCEEDED, CANCELLED -> timedOut();
+            default -> status;
+          };
+      case EtcdFailure refused -> of(refused.reason());
+      case TimeoutException _ -> timedOut();
+      case CancellationException _ -> stopped();
+      case ProblemException overloaded -> tooManyRequests(overloaded.problem().detail());
+      case NodeBusyException busy -> of(busy.reason());
+      case Throwable fault ->
+          Status.INTERNAL.withDescription(fault.toString()).withCause(fault).asRuntimeException();
+    };
+  }
+
+  static StatusRuntimeException of(NotNow notNow) {
+    return switch (notNow.why()) {
+      case NOT_LEADING -> noLeader();
+      case OVERLOADED -> tooManyRequests(notNow.text());
+      case FULL ->
+          Status.RESOURCE_EXHAUSTED
+              .withDescription("etcdserver: mvcc: database space exceeded")
+              .asRuntimeException();
+      case STOPPING -> notHere("etcdserver: server stopped");
+    };
+  }
+
+  private static StatusRuntimeException of(EtcdFailure.Reason reason) {
+    Status code =
+        switch (reason) {
+          case COMPACTED, FUTURE_REVISION, LEASE_TOO_LONG -> Status.OUT_OF_RANGE;
+          case LEASE_NOT_FOUND -> Status.NOT_FOUND;
+          case LEASE_EXISTS -> Status.FAILED_PRECONDITION;
+          case TOO_MUCH_AT_ONCE, TOO_MANY_ACCOUNTS -> Status.RESOURCE_EXHAUSTED;
+          case MALFORMED,
+              KEY_NOT_FOUND,
+              EMPTY_KEY,
+              KEY_TOO_LONG,
+              VALUE_TOO_LONG,
+              VALUE_PROVIDED,
+              LEASE_PROVIDED,
+              TOO_MANY_OPERATIONS,
+              DUPLICATE_KEY,
+              INVALID_SORT,
+              USER_EMPTY,
+              ROLE_EMPTY,
+              AUTH_FAILED,
+              PERMISSION_NOT_GIVEN,
+              INVALID_AUTH_MANAGEMENT,
+              PASSWORD_TOO_LONG ->
+              Status.INVALID_ARGUMENT;
+          case PERMISSION_DENIED -> Status.PERMISSION_DENIED;
+          case INVALID_AUTH_TOKEN -> Status.UNAUTHENTICATED;
+          case ROOT_USER_MISSING,
+              ROOT_ROLE_MISSING,
+              USER_EXISTS,
+              USER_NOT_FOUND,
+              ROLE_EXISTS,
+              ROLE_NOT_FOUND,
+              ROLE_NOT_GRANTED,
+              PERMISSION_NOT_GRANTED,
+              AUTH_NOT_ENABLED ->
+              Status.FAILED_PRECONDITION;
+        };
+    return code.withDescription(reason.text()).asRuntimeException();
+  }
+
+  /** Formats the reason for cancelling a watch as etcd does. */
+  static String text(EtcdFailure refused) {
+    Status status = of(refused).getStatus();
+    return "rpc error: code = %s desc = %s"
+        .formatted(
+            CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, status.getCode().name()),
+            status.getDescription());
+  }
+
+  private static Throwable unwrapped(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+}

@@ -1,0 +1,63 @@
+package sys.storage.raft.node.etcd;
+
+import io.grpc.Context;
+import io.grpc.MethodDescriptor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import sys.storage.raft.node.member.NotNow;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.store.Store;
+
+/**
+ * Answers linearizable queries: locally if this member can confirm that it is up to date, otherwise
+ * at the leader.
+ */
+final class LinearizableCalls {
+
+  private final LocalMember self;
+  private final LeaderCalls leader;
+  private final Store store;
+
+  LinearizableCalls(LocalMember self, LeaderCalls leader, Store store) {
+    this.self = self;
+    this.leader = leader;
+    this.store = store;
+  }
+
+  /** Finds the answer in the state of a member; may block. */
+  @FunctionalInterface
+  interface Query<Q, A> {
+    A at(RaftMember member, Q request);
+  }
+
+  <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request, Query<Q, A> look) {
+    RaftMember member = self.present();
+    LeaderCalls.AtLeader<Q, A> fresh = (at, asked) -> answer(at, asked, look);
+    // A forwarded request is meant for the leader, and must not be forwarded again.
+    if (CallHeaders.isForwarded() || !store.answersReads()) {
+      return leader.ask(method, request, fresh);
+    }
+    Executor inContext = Context.current().fixedContextExecutor(Runnable::run);
+    return answer(member, request, look)
+        .exceptionallyComposeAsync(
+            failure ->
+                EtcdErrors.isNotExecuted(failure)
+                    ? leader.ask(method, request, fresh)
+                    : CompletableFuture.failedFuture(failure),
+            inContext);
+  }
+
+  private <Q, A> CompletableFuture<A> answer(RaftMember member, Q request, Query<Q, A> look) {
+    // Key lookups must not run on the thread that confirms reads.
+    return store
+        .readable(false)
+        .thenApplyAsync(
+            result -> {
+              if (result instanceof NotNow notNow) {
+                throw EtcdErrors.of(notNow);
+              }
+              return look.at(member, request);
+            },
+            BlockingCalls.threads());
+  }
+}

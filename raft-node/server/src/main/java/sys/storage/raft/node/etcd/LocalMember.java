@@ -1,0 +1,34 @@
+package sys.storage.raft.node.etcd;
+
+import sys.storage.raft.core.Role;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
+
+/** Provides this node's member to the services. */
+final class LocalMember {
+
+  private final RaftNode node;
+
+  LocalMember(RaftNode node) {
+    this.node = node;
+  }
+
+  /**
+   * @throws io.grpc.StatusRuntimeException if the node has not joined a cluster or has been removed
+   */
+  RaftMember present() {
+    RaftMember member =
+        node.member()
+            .orElseThrow(
+                () ->
+                    EtcdErrors.notHere(
+                        node.copy()
+                            .map(copy -> "etcdserver: " + copy.text(node.self()))
+                            .orElse("etcdserver: this node belongs to no cluster yet")));
+    if (member.status().role() == Role.RETIRED) {
+      throw EtcdErrors.notHere(
+          "etcdserver: the member has been permanently removed from the cluster");
+    }
+    return member;
+  }
+}

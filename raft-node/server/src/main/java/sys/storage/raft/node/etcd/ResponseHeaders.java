@@ -1,0 +1,75 @@
+package sys.storage.raft.node.etcd;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.util.UUID;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.state.EtcdRange;
+
+/**
+ * Builds the {@code ResponseHeader} of etcd responses, which describes the member and its cluster.
+ */
+final class ResponseHeaders {
+
+  /** Every response has its header in this field. */
+  private static final int HEADER_FIELD = 1;
+
+  private ResponseHeaders() {}
+
+  /** Returns a member's numeric id in the etcd protocol. */
+  static long id(MemberId member) {
+    return id(member.incarnation());
+  }
+
+  private static long id(UUID uuid) {
+    long id = uuid.getMostSignificantBits() ^ uuid.getLeastSignificantBits();
+    return id == 0 ? 1 : id; // 0 means no member.
+  }
+
+  /** Returns a header with the current revision. */
+  static ResponseHeader of(RaftMember member) {
+    return of(member, member.state().revision() + EtcdRange.FIRST_REVISION);
+  }
+
+  /**
+   * @param etcdRevision the revision in etcd's numbering
+   */
+  static ResponseHeader of(RaftMember member, long etcdRevision) {
+    return withoutRevision(member).toBuilder().setRevision(etcdRevision).build();
+  }
+
+  static ResponseHeader withoutRevision(RaftMember member) {
+    return ResponseHeader.newBuilder()
+        .setClusterId(id(member.clusterId()))
+        .setMemberId(id(member.self()))
+        .setRaftTerm(member.status().term())
+        .build();
+  }
+
+  /**
+   * Returns the log index that the forwarding member must execute before it relays the response, or
+   * 0.
+   */
+  static long executedIndex(Object answer) {
+    return header((Message) answer).getExecutedIndex();
+  }
+
+  /** Rewrites another member's response so that it comes from this member. */
+  @SuppressWarnings("unchecked") // A builder makes messages of the class that it came from.
+  static <A> A ofThis(RaftMember member, A answer) {
+    var message = (Message) answer;
+    ResponseHeader header =
+        header(message).toBuilder().clearExecutedIndex().setMemberId(id(member.self())).build();
+    return (A) message.toBuilder().setField(field(message), header).build();
+  }
+
+  private static ResponseHeader header(Message answer) {
+    return (ResponseHeader) answer.getField(field(answer));
+  }
+
+  private static FieldDescriptor field(Message answer) {
+    return answer.getDescriptorForType().findFieldByNumber(HEADER_FIELD);
+  }
+}

@@ -1,0 +1,208 @@
+package sys.storage.raft.node.jetty;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpHeaderValue;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.PortPath.Trait;
+import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.member.Uncaught;
+
+/**
+ * Protects all routes of a port from slow clients. A request reaches its route only after its body
+ * has arrived. Its thread is released as soon as the response is written, even if sending takes
+ * longer.
+ */
+final class AdmissionHandler extends Handler.Wrapper {
+
+  /**
+   * This many requests run on the port's platform threads. On two busy cores they cost a fifth less
+   * than virtual threads, whose scheduler wakes twice as many threads per request. Further requests
+   * run on virtual threads, which leave CPU time for the thread that answers other members.
+   */
+  static final int PLATFORM_SLOTS = 8 * Runtime.getRuntime().availableProcessors();
+
+  private static final String PROBLEM = "application/problem+json";
+
+  private final RequestMemory memory;
+  private final ConnectionLimit connections;
+  private final SpoolSpace space;
+  private final MinimumDataRate rate;
+  private final Semaphore platformSlots = new Semaphore(PLATFORM_SLOTS);
+  private final AtomicInteger inHand = new AtomicInteger();
+
+  AdmissionHandler(
+      RequestMemory memory, ConnectionLimit connections, SpoolSpace space, MinimumDataRate rate) {
+    this.memory = memory;
+    this.connections = connections;
+    this.space = space;
+    this.rate = rate;
+  }
+
+  /** Returns the number of requests whose responses have not been fully sent. */
+  int inHand() {
+    return inHand.get();
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    Optional<String> refusal = connections.refusal(request.getConnectionMetaData().getConnection());
+    if (refusal.isPresent()) {
+      response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
+      if (!isHealthCheck(request)) {
+        refuse(refusal.get(), response, callback);
+        return true;
+      }
+    }
+    if (isWebSocket(request)) {
+      return super.handle(request, response, callback);
+    }
+    new Exchange(request, response, callback).begin();
+    return true;
+  }
+
+  /**
+   * Detects a WebSocket upgrade. Other upgrades are ignored, such as the one to HTTP/2 that Java's
+   * client offers with every request.
+   */
+  private static boolean isWebSocket(Request request) {
+    return request.getHeaders().contains(HttpHeader.UPGRADE, "websocket")
+        && PortPath.has(String.valueOf(request.getHttpURI().getCanonicalPath()), Trait.WEB_SOCKET);
+  }
+
+  static boolean isHealthCheck(Request request) {
+    // CONNECT has no path.
+    return isHealthCheck(String.valueOf(request.getHttpURI().getPath()));
+  }
+
+  /**
+   * @param path the raw path, which routing also uses: {@code /kv/../health} names a key
+   */
+  private static boolean isHealthCheck(String path) {
+    return PortPath.has(path, Trait.HEALTH_CHECK);
+  }
+
+  private static boolean stays(Request request) {
+    return PortPath.has(String.valueOf(request.getHttpURI().getCanonicalPath()), Trait.STAYS);
+  }
+
+  /**
+   * Runs work that may block for a long time.
+   *
+   * @param request the request that the work belongs to
+   * @param threads the port's thread pool
+   */
+  void run(Request request, Runnable work, Executor threads) {
+    if (isHealthCheck(request)) {
+      // A health check never blocks, and must not queue behind requests that do.
+      threads.execute(work);
+    } else if (stays(request) || !platformSlots.tryAcquire()) {
+      Thread.ofVirtual().name("request").start(work);
+    } else {
+      threads.execute(
+          () -> {
+            try {
+              work.run();
+            } finally {
+              platformSlots.release();
+            }
+          });
+    }
+  }
+
+  private static void refuse(String reason, Response response, Callback callback) {
+    ProblemException refusal =
+        ProblemException.retryLater(
+            Problem.OVERLOADED, "Overloaded", reason + ": reuse them, or retry later");
+    refusal.headers().forEach(response.getHeaders()::put);
+    response.setStatus(refusal.problem().status());
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, PROBLEM);
+    try {
+      response.write(
+          true, ByteBuffer.wrap(Json.MAPPER.writeValueAsBytes(refusal.problem())), callback);
+    } catch (JsonProcessingException e) {
+      callback.failed(e);
+    }
+  }
+
+  /** One request and its answer. */
+  private final class Exchange {
+
+    private final RequestMemory.Reservation taken = memory.newReservation();
+    private final SpooledRequest request;
+    private final SpooledResponse response;
+
+    private Exchange(Request request, Response response, Callback callback) {
+      this.request = new SpooledRequest(request, space, rate, this::handleVirtually);
+      this.response =
+          new SpooledResponse(
+              this.request,
+              response,
+              new Callback.Nested(callback) {
+                @Override
+                public void completed() {
+                  inHand.decrementAndGet();
+                }
+              },
+              space,
+              rate,
+              this::written);
+      RequestMemory.note(this.request, taken);
+    }
+
+    private void begin() {
+      inHand.incrementAndGet();
+      HttpFields headers = request.getHeaders();
+      if (headers.contains(HttpHeader.CONTENT_LENGTH)
+          || headers.contains(HttpHeader.TRANSFER_ENCODING)) {
+        if (headers.contains(HttpHeader.EXPECT, HttpHeaderValue.CONTINUE.asString())) {
+          var unused = response.writeInterim(HttpStatus.CONTINUE_100, HttpFields.EMPTY);
+        }
+        if (!request.collect()) {
+          return;
+        }
+      }
+      if (getInvocationType() == InvocationType.NON_BLOCKING) {
+        handle();
+      } else {
+        run(request, this::handle, Runnable::run);
+      }
+    }
+
+    private void handleVirtually() {
+      Thread.ofVirtual().name("request").start(this::handle);
+    }
+
+    private void handle() {
+      try {
+        if (!getHandler().handle(request, response, response)) {
+          Response.writeError(request, response, response, HttpStatus.NOT_FOUND_404);
+        }
+      } catch (Exception e) {
+        Response.writeError(request, response, response, e);
+      } catch (Error e) {
+        Uncaught.report(e);
+        throw e;
+      }
+    }
+
+    private void written() {
+      request.forget();
+      taken.giveBack();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package sys.storage.raft.node.jetty;
+
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import javax.net.ssl.SSLEngine;
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
+import org.eclipse.jetty.io.ClientConnector;
+import org.eclipse.jetty.util.SocketAddressResolver;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import sys.storage.raft.node.tls.NodeTls;
+
+/** Creates the Jetty clients that connect to other nodes. */
+public final class HttpClients {
+
+  private static final int THREADS = 8;
+  private static final int IDLE_THREAD_MILLIS = 10_000;
+
+  private HttpClients() {}
+
+  /**
+   * Creates a client, which the caller must start.
+   *
+   * @param tls empty if the node does not use TLS
+   */
+  public static HttpClient client(String name, Optional<NodeTls> tls) {
+    var threads = new QueuedThreadPool(THREADS, 1, IDLE_THREAD_MILLIS);
+    threads.setName(name);
+    var connector = new ClientConnector();
+    connector.setSelectors(1);
+    connector.setExecutor(threads);
+    connector.setSslContextFactory(
+        tls.<SslContextFactory.Client>map(Tls::new).orElseGet(NoTls::new));
+    var http = new HttpClient(new HttpClientTransportOverHTTP(connector));
+    http.setExecutor(threads);
+    // The caller's own thread resolves the name anew each time; the JVM caches it for one second.
+    http.setSocketAddressResolver(new SocketAddressResolver.Sync());
+    return http;
+  }
+
+  /**
+   * Skips loading the TLS classes and certificates, which would waste memory on a node without TLS.
+   */
+  private static class NoTls extends SslContextFactory.Client {
+    @Override
+    protected void doStart() {}
+  }
+
+  /** Opens each connection with the node's current certificate. */
+  private static final class Tls extends NoTls {
+
+    private final NodeTls node;
+
+    private Tls(NodeTls node) {
+      this.node = node;
+    }
+
+    @Override
+    public SSLEngine newSSLEngine(String host, int port) {
+      return node.callTo(host, port);
+    }
+
+    @Override
+    public SSLEngine newSSLEngine(InetSocketAddress address) {
+      return node.callTo(address.getHostString(), address.getPort());
+    }
+  }
+}

@@ -1,0 +1,242 @@
+package sys.storage.raft.node.jetty;
+
+import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
+import io.javalin.config.JavalinConfig;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.ArrayByteBufferPool;
+import org.eclipse.jetty.io.ByteBufferPool;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.server.ConnectionFactory;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import sys.storage.raft.node.http.ClientQuota;
+import sys.storage.raft.node.http.ProblemRenderer;
+import sys.storage.raft.node.http.RequestLog;
+import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.tls.PortTls;
+
+/**
+ * A listening port with its own threads and connection quota, which clients of other ports cannot
+ * exhaust. Requests pass through {@link AdmissionHandler} before they reach a route.
+ */
+public final class HttpPort implements AutoCloseable {
+
+  /** Many clients reconnect at once when a node restarts. */
+  private static final int ACCEPT_QUEUE = 1_024;
+
+  /**
+   * Exceeds the number of threads that requests may block. The remaining threads read, write and
+   * accept.
+   */
+  private static final int MAX_THREADS = AdmissionHandler.PLATFORM_SLOTS + 64;
+
+  /**
+   * The connection limit of a port that only a few members, the operator and administrators use.
+   */
+  public static final int INTERNAL_CONNECTIONS = 256;
+
+  private static final int MIN_THREADS = 4;
+  private static final int IDLE_THREAD_MILLIS = 10_000;
+
+  /**
+   * A range request names two keys of 4 KiB, the prefix and the start key. Percent-encoded, they
+   * can take 24 KiB.
+   */
+  static final int MAX_REQUEST_HEAD_BYTES = 28 << 10;
+
+  private static final int MAX_POOLED_BUFFER_BYTES = 64 << 10;
+  private static final long MAX_POOLED_BYTES = 8 << 20;
+
+  /** The space for spools, shared by all ports. */
+  static final SpoolSpace SPOOLS = SpoolSpace.ofProcess();
+
+  private static final Duration ANSWER_TIME = Duration.ofMillis(300);
+  private static final long LOOK_AGAIN_MILLIS = 5;
+
+  private final Javalin javalin;
+
+  private final AdmissionHandler gate;
+  private final Optional<FastPathHandler> quick;
+
+  private HttpPort(Javalin javalin, AdmissionHandler gate, Optional<FastPathHandler> quick) {
+    this.javalin = javalin;
+    this.gate = gate;
+    this.quick = quick;
+  }
+
+  /**
+   * Opens a port without a {@link FastPathHandler}.
+   *
+   * @param connections how many connections may be open at once
+   * @see #open(String, String, int, RequestMemory, ClientQuota, Optional, Optional, Consumer)
+   */
+  public static HttpPort open(
+      String name,
+      String bindAddress,
+      int port,
+      RequestMemory memory,
+      int connections,
+      Optional<PortTls> tls,
+      Consumer<JavalinConfig> routes) {
+    return open(
+        name,
+        bindAddress,
+        port,
+        memory,
+        ClientQuota.shared(name, connections),
+        tls,
+        Optional.empty(),
+        routes);
+  }
+
+  /**
+   * @param port 0 chooses a free port
+   * @param memory the memory budget for this port's requests
+   * @param quota limits the connections
+   * @param tls empty if the port accepts only plain text
+   * @param quick sees each request before the routes do
+   * @param routes adds the routes and any further settings
+   * @throws io.javalin.util.JavalinBindException if the port is in use
+   */
+  public static HttpPort open(
+      String name,
+      String bindAddress,
+      int port,
+      RequestMemory memory,
+      ClientQuota quota,
+      Optional<PortTls> tls,
+      Optional<FastPathHandler> quick,
+      Consumer<JavalinConfig> routes) {
+    var limit = new ConnectionLimit(quota);
+    var rate = new MinimumDataRate();
+    var gate = new AdmissionHandler(memory, limit, SPOOLS, rate);
+    Javalin javalin =
+        Javalin.create(
+            config -> {
+              config.startup.showJavalinBanner = false;
+              config.startup.showOldJavalinVersionWarning = false;
+              config.startup.startupWatcherEnabled = false;
+              config.router.javaLangErrorHandler((_, error) -> Uncaught.report(error));
+              config.http.prefer405over404 = true;
+              config.router.ignoreTrailingSlashes = false;
+              config.http.compressionStrategy = CompressionStrategy.NONE;
+              config.jetty.addConnector(
+                  (server, http) -> {
+                    var threads =
+                        new SelectorExecutor.Threads((QueuedThreadPool) server.getThreadPool());
+                    var connector =
+                        new FrameConnector(
+                            server,
+                            quick.isPresent() ? threads : null,
+                            buffers(),
+                            protocols(new HttpConnectionFactory(http), tls));
+                    var reading = new SelectorExecutor(connector);
+                    threads.readWith(reading);
+                    quick.ifPresent(route -> route.standBehind(gate, reading));
+                    connector.addBean(
+                        tls.<Connection.Listener>map(
+                                _ -> new TlsConnectionFactory.ConnectionCounter(limit))
+                            .orElse(limit));
+                    connector.addBean(rate);
+                    server.insertHandler(gate);
+                    connector.setHost(bindAddress);
+                    connector.setPort(port);
+                    connector.setAcceptQueueSize(ACCEPT_QUEUE);
+                    return connector;
+                  });
+              config.jetty.threadPool = threadPool(name);
+              // No stop timeout is needed: the node answers accepted requests before it closes its
+              // ports.
+              config.jetty.modifyServer(server -> server.setStopTimeout(0));
+              config.jetty.modifyHttpConfiguration(
+                  http -> {
+                    http.setSendServerVersion(false);
+                    // The header cache would use 100 KB for each connection that sends a second
+                    // request.
+                    http.setHeaderCacheSize(0);
+                    http.setRequestHeaderSize(MAX_REQUEST_HEAD_BYTES);
+                    // A key may contain slashes, dots and anything else: the routes decode the raw
+                    // path themselves.
+                    http.setUriCompliance(
+                        new UriCompliance(
+                                "keys", EnumSet.copyOf(UriCompliance.AMBIGUOUS_VIOLATIONS))
+                            .with("keys", UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS));
+                  });
+              config.jetty.modifyServletContextHandler(
+                  context -> context.getServletHandler().setDecodeAmbiguousURIs(true));
+              ProblemRenderer.install(config, MAX_REQUEST_HEAD_BYTES);
+              config.routes.before(RequestLog::begun);
+              config.requestLogger.http(RequestLog::answered);
+              routes.accept(config);
+              quick.ifPresent(route -> config.jetty.modifyServer(server -> insert(route, server)));
+              tls.ifPresent(
+                  it ->
+                      config.jetty.modifyServer(
+                          server -> server.insertHandler(new TlsRequirementHandler(it))));
+            });
+    javalin.start();
+    return new HttpPort(javalin, gate, quick);
+  }
+
+  private static ConnectionFactory[] protocols(HttpConnectionFactory http, Optional<PortTls> tls) {
+    return tls.map(it -> new ConnectionFactory[] {new TlsConnectionFactory(it), http})
+        .orElseGet(() -> new ConnectionFactory[] {http});
+  }
+
+  /**
+   * Inserts the fast path in front of the other handlers. Declaring the handlers fixed lets Jetty
+   * determine once whether they block.
+   */
+  private static void insert(FastPathHandler route, Server server) {
+    server.insertHandler(route);
+    server.setDynamic(false);
+  }
+
+  /** Creates a small buffer pool, because idle buffers use memory that could hold values. */
+  private static ByteBufferPool buffers() {
+    return new ArrayByteBufferPool(
+        -1, -1, MAX_POOLED_BUFFER_BYTES, Integer.MAX_VALUE, MAX_POOLED_BYTES, MAX_POOLED_BYTES);
+  }
+
+  private static QueuedThreadPool threadPool(String name) {
+    var pool = new QueuedThreadPool(MAX_THREADS, MIN_THREADS, IDLE_THREAD_MILLIS);
+    pool.setName(name);
+    return pool;
+  }
+
+  /** Returns how many client connections this process can support. */
+  public static int clientConnections() {
+    return ConnectionLimit.ofProcess();
+  }
+
+  /** Returns the port that is actually bound. */
+  public int port() {
+    return javalin.port();
+  }
+
+  /** Waits briefly for pending responses to be sent, then closes the port. */
+  @Override
+  public void close() {
+    awaitIdle();
+    javalin.stop();
+  }
+
+  private void awaitIdle() {
+    long deadline = System.nanoTime() + ANSWER_TIME.toNanos();
+    try {
+      while (gate.inHand() + quick.map(FastPathHandler::inHand).orElse(0) > 0
+          && System.nanoTime() < deadline) {
+        Thread.sleep(LOOK_AGAIN_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package sys.storage.raft.node.jetty;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.server.internal.HttpConnection;
+import org.eclipse.jetty.util.component.AbstractLifeCycle;
+
+/**
+ * Closes connections whose client sends a request or reads a response too slowly. Each such
+ * connection holds memory or disk space, and a slot of the quota. An idle timeout is not enough,
+ * because an occasional byte resets it.
+ */
+final class MinimumDataRate extends AbstractLifeCycle implements Connection.Listener {
+
+  /** Even slow links are faster than this rate, at which 1 MiB takes about a quarter of an hour. */
+  static final int MIN_BYTES_PER_SECOND = 1 << 10;
+
+  static final Duration GRACE = Duration.ofSeconds(30);
+  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
+
+  private final Set<Transfer> transfers = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Each connection's progress towards its next request head. Only the watcher thread uses this
+   * map.
+   */
+  private final Map<HttpConnection, Head> heads = new HashMap<>();
+
+  private final Set<HttpConnection> connections = ConcurrentHashMap.newKeySet();
+  private volatile Thread watcher = new Thread();
+
+  /**
+   * The counters of a connection at the time it was last idle.
+   *
+   * @param requests the number of requests started
+   * @param bytes the number of bytes received
+   */
+  private record Head(long requests, long bytes, long nanos) {
+
+    private static Head of(HttpConnection connection) {
+      return new Head(connection.getMessagesIn(), connection.getBytesIn(), System.nanoTime());
+    }
+  }
+
+  /** A read or write that is waiting for the client. */
+  abstract static class Transfer {
+
+    private final long begunNanos = System.nanoTime();
+
+    /** Returns the bytes that the client has sent or read since the transfer began. */
+    abstract long movedBytes();
+
+    /** Closes the connection. */
+    abstract void end();
+
+    private boolean tooSlow() {
+      long nanos = System.nanoTime() - begunNanos;
+      return nanos > GRACE.toNanos() && movedBytes() / (nanos / 1e9) < MIN_BYTES_PER_SECOND;
+    }
+  }
+
+  void begin(Transfer transfer) {
+    transfers.add(transfer);
+  }
+
+  void finish(Transfer transfer) {
+    transfers.remove(transfer);
+  }
+
+  @Override
+  public void onOpened(Connection connection) {
+    if (connection instanceof HttpConnection http) {
+      connections.add(http);
+    }
+  }
+
+  @Override
+  public void onClosed(Connection connection) {
+    if (connection instanceof HttpConnection http) {
+      connections.remove(http);
+    }
+  }
+
+  /**
+   * Closes connections with slow request heads. Heads are short, so each gets only the grace
+   * period, whatever its length.
+   */
+  private void endSlowHeads() {
+    heads.keySet().retainAll(connections);
+    for (HttpConnection connection : connections) {
+      Head now = Head.of(connection);
+      Head seen = heads.getOrDefault(connection, now);
+      boolean arrives =
+          connection.getParser().inHeaderState()
+              && now.requests() == seen.requests()
+              && now.bytes() > seen.bytes();
+      if (!arrives) {
+        heads.put(connection, now);
+      } else if (now.nanos() - seen.nanos() > GRACE.toNanos()) {
+        connection.getEndPoint().close(new IOException("the client sends too slowly"));
+      }
+    }
+  }
+
+  @Override
+  protected void doStart() {
+    watcher = Thread.ofVirtual().name("data-rate").start(this::watch);
+  }
+
+  @Override
+  protected void doStop() {
+    watcher.interrupt();
+  }
+
+  private void watch() {
+    try {
+      while (true) {
+        Thread.sleep(LOOK_INTERVAL);
+        endSlowHeads();
+        transfers.stream().filter(Transfer::tooSlow).forEach(Transfer::end);
+      }
+    } catch (InterruptedException e) {
+      // The port is closing.
+    }
+  }
+}

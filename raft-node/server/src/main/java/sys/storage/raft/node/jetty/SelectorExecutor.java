@@ -1,0 +1,62 @@
+package sys.storage.raft.node.jetty;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.concurrent.Executor;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.TryExecutor;
+import org.eclipse.jetty.websocket.core.WebSocketConnection;
+
+/**
+ * Runs non-blocking tasks on the selector thread of a port. Responses that are written between two
+ * selects let many clients send their next requests together. The selector thread then wakes once
+ * for all of them, and no other thread wakes.
+ */
+public final class SelectorExecutor implements Executor {
+
+  private final ServerConnector connector;
+
+  SelectorExecutor(ServerConnector connector) {
+    this.connector = connector;
+  }
+
+  @Override
+  public void execute(Runnable work) {
+    requireNonNull(connector.getSelectorManager().getBean(ManagedSelector.class))
+        .submit(_ -> work.run());
+  }
+
+  /**
+   * The executor of a port with a fast path. After a response, an HTTP connection reads its next
+   * request on the selector thread. A WebSocket connection runs on the pool, because it has asked
+   * for a thread that may block.
+   */
+  static final class Threads implements TryExecutor {
+
+    private final QueuedThreadPool pool;
+    private volatile Executor reading;
+
+    Threads(QueuedThreadPool pool) {
+      this.pool = pool;
+      this.reading = pool;
+    }
+
+    void readWith(SelectorExecutor thread) {
+      reading = thread;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      boolean asksAgain = task instanceof Connection && !(task instanceof WebSocketConnection);
+      (asksAgain ? reading : pool).execute(task);
+    }
+
+    @Override
+    public boolean tryExecute(Runnable task) {
+      return pool.tryExecute(task);
+    }
+  }
+}

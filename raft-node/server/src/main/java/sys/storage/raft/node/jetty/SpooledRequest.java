@@ -1,0 +1,163 @@
+package sys.storage.raft.node.jetty;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Request;
+
+/**
+ * A request whose body is spooled before the handler runs. A slow client therefore blocks no thread
+ * and holds no memory that other requests need.
+ */
+final class SpooledRequest extends Request.Wrapper {
+
+  /**
+   * Larger than any route accepts. The rest of a longer body is streamed to the route, which
+   * rejects it.
+   */
+  private static final int MAX_BYTES = 8 << 20;
+
+  private static final int PART_BYTES = 32 << 10;
+
+  private final SpoolSpace space;
+  private final MinimumDataRate rate;
+  private final Spool spool;
+  private final Runnable whenThere;
+
+  /** The bytes that did not fit in the spool. They are read after the spooled bytes. */
+  private ByteBuffer left = ByteBuffer.allocate(0);
+
+  private Optional<Content.Chunk> failure = Optional.empty();
+  private boolean complete;
+  private final AtomicLong bytes = new AtomicLong();
+  private Optional<MinimumDataRate.Transfer> slow = Optional.empty();
+
+  /**
+   * @param whenThere called on another thread if the body arrives later; must not block
+   */
+  SpooledRequest(Request request, SpoolSpace space, MinimumDataRate rate, Runnable whenThere) {
+    super(request);
+    this.space = space;
+    this.rate = rate;
+    this.spool = new Spool(space);
+    this.whenThere = whenThere;
+  }
+
+  /**
+   * Spools the bytes that have arrived. Returns true if the body is complete or no more of it can
+   * be spooled. Otherwise runs {@code whenThere} later.
+   */
+  boolean collect() {
+    while (true) {
+      Content.Chunk chunk = getWrapped().read();
+      if (chunk == null) {
+        awaitMore();
+        return false;
+      }
+      if (Content.Chunk.isFailure(chunk)) {
+        failure = Optional.of(chunk);
+        return true;
+      }
+      complete = chunk.isLast();
+      boolean kept = keep(chunk.getByteBuffer());
+      chunk.release();
+      if (complete || !kept || bytes.get() > MAX_BYTES) {
+        return true;
+      }
+    }
+  }
+
+  private boolean keep(ByteBuffer part) {
+    bytes.addAndGet(part.remaining());
+    try {
+      spool.append(part);
+      return true;
+    } catch (IOException e) {
+      space.complain(e);
+      left = ByteBuffer.allocate(part.remaining()).put(part).flip();
+      return false;
+    }
+  }
+
+  private void awaitMore() {
+    if (slow.isEmpty()) {
+      EndPoint client = getConnectionMetaData().getConnection().getEndPoint();
+      MinimumDataRate.Transfer transfer =
+          new MinimumDataRate.Transfer() {
+            @Override
+            long movedBytes() {
+              return bytes.get();
+            }
+
+            @Override
+            void end() {
+              client.close(new IOException("the client sends too slowly"));
+            }
+          };
+      slow = Optional.of(transfer);
+      rate.begin(transfer);
+    }
+    getWrapped()
+        .demand(
+            () -> {
+              if (collect()) {
+                slow.ifPresent(rate::finish);
+                whenThere.run();
+              }
+            });
+  }
+
+  @Override
+  public Content.Chunk read() {
+    if (spool.remaining() > 0) {
+      return fromSpool();
+    }
+    if (left.hasRemaining()) {
+      ByteBuffer part = left;
+      left = ByteBuffer.allocate(0);
+      return Content.Chunk.from(part, complete);
+    }
+    if (complete) {
+      return Content.Chunk.EOF;
+    }
+    return failure.orElseGet(super::read);
+  }
+
+  private Content.Chunk fromSpool() {
+    ByteBuffer part = ByteBuffer.allocate((int) Math.min(PART_BYTES, spool.remaining()));
+    try {
+      spool.read(part);
+    } catch (IOException e) {
+      failure = Optional.of(Content.Chunk.from(e, true));
+      spool.close();
+      return failure.get();
+    }
+    boolean last = complete && spool.remaining() == 0 && !left.hasRemaining();
+    return Content.Chunk.from(part.flip(), last);
+  }
+
+  @Override
+  public void demand(Runnable demandCallback) {
+    if (spool.remaining() > 0 || left.hasRemaining() || complete || failure.isPresent()) {
+      demandCallback.run();
+    } else {
+      super.demand(demandCallback);
+    }
+  }
+
+  @Override
+  public boolean consumeAvailable() {
+    forget();
+    return complete || super.consumeAvailable();
+  }
+
+  /** Releases the spooled body. Call this once the request has been answered. */
+  void forget() {
+    slow.ifPresent(rate::finish);
+    spool.close();
+    left = ByteBuffer.allocate(0);
+  }
+}

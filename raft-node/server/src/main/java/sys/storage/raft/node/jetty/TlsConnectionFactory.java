@@ -1,0 +1,189 @@
+package sys.storage.raft.node.jetty;
+
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLEngine;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ssl.SslConnection;
+import org.eclipse.jetty.io.ssl.SslHandshakeListener;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.DetectorConnectionFactory;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import sys.storage.raft.node.tls.PortTls;
+
+/**
+ * Accepts TLS connections. A plain-text connection is accepted or closed according to the node's
+ * current TLS mode. On a port that kubelets probe, the connection stays open and {@link
+ * TlsRequirementHandler} checks each request instead.
+ */
+final class TlsConnectionFactory extends DetectorConnectionFactory {
+
+  static final Duration HANDSHAKE_TIME = Duration.ofSeconds(10);
+  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
+
+  private final PortTls tls;
+  private final Handshakes handshakes;
+  private final Set<EndPoint> plain = ConcurrentHashMap.newKeySet();
+  private volatile Thread watcher = new Thread();
+
+  TlsConnectionFactory(PortTls tls) {
+    this(tls, new Handshakes(tls));
+  }
+
+  private TlsConnectionFactory(PortTls tls, Handshakes handshakes) {
+    super(handshakes);
+    this.tls = tls;
+    this.handshakes = handshakes;
+  }
+
+  @Override
+  protected void nextProtocol(Connector connector, EndPoint connection, ByteBuffer first) {
+    if (!tls.refusesPlainText()) {
+      plain.add(connection);
+    } else if (!tls.answersKubelets()) {
+      connection.close();
+      return;
+    }
+    super.nextProtocol(connector, connection, first);
+  }
+
+  @Override
+  protected void doStart() throws Exception {
+    super.doStart();
+    watcher = Thread.ofVirtual().name("tls-connections").start(this::watch);
+  }
+
+  @Override
+  protected void doStop() throws Exception {
+    watcher.interrupt();
+    super.doStop();
+  }
+
+  private void watch() {
+    try {
+      while (true) {
+        Thread.sleep(LOOK_INTERVAL);
+        endForbidden(plain, tls.refusesPlainText());
+        endForbidden(handshakes.unasked, tls.asksClients());
+        handshakes.endSlowOnes();
+      }
+    } catch (InterruptedException e) {
+      // The port is closing.
+    }
+  }
+
+  private static void endForbidden(Set<EndPoint> connections, boolean forbidden) {
+    if (forbidden) {
+      connections.forEach(EndPoint::close);
+    }
+    connections.removeIf(connection -> !connection.isOpen());
+  }
+
+  /**
+   * Enforces a deadline for TLS handshakes. An idle timeout is not enough, because an occasional
+   * byte resets it.
+   */
+  private static final class Handshakes extends SslConnectionFactory
+      implements SslHandshakeListener {
+
+    private final PortTls tls;
+    private final Map<SSLEngine, PendingHandshake> begun = new ConcurrentHashMap<>();
+
+    /** Connections whose clients were not asked for a certificate, and cannot present one later. */
+    private final Set<EndPoint> unasked = ConcurrentHashMap.newKeySet();
+
+    private record PendingHandshake(EndPoint connection, long nanos) {}
+
+    private Handshakes(PortTls tls) {
+      super(new EngineFactory(tls), HttpVersion.HTTP_1_1.asString());
+      this.tls = tls;
+      setEnsureSecureRequestCustomizer(false);
+    }
+
+    @Override
+    protected SslConnection newSslConnection(
+        Connector connector, EndPoint connection, SSLEngine engine) {
+      if (!tls.asksClients()) {
+        unasked.add(connection);
+      }
+      begun.put(engine, new PendingHandshake(connection, System.nanoTime()));
+      SslConnection made = super.newSslConnection(connector, connection, engine);
+      made.addHandshakeListener(this);
+      return made;
+    }
+
+    @Override
+    public void handshakeSucceeded(Event event) {
+      begun.remove(event.getSSLEngine());
+    }
+
+    @Override
+    public void handshakeFailed(Event event, Throwable failure) {
+      begun.remove(event.getSSLEngine());
+    }
+
+    private void endSlowOnes() {
+      long now = System.nanoTime();
+      begun
+          .values()
+          .removeIf(
+              handshake -> {
+                if (now - handshake.nanos() > HANDSHAKE_TIME.toNanos()) {
+                  handshake.connection().close();
+                }
+                return !handshake.connection().isOpen();
+              });
+    }
+  }
+
+  /** Accepts each connection with the node's current certificate. */
+  private static final class EngineFactory extends SslContextFactory.Server {
+
+    private final PortTls tls;
+
+    private EngineFactory(PortTls tls) {
+      this.tls = tls;
+    }
+
+    @Override
+    protected void doStart() {}
+
+    @Override
+    public SSLEngine newSSLEngine() {
+      return tls.engine();
+    }
+
+    @Override
+    public SSLEngine newSSLEngine(InetSocketAddress client) {
+      return tls.engine();
+    }
+  }
+
+  /**
+   * Counts the protocol inside a TLS connection instead of the TLS layer. Both have the same
+   * lifetime.
+   */
+  record ConnectionCounter(ConnectionLimit limit) implements Connection.Listener {
+
+    @Override
+    public void onOpened(Connection connection) {
+      if (!(connection instanceof SslConnection)) {
+        limit.onOpened(connection);
+      }
+    }
+
+    @Override
+    public void onClosed(Connection connection) {
+      if (!(connection instanceof SslConnection)) {
+        limit.onClosed(connection);
+      }
+    }
+  }
+}

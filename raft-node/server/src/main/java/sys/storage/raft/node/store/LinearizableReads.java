@@ -1,0 +1,76 @@
+package sys.storage.raft.node.store;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import sys.storage.raft.core.Role;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.member.ReadRounds;
+import sys.storage.raft.node.transport.LeaderLink;
+
+/**
+ * Determines when a member's state is fresh enough for a read, on a leader or a follower. A
+ * follower asks the leader for a read index, once for all waiting reads.
+ */
+final class LinearizableReads {
+
+  /**
+   * Even a busy leader answers within this time. A member that is cut off from the leader may never
+   * reach the read index.
+   */
+  private static final long ROUND_MILLIS = 1_000;
+
+  /** After a round times out, reads are forwarded to the leader for this long. */
+  private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final RaftNode node;
+  private final LeaderLink leader;
+  private final ReadRounds<ReadResult> linearizable = new ReadRounds<>(() -> ask(false));
+  private final ReadRounds<ReadResult> lease = new ReadRounds<>(() -> ask(true));
+  private volatile long lateNanos = System.nanoTime() - REST_NANOS;
+
+  LinearizableReads(RaftNode node, LeaderLink leader) {
+    this.node = node;
+    this.leader = leader;
+  }
+
+  /** Whether the member can answer reads now: it leads, or reaches the leader. */
+  boolean areHere(RaftMember member) {
+    return member.status().role() == Role.LEADER
+        || (System.nanoTime() - lateNanos > REST_NANOS && leader.isReady(member));
+  }
+
+  /**
+   * Waits until the state is fresh enough for a read.
+   *
+   * @param byLease trust the leader's lease instead of a quorum round
+   */
+  CompletableFuture<ReadResult> await(RaftMember member, boolean byLease) {
+    if (member.status().role() == Role.LEADER) {
+      return member.readable(byLease);
+    }
+    return member.readable(byLease ? lease : linearizable);
+  }
+
+  private CompletableFuture<ReadResult> ask(boolean byLease) {
+    RaftMember member = node.member().orElseThrow();
+    return leader
+        .position(member, byLease)
+        .thenCompose(position -> executed(member, position))
+        .orTimeout(ROUND_MILLIS, TimeUnit.MILLISECONDS)
+        .whenComplete(
+            (_, failure) -> {
+              if (failure instanceof TimeoutException) {
+                lateNanos = System.nanoTime();
+              }
+            });
+  }
+
+  private static CompletableFuture<ReadResult> executed(RaftMember member, ReadResult position) {
+    return position instanceof ReadResult.Ready(long index)
+        ? member.awaitExecuted(index).thenApply(_ -> position)
+        : CompletableFuture.completedFuture(position);
+  }
+}

@@ -1,0 +1,33 @@
+package sys.storage.raft.node.transport;
+
+/**
+ * A request that a member forwards to the leader.
+ *
+ * @param id chosen by the sender, and echoed in the {@link ForwardedResponse}
+ * @param payload the command; empty for a read index request
+ */
+// The array is never compared, and is passed on without a copy.
+@SuppressWarnings("ArrayRecordComponent")
+record ForwardedRequest(long id, Kind kind, byte[] payload) {
+
+  /** The type of a request. Wire codes must never be reused. */
+  enum Kind implements ForwardingCodec.Coded {
+    /** Replicate and execute a command, which includes its user. */
+    EXECUTE(1),
+    /** Return the read index: the log index that a linearizable read must wait for. */
+    POSITION(2),
+    /** Return the read index, relying on the leader's lease. */
+    POSITION_BY_LEASE(3);
+
+    private final byte code;
+
+    Kind(int code) {
+      this.code = (byte) code;
+    }
+
+    @Override
+    public byte code() {
+      return code;
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package sys.storage.raft.node.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import sys.storage.raft.node.member.CommandResult;
+import sys.storage.raft.node.member.NotNow;
+import sys.storage.raft.node.member.NotNow.Why;
+import sys.storage.raft.node.member.ReadResult;
+
+/**
+ * The leader's response to a {@link ForwardedRequest}.
+ *
+ * @param index the log index of the executed command, or the read index
+ * @param term the term of the entry at that index, if the entry is from the leader's own term
+ * @param payload the encoded outcome of a command, or a text that explains why there is none
+ */
+// The array is never compared, and is passed on without a copy.
+@SuppressWarnings("ArrayRecordComponent")
+record ForwardedResponse(long id, Status status, long index, long term, byte[] payload) {
+
+  private static final byte[] NOTHING = {};
+
+  /** The result of a request. Wire codes must never be reused. */
+  enum Status implements ForwardingCodec.Coded {
+    EXECUTED(1),
+    POSITION(2),
+    /** The request had no effect, because this member is not the leader. */
+    NOT_LEADING(3),
+    /** The command may have taken effect. */
+    UNKNOWN(4),
+    OVERLOADED(5),
+    DISK_FULL(6),
+    STOPPING(7);
+
+    private final byte code;
+
+    Status(int code) {
+      this.code = (byte) code;
+    }
+
+    @Override
+    public byte code() {
+      return code;
+    }
+  }
+
+  /**
+   * @param term the leader's term
+   */
+  static ForwardedResponse of(long id, long term, CommandResult result) {
+    return switch (result) {
+      case CommandResult.Executed(long index, byte[] reply) ->
+          new ForwardedResponse(id, Status.EXECUTED, index, term, reply);
+      case CommandResult.Unknown(String why) -> unknown(id, why);
+      case NotNow notNow -> of(id, notNow);
+    };
+  }
+
+  static ForwardedResponse of(long id, ReadResult result) {
+    return switch (result) {
+      case ReadResult.Ready(long index) ->
+          new ForwardedResponse(id, Status.POSITION, index, 0, NOTHING);
+      case NotNow notNow -> of(id, notNow);
+    };
+  }
+
+  private static ForwardedResponse of(long id, NotNow notNow) {
+    Status status =
+        switch (notNow.why()) {
+          case NOT_LEADING -> Status.NOT_LEADING;
+          case OVERLOADED -> Status.OVERLOADED;
+          case FULL -> Status.DISK_FULL;
+          case STOPPING -> Status.STOPPING;
+        };
+    return new ForwardedResponse(id, status, 0, 0, notNow.text().getBytes(UTF_8));
+  }
+
+  static ForwardedResponse unknown(long id, String why) {
+    return new ForwardedResponse(id, Status.UNKNOWN, 0, 0, why.getBytes(UTF_8));
+  }
+
+  /** Interprets this as the response to a command. */
+  CommandResult toCommand() {
+    return switch (status) {
+      case EXECUTED -> new CommandResult.Executed(index, payload);
+      case UNKNOWN -> new CommandResult.Unknown(text());
+      case NOT_LEADING -> new NotNow(Why.NOT_LEADING, text());
+      case OVERLOADED -> new NotNow(Why.OVERLOADED, text());
+      case DISK_FULL -> new NotNow(Why.FULL, text());
+      case STOPPING -> new NotNow(Why.STOPPING, text());
+      case POSITION -> throw new IllegalStateException("a command was answered by " + this);
+    };
+  }
+
+  /** Interprets this as the response to a read index request. */
+  ReadResult toRead() {
+    return status == Status.POSITION
+        ? new ReadResult.Ready(index)
+        : new NotNow(Why.NOT_LEADING, text());
+  }
+
+  private String text() {
+    return new String(payload, UTF_8);
+  }
+}

@@ -1,0 +1,103 @@
+package sys.storage.raft.node.transport;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Encodes the frames of the forwarding connection, in big-endian order. A {@link ForwardedRequest}
+ * is its id (8 bytes), kind (1), payload length (4) and payload. A {@link ForwardedResponse} is its
+ * id (8), status (1), index (8), term (8), payload length (4) and payload. A frame holds any number
+ * of them.
+ */
+final class ForwardingCodec {
+
+  private static final int ASK_BYTES = Long.BYTES + 1 + Integer.BYTES;
+  private static final int ANSWER_BYTES = 3 * Long.BYTES + 1 + Integer.BYTES;
+  private static final ForwardedRequest.Kind[] KINDS = ForwardedRequest.Kind.values();
+  private static final ForwardedResponse.Status[] STATUSES = ForwardedResponse.Status.values();
+
+  private ForwardingCodec() {}
+
+  /** An enum constant with a numeric wire code. */
+  interface Coded {
+    byte code();
+  }
+
+  static byte[] encode(ForwardedRequest ask) {
+    return ByteBuffer.allocate(ASK_BYTES + ask.payload().length)
+        .putLong(ask.id())
+        .put(ask.kind().code())
+        .putInt(ask.payload().length)
+        .put(ask.payload())
+        .array();
+  }
+
+  static byte[] encode(ForwardedResponse answer) {
+    return ByteBuffer.allocate(ANSWER_BYTES + answer.payload().length)
+        .putLong(answer.id())
+        .put(answer.status().code())
+        .putLong(answer.index())
+        .putLong(answer.term())
+        .putInt(answer.payload().length)
+        .put(answer.payload())
+        .array();
+  }
+
+  /**
+   * @throws MalformedFrameException if the frame is not a sequence of complete requests
+   */
+  static List<ForwardedRequest> asks(ByteBuffer frame) throws MalformedFrameException {
+    var asks = new ArrayList<ForwardedRequest>();
+    try {
+      while (frame.hasRemaining()) {
+        asks.add(new ForwardedRequest(frame.getLong(), of(KINDS, frame.get()), bytes(frame)));
+      }
+    } catch (BufferUnderflowException e) {
+      throw new MalformedFrameException("a frame ends in the middle of a field", e);
+    }
+    return asks;
+  }
+
+  /**
+   * @throws MalformedFrameException if the frame is not a sequence of complete responses
+   */
+  static List<ForwardedResponse> answers(ByteBuffer frame) throws MalformedFrameException {
+    var answers = new ArrayList<ForwardedResponse>();
+    try {
+      while (frame.hasRemaining()) {
+        answers.add(
+            new ForwardedResponse(
+                frame.getLong(),
+                of(STATUSES, frame.get()),
+                frame.getLong(),
+                frame.getLong(),
+                bytes(frame)));
+      }
+    } catch (BufferUnderflowException e) {
+      throw new MalformedFrameException("a frame ends in the middle of a field", e);
+    }
+    return answers;
+  }
+
+  private static <T extends Coded> T of(T[] all, byte code) throws MalformedFrameException {
+    for (T one : all) {
+      if (one.code() == code) {
+        return one;
+      }
+    }
+    throw new MalformedFrameException("number %d is unknown".formatted(code));
+  }
+
+  private static byte[] bytes(ByteBuffer in) throws MalformedFrameException {
+    int length = in.getInt();
+    if (length < 0 || length > in.remaining()) {
+      throw new MalformedFrameException(
+          "a field of %d bytes does not fit in the remaining %d".formatted(length, in.remaining()));
+    }
+    var data = new byte[length];
+    in.get(data);
+    return data;
+  }
+}

@@ -1,0 +1,117 @@
+package sys.storage.raft.node.transport;
+
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eclipse.jetty.websocket.api.Callback;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.member.ThreadLanes;
+
+/** A connection to a current or former leader, with the requests that are pending on it. */
+public final class ForwardingConnection extends PongListener {
+
+  private static final Logger log = LoggerFactory.getLogger(ForwardingConnection.class);
+  private static final String LOST = "the connection to the leader broke before it answered";
+
+  private final MemberId leader;
+  private final AtomicLong nextId = new AtomicLong();
+  private final Map<Long, CompletableFuture<ForwardedResponse>> asked = new ConcurrentHashMap<>();
+  private final CompletableFuture<PeerConnector.Connection> connection = new CompletableFuture<>();
+  private final Outbox outbox = new Outbox(this::write, this::close);
+  private volatile boolean closed;
+
+  ForwardingConnection(MemberId leader) {
+    this.leader = leader;
+  }
+
+  MemberId leader() {
+    return leader;
+  }
+
+  /** Sets the connection over which requests are sent from now on. */
+  void opened(PeerConnector.Connection by) {
+    connection.complete(by);
+  }
+
+  boolean isOpen() {
+    return !closed && connection.isDone() && connection.join().isOpen();
+  }
+
+  /**
+   * @return completes with {@link ForwardedResponse.Status#UNKNOWN} when the connection breaks
+   *     first
+   */
+  CompletableFuture<ForwardedResponse> ask(ForwardedRequest.Kind kind, byte[] payload) {
+    long id = nextId.incrementAndGet();
+    var answer = new CompletableFuture<ForwardedResponse>();
+    asked.put(id, answer);
+    outbox.add(ForwardingCodec.encode(new ForwardedRequest(id, kind, payload)));
+    outbox.flush();
+    if (closed) {
+      lose();
+    }
+    return answer;
+  }
+
+  private void write(ByteBuffer frame, Callback written) {
+    connection.join().send(frame, written);
+  }
+
+  /**
+   * Completes the requests that a frame answers. There may be many, so the work that they trigger
+   * is batched.
+   */
+  @Override
+  public void onWebSocketBinary(ByteBuffer payload, Callback callback) {
+    try {
+      var answers = ForwardingCodec.answers(payload);
+      callback.succeed();
+      ThreadLanes.helpAfter(() -> answers.forEach(this::answered));
+    } catch (MalformedFrameException e) {
+      callback.succeed();
+      log.warn("{} sent a malformed answer: {}", leader.name(), e.getMessage());
+      close();
+    }
+  }
+
+  private void answered(ForwardedResponse answer) {
+    CompletableFuture<ForwardedResponse> waiting = asked.remove(answer.id());
+    if (waiting != null) {
+      waiting.complete(answer);
+    }
+  }
+
+  @Override
+  public void onWebSocketClose(int statusCode, String reason, Callback callback) {
+    callback.succeed();
+    close();
+  }
+
+  @Override
+  public void onWebSocketError(Throwable cause) {
+    super.onWebSocketError(cause);
+    close();
+  }
+
+  /**
+   * Closes the connection. Pending requests end with an unknown outcome, because they may have been
+   * executed.
+   */
+  void close() {
+    closed = true;
+    if (connection.isDone()) {
+      connection.join().close();
+    }
+    lose();
+  }
+
+  private void lose() {
+    for (long id : asked.keySet()) {
+      answered(ForwardedResponse.unknown(id, LOST));
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package sys.storage.raft.node.transport;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import sys.storage.raft.core.CoreStatus;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
+
+/**
+ * Restricts connections to peers that run in the same place as this member. A copy of a member's
+ * disk has the same name, incarnation and cluster id, so only the place distinguishes it from the
+ * original.
+ *
+ * <p>Without this check, a backup that is restored into another namespace could cause data loss.
+ * The copy of demo-0 connects to the original leader while the original demo-0 restarts, and is
+ * mistaken for it. The leader counts the copy's acknowledgements. The original then returns without
+ * entries that the leader believes it has.
+ */
+public final class PeerLocationCheck {
+
+  /** From this feature level on, every member runs a release that reports its place. */
+  private static final int LEVEL = 5;
+
+  private final Optional<String> here;
+  private final BooleanSupplier allNameTheirs;
+
+  /**
+   * @param here this member's place; empty if unknown
+   * @param allNameTheirs whether every member is known to run a release that reports its place
+   */
+  PeerLocationCheck(Optional<String> here, BooleanSupplier allNameTheirs) {
+    this.here = here;
+    this.allNameTheirs = allNameTheirs;
+  }
+
+  public static PeerLocationCheck of(RaftNode node) {
+    return new PeerLocationCheck(node.place(), new Level(node));
+  }
+
+  /** The value of {@link HandshakeHeaders#PLACE}. */
+  String name() {
+    return here.orElse("");
+  }
+
+  /**
+   * Returns why a connection with another node must be refused, or empty if it is allowed.
+   *
+   * @param there the place that the node reports; empty if it reports none, as earlier releases do
+   */
+  Optional<String> objection(Optional<String> there) {
+    if (here.isEmpty()) {
+      return Optional.empty();
+    }
+    if (there.isEmpty()) {
+      return allNameTheirs.getAsBoolean()
+          ? Optional.of(
+              "it does not report where it runs, unlike all members of this cluster: it runs an earlier release and has a copy of a member's data")
+          : Optional.empty();
+    }
+    return there
+        .filter(place -> !place.isEmpty() && !place.equals(here.get()))
+        .map(
+            place ->
+                "it runs in '%s', but this member runs in '%s': one of them has a copy of the data"
+                    .formatted(place, here.get()));
+  }
+
+  /**
+   * Reports whether the feature level is in effect. A member that has just started learns the level
+   * from its own log. It assumes the level until it has executed all entries that it knew to be
+   * committed.
+   */
+  private static final class Level implements BooleanSupplier {
+
+    private final RaftNode node;
+    private volatile OptionalLong knownAtStart = OptionalLong.empty();
+
+    Level(RaftNode node) {
+      this.node = node;
+    }
+
+    @Override
+    public boolean getAsBoolean() {
+      Optional<RaftMember> member = node.member();
+      if (member.isEmpty()) {
+        return false;
+      }
+      CoreStatus status = member.get().status();
+      if (knownAtStart.isEmpty()) {
+        knownAtStart = OptionalLong.of(status.commitIndex());
+      }
+      return member.get().state().featureLevel() >= LEVEL
+          || status.appliedIndex() < knownAtStart.getAsLong();
+    }
+  }
+}

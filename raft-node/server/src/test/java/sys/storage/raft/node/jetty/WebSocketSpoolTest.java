@@ -1,0 +1,24 @@
+package sys.storage.raft.node.jetty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Test;
+
+class WebSocketSpoolTest {
+
+  /** Memory that an inbox took after its connection has ended would never be given back. */
+  @Test
+  void whatComesAfterTheEndOfAConnectionTakesNoRoom() throws IOException {
+    var inbox = new WebSocketSpool();
+    inbox.add(ByteBuffer.allocate(3));
+    assertThat(inbox.take().remaining()).isEqualTo(3);
+    inbox.add(ByteBuffer.allocate(5));
+    inbox.close();
+
+    assertThatIOException().isThrownBy(() -> inbox.add(ByteBuffer.allocate(7)));
+    assertThat(inbox.bytes()).isZero();
+  }
+}

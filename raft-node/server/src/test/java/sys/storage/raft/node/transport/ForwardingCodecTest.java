@@ -1,0 +1,65 @@
+package sys.storage.raft.node.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.member.CommandResult;
+
+class ForwardingCodecTest {
+
+  private static final byte[] COMMAND = {1, 2, 3};
+
+  @Test
+  void aFrameHoldsManyAsks() throws MalformedFrameException {
+    ByteBuffer frame = ByteBuffer.allocate(100);
+    frame.put(
+        ForwardingCodec.encode(new ForwardedRequest(7, ForwardedRequest.Kind.EXECUTE, COMMAND)));
+    frame.put(
+        ForwardingCodec.encode(
+            new ForwardedRequest(8, ForwardedRequest.Kind.POSITION_BY_LEASE, new byte[0])));
+    List<ForwardedRequest> asks = ForwardingCodec.asks(frame.flip());
+    assertThat(asks).extracting(ForwardedRequest::id).containsExactly(7L, 8L);
+    assertThat(asks)
+        .extracting(ForwardedRequest::kind)
+        .containsExactly(ForwardedRequest.Kind.EXECUTE, ForwardedRequest.Kind.POSITION_BY_LEASE);
+    assertThat(asks.getFirst().payload()).isEqualTo(COMMAND);
+  }
+
+  @Test
+  void anAnswerComesBackWhole() throws MalformedFrameException {
+    byte[] frame =
+        ForwardingCodec.encode(ForwardedResponse.of(9, 2, new CommandResult.Executed(5, COMMAND)));
+    ForwardedResponse answer = ForwardingCodec.answers(ByteBuffer.wrap(frame)).getFirst();
+    assertThat(answer)
+        .returns(9L, ForwardedResponse::id)
+        .returns(ForwardedResponse.Status.EXECUTED, ForwardedResponse::status)
+        .returns(5L, ForwardedResponse::index)
+        .returns(2L, ForwardedResponse::term);
+    assertThat(answer.payload()).isEqualTo(COMMAND);
+  }
+
+  @Test
+  void whatIsNoWholeFrameIsRefused() {
+    byte[] ask =
+        ForwardingCodec.encode(new ForwardedRequest(7, ForwardedRequest.Kind.EXECUTE, COMMAND));
+    byte[] answer =
+        ForwardingCodec.encode(ForwardedResponse.of(9, 2, new CommandResult.Executed(5, COMMAND)));
+    for (int length = 1; length < ask.length; length++) {
+      ByteBuffer cut = ByteBuffer.wrap(Arrays.copyOf(ask, length));
+      assertThatThrownBy(() -> ForwardingCodec.asks(cut))
+          .isInstanceOf(MalformedFrameException.class);
+    }
+    for (int length = 1; length < answer.length; length++) {
+      ByteBuffer cut = ByteBuffer.wrap(Arrays.copyOf(answer, length));
+      assertThatThrownBy(() -> ForwardingCodec.answers(cut))
+          .isInstanceOf(MalformedFrameException.class);
+    }
+    ask[Long.BYTES] = 99; // the kind
+    assertThatThrownBy(() -> ForwardingCodec.asks(ByteBuffer.wrap(ask)))
+        .isInstanceOf(MalformedFrameException.class);
+  }
+}
