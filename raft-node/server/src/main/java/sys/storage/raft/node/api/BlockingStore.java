@@ -109,7 +109,7 @@ final class BlockingStore {
     } catch (CancellationException e) {
       throw goingDown(changesState);
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a request failed in the member", e.getCause());
+      throw new IllegalStateException("the request failed with an internal error", e.getCause());
     }
   }
 

@@ -165,7 +165,8 @@ final class KvService extends KVGrpc.KVImplBase {
     RequestMemory.Reservation taken = memory.newReservation();
     if (!taken.tryTakeAny(request.getSerializedSize() * COPIES)) {
       return CompletableFuture.failedFuture(
-          EtcdErrors.tooManyRequests("those in hand take all memory that they may: retry later"));
+          EtcdErrors.tooManyRequests(
+              "the requests in progress have reached their memory limit: retry later"));
     }
     return answer.get().whenComplete((_, _) -> taken.giveBack());
   }
