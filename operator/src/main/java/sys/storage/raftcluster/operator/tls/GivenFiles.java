@@ -105,7 +105,7 @@ final class GivenFiles {
       if (certificate.getNotBefore().toInstant().isAfter(now)) {
         return refused(
             NOT_YET_VALID,
-            ("contains a certificate that is not valid before %s: wait until then, or provide one that is valid now")
+            "contains a certificate that is not valid before %s: wait until then, or provide one that is valid now"
                     .formatted(certificate.getNotBefore().toInstant())
                 + " valid now");
       }

@@ -17,7 +17,7 @@ public final class CorruptionException extends IOException {
    */
   public CorruptionException(Path file, long offset, String finding) {
     super(
-        ("%s is corrupt at byte %d: %s. This member may have acknowledged the damaged data, so it does not start. Delete its volume claim and its pod: the operator replaces it with a new member, which gets its data from the leader")
+        "%s is corrupt at byte %d: %s. This member may have acknowledged the damaged data, so it does not start. Delete its volume claim and its pod: the operator replaces it with a new member, which gets its data from the leader"
             .formatted(file, offset, finding));
   }
 }

@@ -25,7 +25,7 @@ final class NodeImages {
   Optional<String> missing(String image) {
     return image.startsWith(LOCAL) && nodes().stream().noneMatch(node -> has(node, image))
         ? Optional.of(
-            ("no Kubernetes node has the image %s, and no registry does: make docker-build writes it to target/images; load it into the nodes' container runtime (the nodes report it within a minute)")
+            "no Kubernetes node has the image %s, and no registry does: make docker-build writes it to target/images; load it into the nodes' container runtime (the nodes report it within a minute)"
                 .formatted(image))
         : Optional.empty();
   }
