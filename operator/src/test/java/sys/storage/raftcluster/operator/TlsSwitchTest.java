@@ -1,7 +1,10 @@
 package sys.storage.raftcluster.operator;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,16 +25,27 @@ class TlsSwitchTest {
   @ValueSource(booleans = {true, false})
   void noMemberIsCutOff(boolean born, @TempDir Path volumes)
       throws IOException, InterruptedException {
-    var cluster =
-        new EditedCluster(
-            volumes,
-            TestOperator.types(),
-            (client, nodes, clock) ->
-                TestOperator.of(new ApiServerWrites(client, clock), nodes, clock));
-    var story = new TlsStory(cluster, 1);
+    var story = new TlsStory(cluster(volumes), 1);
     story.begin(born);
     for (int chapter = 0; chapter < CHAPTERS; chapter++) {
       story.chapter();
     }
+  }
+
+  @Test
+  void encryptedTurnsTrueOnlyWhenEveryMemberRefusesPlainText(@TempDir Path volumes)
+      throws IOException, InterruptedException {
+    var story = new TlsStory(cluster(volumes), 1);
+    story.begin(false);
+
+    assertThat(story.refusesPlainTextOnceReported()).isTrue();
+  }
+
+  private static EditedCluster cluster(Path volumes) throws IOException {
+    return new EditedCluster(
+        volumes,
+        TestOperator.types(),
+        (client, nodes, clock) ->
+            TestOperator.of(new ApiServerWrites(client, clock), nodes, clock));
   }
 }

@@ -3,7 +3,11 @@ package sys.storage.raftcluster.operator.report;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import sys.storage.raft.client.tls.TlsMode;
+import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.tls.Refusal;
 import sys.storage.raftcluster.operator.tls.TlsStage;
@@ -21,12 +25,24 @@ final class Encryption {
   static Optional<Conditions.Verdict> of(Circumstances it) {
     ObservedTls tls = it.seen().workload().tls();
     return tls.asked() || tls.stage() != TlsStage.OFF
-        ? Optional.of(verdict(tls, it.now()))
+        ? Optional.of(verdict(tls, acceptingPlainText(it.seen()), it.now()))
         : Optional.empty();
   }
 
-  private static Conditions.Verdict verdict(ObservedTls tls, Instant now) {
-    boolean required = tls.stage() == TlsStage.REQUIRED;
+  /** A kubelet needs up to two minutes to update the files from which a member reads its mode. */
+  private static List<String> acceptingPlainText(Observation seen) {
+    return Stream.concat(
+            seen.answering(),
+            seen.readReplicas().stream().flatMap(replica -> replica.node().asOptional().stream()))
+        .filter(
+            node ->
+                node.tls().filter(tls -> tls.mode().equals(TlsMode.REQUIRED.wireName())).isEmpty())
+        .map(node -> node.member().name())
+        .toList();
+  }
+
+  private static Conditions.Verdict verdict(ObservedTls tls, List<String> plain, Instant now) {
+    boolean required = tls.stage() == TlsStage.REQUIRED && plain.isEmpty();
     if (tls.refusal().isPresent()) {
       Refusal refusal = tls.refusal().get();
       return new Conditions.Verdict(
@@ -38,12 +54,16 @@ final class Encryption {
           TURNING_OFF,
           "spec.tls was removed: the members switch back to plain text, one at a time");
     }
-    return required
-        ? new Conditions.Verdict(true, REQUIRED, "members and clients use TLS" + end(tls))
-        : new Conditions.Verdict(
-            false,
-            TURNING_ON,
-            "plain text is also accepted until every member has restarted with a certificate");
+    if (required) {
+      return new Conditions.Verdict(true, REQUIRED, "members and clients use TLS" + end(tls));
+    }
+    return new Conditions.Verdict(
+        false,
+        TURNING_ON,
+        tls.stage() == TlsStage.REQUIRED
+            ? "plain text is still accepted by %s; Kubernetes needs up to two minutes to update the files in a pod"
+                .formatted(String.join(", ", plain))
+            : "plain text is also accepted until every member has restarted with a certificate");
   }
 
   private static String end(ObservedTls tls) {

@@ -57,6 +57,19 @@ public final class TlsStory {
     settle();
   }
 
+  /**
+   * Asks for TLS, and stops at the first pass that reports it as required.
+   *
+   * @return whether every member refuses plain text at that moment
+   */
+  public boolean refusesPlainTextOnceReported() throws InterruptedException {
+    ask(true);
+    for (int pass = 0; pass < PATIENCE && !conditions().contains("TlsRequired"); pass++) {
+      pass();
+    }
+    return conditions().contains("TlsRequired") && cluster.files.areAllRequired();
+  }
+
   private void ask(boolean wanted) {
     asked = wanted;
     cluster.api.modify(
