@@ -66,7 +66,8 @@ public final class Descriptions {
       case Action.GrowClaim(String claim, String _, long bytes) ->
           "grow claim %s to %d bytes".formatted(claim, bytes);
       case Action.OwnClaim(String claim, String _) ->
-          "make the RaftCluster the only owner of claim %s".formatted(claim);
+          "mark claim %s as part of the RaftCluster, and exempt it from garbage collection"
+              .formatted(claim);
       case Action.LabelPod(String pod, String _) ->
           "restore the selector label of pod %s".formatted(pod);
       case Action.Bootstrap(Action.Addressee node, var _) ->
