@@ -49,6 +49,7 @@ public final class FaultJournal {
 
   private void append(String line) {
     try {
+      Files.createDirectories(file.toAbsolutePath().getParent());
       Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);
