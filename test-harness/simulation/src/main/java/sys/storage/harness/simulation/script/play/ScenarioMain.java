@@ -2,6 +2,7 @@ package sys.storage.harness.simulation.script.play;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -35,7 +36,7 @@ public final class ScenarioMain implements Callable<Integer> {
     try {
       PlayReport report = Player.play(Parser.read(HistoryText.read(file)), out::println);
       out.printf(
-          "%s: as it should; %d events, %d ms of virtual time, hash %016x%n",
+          "%s: passed; %d events, %d ms of virtual time, hash %016x%n",
           file, report.events(), report.simulated().toMillis(), report.hash());
       return 0;
     } catch (ScenarioFailure failure) {
@@ -43,6 +44,9 @@ public final class ScenarioMain implements Callable<Integer> {
       return FAILED;
     } catch (ScriptError error) {
       out.printf("%s: %s%n", file, error.getMessage());
+      return UNREADABLE;
+    } catch (NoSuchFileException _) {
+      out.printf("%s does not exist%n", file);
       return UNREADABLE;
     } catch (IOException failure) {
       out.printf("%s cannot be read: %s%n", file, failure);
