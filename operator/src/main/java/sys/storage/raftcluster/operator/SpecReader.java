@@ -7,8 +7,8 @@ import java.util.Optional;
 import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
+import sys.storage.raftcluster.operator.plan.AnnotationRequests;
 import sys.storage.raftcluster.operator.plan.Desired;
-import sys.storage.raftcluster.operator.plan.Orders;
 import sys.storage.raftcluster.operator.plan.RateLimit;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -17,10 +17,10 @@ final class SpecReader {
 
   private SpecReader() {}
 
-  private static Orders orders(RaftCluster cluster) {
+  private static AnnotationRequests requests(RaftCluster cluster) {
     Map<String, String> annotations =
         Optional.ofNullable(cluster.getMetadata().getAnnotations()).orElse(Map.of());
-    return new Orders(
+    return new AnnotationRequests(
         Optional.ofNullable(annotations.get(Annotations.REPLACE_MEMBER)),
         Optional.ofNullable(annotations.get(Annotations.REPLACEMENT)),
         Declared.isDeclared(cluster.getMetadata(), Annotations.REPLACE_MEMBER),
@@ -44,7 +44,7 @@ final class SpecReader {
         spec.paused(),
         spec.retainStorage(),
         spec.restoreFrom().asked(),
-        orders(cluster),
+        requests(cluster),
         spec.readReplicas());
   }
 }

@@ -59,7 +59,7 @@ class PlannerModelTest {
 
   /** A call that begins a cluster and arrives late would found a second one on an empty disk. */
   @Example
-  void aLateBirthSparesTheDiskOfASuccessor() {
+  void aLateBootstrapSparesTheDiskOfASuccessor() {
     new Sequence()
         .play(
             List.of(

@@ -31,7 +31,7 @@ class ScalingTest {
   }
 
   @Test
-  void theBirthDoesNotCountAsAChange() {
+  void clusterCreationDoesNotCountAsAChange() {
     run.untilSettled(60);
     assertThat(world.status().lastReconfigAt()).isEmpty();
   }

@@ -37,12 +37,12 @@ public sealed interface Action {
    */
   record Hold(Reason reason, String text, Optional<ReconfigStep> step) implements Action {
 
-    /** A hold that keeps the step that the status currently shows. */
+    /** Waits, and keeps the step that the status currently shows. */
     static Hold asBefore(Reason reason, String text) {
       return new Hold(reason, text, Optional.empty());
     }
 
-    /** A hold while no change is under way. */
+    /** Waits while no membership change is under way. */
     static Hold atRest(Reason reason, String text) {
       return new Hold(reason, text, Optional.of(ReconfigStep.NONE));
     }
@@ -131,7 +131,8 @@ public sealed interface Action {
   record Bootstrap(Addressee node, MemberId member) implements Action {}
 
   /**
-   * Has a pod deliver a backup to the first node, which creates the cluster from it.
+   * Starts a pod that uploads a backup to the first node. That node then creates the cluster from
+   * the backup.
    *
    * @param member the member that was observed to be blank
    */
@@ -206,9 +207,9 @@ public sealed interface Action {
   // ---- What an unsafe mode does in place of the steps above -----------------------------------
 
   /**
-   * Imposes a list of voters on one node.
+   * Tells one node which members vote, bypassing the Raft log.
    *
-   * @param node any node that lacks the list, whether or not it is the leader
+   * @param node any node that does not use these voters yet, whether or not it is the leader
    */
   record UnsafePeers(Addressee node, SortedSet<MemberId> voters, boolean startsChange)
       implements Action {

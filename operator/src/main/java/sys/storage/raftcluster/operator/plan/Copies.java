@@ -9,9 +9,10 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 
 /**
- * Handles a backup that was restored in another namespace. Its nodes know that their disks are
- * copies, and stay inactive because the originals may be running. {@link Recovery} turns them into
- * a separate cluster, in the same way as the survivor of a lost majority.
+ * Handles volumes that were backed up in one namespace and restored in a different one. A node that
+ * starts on such a volume detects that it is a copy. It stays inactive, because the original
+ * cluster may still be running. On request, {@link Recovery} creates an independent cluster from
+ * one copy, as it does after a lost majority.
  */
 public final class Copies {
 
@@ -55,9 +56,9 @@ public final class Copies {
   }
 
   /**
-   * Replaces pods that were restored unchanged from the other namespace's template, even if their
-   * nodes answer. Those nodes belong to no cluster here, and may look for their peers in the other
-   * namespace.
+   * Replaces restored pods that still have the original cluster's pod template. With that template,
+   * a node may look for its peers in the original namespace. Such a pod serves no cluster here, so
+   * it is replaced even if it answers.
    */
   static Optional<Action> renewPods(Observation seen) {
     return seen.pods().values().stream()

@@ -13,7 +13,7 @@ import sys.storage.raftcluster.operator.workload.Names;
  * @param storageBytes minimum size of each claim
  * @param retainStorage never delete a claim
  * @param restores whether the cluster is created from a backup
- * @param orders the requests that were made through annotations
+ * @param requests the requests that were made through annotations
  * @param readReplicas desired members that never vote
  */
 public record Desired(
@@ -26,7 +26,7 @@ public record Desired(
     boolean paused,
     boolean retainStorage,
     boolean restores,
-    Orders orders,
+    AnnotationRequests requests,
     int readReplicas) {
 
   /** The desired state of a cluster without read replicas. */
@@ -40,7 +40,7 @@ public record Desired(
       boolean paused,
       boolean retainStorage,
       boolean restores,
-      Orders orders) {
+      AnnotationRequests requests) {
     this(
         names,
         replicas,
@@ -51,7 +51,7 @@ public record Desired(
         paused,
         retainStorage,
         restores,
-        orders,
+        requests,
         0);
   }
 }

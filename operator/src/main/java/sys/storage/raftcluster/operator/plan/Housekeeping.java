@@ -25,7 +25,7 @@ final class Housekeeping {
     Optional<Action> restart = restartOutdated(situation);
     return restart.filter(action -> !(action instanceof Action.Hold)).isPresent()
         ? restart
-        : ClaimCare.grow(situation.desired(), situation.seen()).or(() -> restart);
+        : ClaimMaintenance.grow(situation.desired(), situation.seen()).or(() -> restart);
   }
 
   /** Scales down only past pods that no active configuration contains. */

@@ -41,7 +41,8 @@ final class MembershipChange {
         switch (shown) {
           case COMMIT_NEW, LEAVE_JOINT, UNSAFE_CONFIGURATION -> true;
           case NONE, ADD_LEARNER, CATCH_UP, LEADER_TRANSFER, ENTER_JOINT, UNSAFE_PEERS ->
-              // With imposed lists, only the operator tells a node who votes.
+              // In unsafe-early-vote mode, nodes learn the voters from the operator and not from
+              // the log, so a node with outdated voters is no reason for this step.
               !unaware.isEmpty() && !situation.goesByLists();
         };
     return due
@@ -52,7 +53,9 @@ final class MembershipChange {
   /** The next step towards the desired members; empty once they are reached. */
   static Optional<Action> next(Situation situation) {
     if (situation.goesByLists()) {
-      return grow(situation).or(() -> wipe(situation)).or(() -> EarlyVote.next(situation));
+      return grow(situation)
+          .or(() -> wipe(situation))
+          .or(() -> UnsafeVoterListChange.next(situation));
     }
     return grow(situation)
         .or(() -> removeSurplusLearner(situation))
@@ -69,17 +72,22 @@ final class MembershipChange {
       return Optional.empty();
     }
     return Optional.of(
-        ChangeConditions.tooEarly(situation).orElseGet(() -> new Action.Scale(replicas, wanted)));
+        ChangePreconditions.tooEarly(situation)
+            .orElseGet(() -> new Action.Scale(replicas, wanted)));
   }
 
   private static Optional<Action> removeSurplusLearner(Situation situation) {
     var surplus = new TreeSet<>(situation.configuration().learners());
     surplus.removeIf(situation::isReadReplica);
-    for (Seat seat : situation.wantedSeats()) {
-      switch (seat) {
-        case Seat.Ready(int _, MemberId member) -> surplus.remove(member);
-        case Seat.CatchingUp(int _, MemberId member, boolean _) -> surplus.remove(member);
-        case Seat.Voting _, Seat.Blank _, Seat.Stale _, Seat.Foreign _, Seat.Absent _ -> {}
+    for (OrdinalState state : situation.desiredOrdinals()) {
+      switch (state) {
+        case OrdinalState.Ready(int _, MemberId member) -> surplus.remove(member);
+        case OrdinalState.CatchingUp(int _, MemberId member, boolean _) -> surplus.remove(member);
+        case OrdinalState.Voting _,
+            OrdinalState.Blank _,
+            OrdinalState.Stale _,
+            OrdinalState.Foreign _,
+            OrdinalState.Absent _ -> {}
       }
     }
     return surplus.stream()
@@ -91,9 +99,9 @@ final class MembershipChange {
    * Wipes a stale disk. The claim is deleted before its pod, or the next pod would reuse the disk.
    */
   private static Optional<Action> wipe(Situation situation) {
-    for (Seat seat : situation.wantedSeats()) {
-      switch (seat) {
-        case Seat.Foreign(int ordinal, MemberId member) -> {
+    for (OrdinalState state : situation.desiredOrdinals()) {
+      switch (state) {
+        case OrdinalState.Foreign(int ordinal, MemberId member) -> {
           return Optional.of(
               Action.Hold.atRest(
                   Reason.FOREIGN_DATA,
@@ -101,10 +109,14 @@ final class MembershipChange {
                           + " new member can join")
                       .formatted(member.name(), situation.desired().names().claim(ordinal))));
         }
-        case Seat.Stale(int ordinal, MemberId member) -> {
+        case OrdinalState.Stale(int ordinal, MemberId member) -> {
           return Optional.of(wipe(situation, ordinal, member));
         }
-        case Seat.Voting _, Seat.Ready _, Seat.CatchingUp _, Seat.Blank _, Seat.Absent _ -> {}
+        case OrdinalState.Voting _,
+            OrdinalState.Ready _,
+            OrdinalState.CatchingUp _,
+            OrdinalState.Blank _,
+            OrdinalState.Absent _ -> {}
       }
     }
     return Optional.empty();
@@ -134,21 +146,23 @@ final class MembershipChange {
 
   private static Optional<Action> addLearner(Situation situation) {
     long catchingUp =
-        situation.wantedSeats().stream().filter(seat -> seat instanceof Seat.CatchingUp).count();
+        situation.desiredOrdinals().stream()
+            .filter(state -> state instanceof OrdinalState.CatchingUp)
+            .count();
     if (catchingUp >= situation.desired().maxParallel()) {
       return Optional.empty();
     }
-    return situation.wantedSeats().stream()
+    return situation.desiredOrdinals().stream()
         .<MemberId>mapMulti(
-            (seat, blank) -> {
-              if (seat instanceof Seat.Blank(int _, MemberId member)) {
+            (state, blank) -> {
+              if (state instanceof OrdinalState.Blank(int _, MemberId member)) {
                 blank.accept(member);
               }
             })
         .findFirst()
         .map(
             member ->
-                ChangeConditions.tooEarly(situation)
+                ChangePreconditions.tooEarly(situation)
                     .orElseGet(
                         () ->
                             new Action.AddLearner(
@@ -157,8 +171,9 @@ final class MembershipChange {
 
   private static Optional<Action> catchUp(Situation situation) {
     var learners = new TreeSet<MemberId>();
-    for (Seat seat : situation.wantedSeats()) {
-      if (seat instanceof Seat.CatchingUp(int _, MemberId member, boolean active) && active) {
+    for (OrdinalState state : situation.desiredOrdinals()) {
+      if (state instanceof OrdinalState.CatchingUp(int _, MemberId member, boolean active)
+          && active) {
         learners.add(member);
       }
     }
@@ -175,11 +190,11 @@ final class MembershipChange {
           .map(text -> Action.Hold.asBefore(Reason.WAITING_FOR_PODS, text));
     }
     return Optional.of(
-        ChangeConditions.refused(situation, next, situation.configuration().learners())
-            .or(() -> ChangeConditions.tooEarly(situation))
+        ChangePreconditions.refused(situation, next, situation.configuration().learners())
+            .or(() -> ChangePreconditions.tooEarly(situation))
             .or(() -> confirmCaughtUp(situation, next))
-            .or(() -> ChangeConditions.transferLeader(situation, next))
-            .or(() -> ChangeConditions.limitDisruption(situation, next))
+            .or(() -> ChangePreconditions.transferLeader(situation, next))
+            .or(() -> ChangePreconditions.limitDisruption(situation, next))
             .orElseGet(() -> towards(situation, next)));
   }
 

@@ -24,19 +24,23 @@ final class NextVoters {
     var next = new TreeSet<MemberId>();
     var joining = new TreeSet<MemberId>();
     boolean allReady = true;
-    for (Seat seat : situation.wantedSeats()) {
+    for (OrdinalState state : situation.desiredOrdinals()) {
       Optional<MemberId> incumbent =
-          Situation.named(voters, situation.desired().names().pod(seat.ordinal()));
-      switch (seat) {
-        case Seat.Voting(int _, MemberId member) -> next.add(member);
-        case Seat.Ready(int _, MemberId member) -> {
+          Situation.named(voters, situation.desired().names().pod(state.ordinal()));
+      switch (state) {
+        case OrdinalState.Voting(int _, MemberId member) -> next.add(member);
+        case OrdinalState.Ready(int _, MemberId member) -> {
           if (incumbent.isPresent()) {
             next.add(member);
           } else {
             joining.add(member);
           }
         }
-        case Seat.CatchingUp _, Seat.Blank _, Seat.Stale _, Seat.Foreign _, Seat.Absent _ -> {
+        case OrdinalState.CatchingUp _,
+            OrdinalState.Blank _,
+            OrdinalState.Stale _,
+            OrdinalState.Foreign _,
+            OrdinalState.Absent _ -> {
           incumbent.ifPresent(next::add);
           allReady &= incumbent.isPresent();
         }
@@ -49,27 +53,28 @@ final class NextVoters {
   }
 
   /**
-   * A message that lists the ordinals that are not ready; empty if all hold a voter or a ready
+   * A message that lists the ordinals that are not ready; empty if each has a voter or a ready
    * learner.
    */
   static Optional<String> missing(Situation situation) {
     String text =
-        situation.wantedSeats().stream()
+        situation.desiredOrdinals().stream()
             .<String>mapMulti(
-                (seat, clause) -> {
-                  String name = situation.desired().names().pod(seat.ordinal());
-                  switch (seat) {
-                    case Seat.Voting _, Seat.Ready _ -> {}
-                    case Seat.CatchingUp(int _, MemberId _, boolean active) ->
+                (state, clause) -> {
+                  String name = situation.desired().names().pod(state.ordinal());
+                  switch (state) {
+                    case OrdinalState.Voting _, OrdinalState.Ready _ -> {}
+                    case OrdinalState.CatchingUp(int _, MemberId _, boolean active) ->
                         clause.accept(
                             name
                                 + (active
                                     ? " is catching up"
                                     : " is a learner that is not responding"));
-                    case Seat.Blank _ -> clause.accept(name + " is not a member yet");
-                    case Seat.Stale _ -> clause.accept(name + " holds stale data");
-                    case Seat.Foreign _ -> clause.accept(name + " holds data of another cluster");
-                    case Seat.Absent(int _, String why) -> clause.accept(name + ": " + why);
+                    case OrdinalState.Blank _ -> clause.accept(name + " is not a member yet");
+                    case OrdinalState.Stale _ -> clause.accept(name + " holds stale data");
+                    case OrdinalState.Foreign _ ->
+                        clause.accept(name + " holds data of another cluster");
+                    case OrdinalState.Absent(int _, String why) -> clause.accept(name + ": " + why);
                   }
                 })
             .collect(joining("; "));

@@ -16,31 +16,32 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  * Chooses the next action. The first rule that applies wins:
  *
  * <ol>
- *   <li>The cluster is paused: hold, once no claim can be garbage-collected with an owner.
- *   <li>Objects of a former resource with this name still exist: hold.
- *   <li>A foreign object has a name that the cluster needs: hold.
+ *   <li>The cluster is paused: wait, but first ensure that no claim can be garbage-collected with
+ *       an owner.
+ *   <li>Objects of a former resource with this name still exist: wait.
+ *   <li>A foreign object has a name that the cluster needs: wait.
  *   <li>A certificate is missing or about to expire, or the members are ready for the next TLS
- *       stage: write the Secret ({@link TlsCare}).
+ *       stage: write the Secret ({@link TlsMaintenance}).
  *   <li>An object is missing or was altered: apply it.
  *   <li>A pod has lost its selector label: restore the label.
  *   <li>A claim does not belong to the resource, waits for a volume of another storage class, or is
- *       too small: {@link ClaimCare}.
+ *       too small: {@link ClaimMaintenance}.
  *   <li>A member has no pod: bring the pod back ({@link MissingPods}).
  *   <li>A pod has not become ready and has an outdated template: replace it.
  *   <li>An outdated pod was restored from another namespace: replace it ({@link Copies}).
- *   <li>The cluster is not bootstrapped: {@link Birth}.
+ *   <li>The cluster is not bootstrapped: {@link ClusterCreation}.
  *   <li>The spec asks for no replicas: stop the pods once the configuration is not joint ({@link
  *       Hibernation}).
- *   <li>There is no leader: hold. The exceptions are {@link EarlyVote} and a requested {@link
- *       Recovery}, which also applies to copied disks.
+ *   <li>There is no leader: wait. The exceptions are {@link UnsafeVoterListChange} and a requested
+ *       {@link Recovery}, which also applies to copied disks.
  *   <li>The configuration is joint: finish the change ({@link MembershipChange#finish}).
  *   <li>A member is to be replaced: delete its disk ({@link Replacement}).
  *   <li>Recovery has created a new cluster: delete the former cluster's disks ({@link Recovery}).
  *   <li>There are too few or too many members: {@link MembershipChange#next}.
  *   <li>There are too few or too many read replicas: {@link ReadReplicas}.
  *   <li>Objects are surplus or outdated: {@link Housekeeping}.
- *   <li>A member's pod is terminating: hold.
- *   <li>The members are not yet ready for TLS, or for plain text: hold.
+ *   <li>A member's pod is terminating: wait.
+ *   <li>The members are not yet ready for TLS, or for plain text: wait.
  * </ol>
  *
  * <p>If the operator is killed at any point, its successor resumes from what it observes.
@@ -52,7 +53,7 @@ public final class Planner {
   /** What to do next. Pure: the same arguments give the same action. */
   public static Action plan(Desired desired, Observation seen, Instant now) {
     if (desired.paused()) {
-      return ClaimCare.free(seen)
+      return ClaimMaintenance.free(seen)
           .orElseGet(
               () ->
                   Action.Hold.asBefore(
@@ -62,20 +63,20 @@ public final class Planner {
     }
     return formerObjects(seen)
         .or(() -> namesTaken(seen))
-        .or(() -> TlsCare.next(seen))
+        .or(() -> TlsMaintenance.next(seen))
         .or(() -> objects(desired, seen))
         .or(() -> unlabelledPods(seen))
-        .or(() -> ClaimCare.next(desired, seen))
+        .or(() -> ClaimMaintenance.next(desired, seen))
         .or(() -> MissingPods.restore(desired, seen))
         .or(() -> replaceHopeless(seen))
         .or(() -> Copies.renewPods(seen))
-        .or(() -> Birth.plan(desired, seen))
+        .or(() -> ClusterCreation.plan(desired, seen))
         .or(() -> Hibernation.plan(desired, seen))
         .orElseGet(
             () ->
                 switch (seen.leader()) {
                   case Seen.Unreachable<NodeStatus>(String why) ->
-                      EarlyVote.goOnWithoutLeader(desired, seen, now)
+                      UnsafeVoterListChange.goOnWithoutLeader(desired, seen, now)
                           .or(() -> Recovery.leaderless(desired, seen))
                           .or(() -> Copies.hold(desired, seen))
                           .orElseGet(() -> Action.Hold.asBefore(Reason.NO_LEADER, why));
@@ -92,7 +93,8 @@ public final class Planner {
   }
 
   /**
-   * Returns the first action that is not a hold, so that a waiting step does not block the others.
+   * Returns the first action that is not an {@link Action.Hold}, so that a waiting step does not
+   * block the others.
    */
   private static Action change(Situation situation) {
     Optional<Action> ordered = Recovery.led(situation).or(() -> Replacement.next(situation));
@@ -115,13 +117,13 @@ public final class Planner {
         tidying
             .or(() -> change)
             .or(() -> endingPod(situation))
-            .or(() -> TlsCare.awaited(situation.seen()))
+            .or(() -> TlsMaintenance.awaited(situation.seen()))
             .orElseGet(Action.Settled::new);
     return ordered.map(hold -> inPlaceOf(rest, hold)).orElse(rest);
   }
 
   /**
-   * Holds while a member's pod terminates: the cluster is not settled until Kubernetes recreates
+   * Waits while a member's pod terminates: the cluster is not settled until Kubernetes recreates
    * it.
    */
   private static Optional<Action> endingPod(Situation situation) {
@@ -149,7 +151,7 @@ public final class Planner {
   }
 
   /**
-   * Holds while a former resource's objects are being deleted, so this cluster cannot inherit them.
+   * Waits while a former resource's objects are being deleted, so this cluster cannot inherit them.
    */
   private static Optional<Action> formerObjects(Observation seen) {
     return seen.workload().former().isEmpty()
@@ -162,7 +164,7 @@ public final class Planner {
   }
 
   /**
-   * Holds if a foreign object has the name of an essential one. The cluster needs its StatefulSet
+   * Waits if a foreign object has the name of an essential one. The cluster needs its StatefulSet
    * to run, the admin Secret for calls to its members, and the peer Service to bootstrap.
    */
   private static Optional<Action> namesTaken(Observation seen) {
@@ -224,8 +226,8 @@ public final class Planner {
     return switch (pod.readiness()) {
       case DOWN -> !answers;
       case STARTING -> !answers && !seen.recorded().born();
-      // Members may answer the operator but not reach each other. Without a leader, the rolling
-      // update would never restart them.
+      // Without a leader, replace the pod even if it answers: its template may keep the members
+      // from reaching each other, and the rolling update runs only while there is a leader.
       case OVERDUE -> !answers || seen.leader().asOptional().isEmpty();
       case LOST, READY, STEADY -> false;
     };

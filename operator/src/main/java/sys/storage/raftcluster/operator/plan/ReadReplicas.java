@@ -10,7 +10,7 @@ import sys.storage.raft.core.configuration.MemberId;
  * learners. Their names distinguish them from future voters, so {@link NextVoters} never considers
  * them.
  *
- * <p>A read replica holds only a copy of the data, on a volume that is deleted with its pod. It is
+ * <p>A read replica stores only a copy of the data, on a volume that is deleted with its pod. It is
  * therefore never repaired. If anything is wrong with its data, its pod is replaced and starts with
  * an empty disk.
  */
@@ -18,7 +18,10 @@ final class ReadReplicas {
 
   private ReadReplicas() {}
 
-  /** The next action for read replicas. Never a hold, because nothing waits for a read replica. */
+  /**
+   * The next action for read replicas. Never an {@link Action.Hold}, because nothing waits for a
+   * read replica.
+   */
   static Optional<Action> next(Situation situation) {
     return situation.goesByLists()
         ? Optional.empty()

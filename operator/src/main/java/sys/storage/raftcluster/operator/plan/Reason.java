@@ -36,9 +36,10 @@ public enum Reason {
   }
 
   /**
-   * The message about foreign objects that have names which the cluster needs.
+   * Returns the message for a name conflict: the cluster needs a name, but a foreign object already
+   * has it.
    *
-   * @param objects their kinds and names
+   * @param objects the kind and name of each foreign object
    */
   public static String nameTaken(Collection<String> objects) {
     return ("%s already exists and does not belong to this cluster, so the operator leaves it alone:"

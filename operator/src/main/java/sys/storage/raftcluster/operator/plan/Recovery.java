@@ -24,7 +24,7 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  * <p>The request is an annotation, which is also the only record of progress. The steps are:
  *
  * <ol>
- *   <li>Bind the request to the survivor's disk and to the claims to delete later.
+ *   <li>Record the survivor's disk and the claims to delete later in the annotation.
  *   <li>Tell the survivor to create the new cluster.
  *   <li>Write the new cluster id into the status.
  *   <li>Once the new cluster has a leader, delete those claims and then the annotation.
@@ -42,62 +42,62 @@ public final class Recovery {
    */
   static Optional<Action> leaderless(Desired desired, Observation seen) {
     return desired
-        .orders()
+        .requests()
         .forceNewCluster()
         .flatMap(
             text ->
-                RecoveryOrder.parse(text)
-                    .map(order -> leaderless(desired, seen, order))
+                RecoveryRequest.parse(text)
+                    .map(request -> leaderless(desired, seen, request))
                     .orElseGet(() -> Optional.of(nonsense(text))));
   }
 
   private static Optional<Action> leaderless(
-      Desired desired, Observation seen, RecoveryOrder order) {
-    if (seen.recorded().clusterId().filter(id -> hasFounded(seen, order, id)).isPresent()) {
+      Desired desired, Observation seen, RecoveryRequest request) {
+    if (seen.recorded().clusterId().filter(id -> hasFounded(seen, request, id)).isPresent()) {
       return Optional.empty();
     }
-    Optional<UUID> founded = newClusterId(order);
+    Optional<UUID> founded = newClusterId(request);
     if (founded.isPresent()) {
       if (seen.recorded().clusterId().equals(founded)) {
         return Optional.empty();
       }
-      if (node(desired, seen, order).filter(it -> it.clusterId().equals(founded)).isPresent()) {
+      if (node(desired, seen, request).filter(it -> it.clusterId().equals(founded)).isPresent()) {
         return Optional.of(new Action.RecordClusterId(founded));
       }
     }
     return Optional.of(
-        objection(desired, seen, order)
-            .or(() -> survivorObjection(desired, seen, order))
-            .orElseGet(() -> proceed(desired, seen, order)));
+        objection(desired, seen, request)
+            .or(() -> survivorObjection(desired, seen, request))
+            .orElseGet(() -> proceed(desired, seen, request)));
   }
 
   /**
-   * Whether an unbound request has already been carried out. A request in a manifest reappears in
-   * its original form each time the manifest is applied.
+   * Whether a request that names no disk yet has already been carried out. A request in a manifest
+   * reappears in its original form each time the manifest is applied.
    */
-  private static boolean hasFounded(Observation seen, RecoveryOrder order, UUID clusterId) {
-    return order.binding().isEmpty()
+  private static boolean hasFounded(Observation seen, RecoveryRequest request, UUID clusterId) {
+    return request.binding().isEmpty()
         && seen.active()
             .map(NodeStatus::member)
-            .filter(member -> member.name().equals(order.member()))
+            .filter(member -> member.name().equals(request.member()))
             .map(member -> member.id().incarnation())
-            .map(incarnation -> RecoveryOrder.newClusterId(order.clusterId(), incarnation))
+            .map(incarnation -> RecoveryRequest.newClusterId(request.clusterId(), incarnation))
             .anyMatch(clusterId::equals);
   }
 
-  private static Action proceed(Desired desired, Observation seen, RecoveryOrder order) {
-    NodeStatus survivor = node(desired, seen, order).orElseThrow();
+  private static Action proceed(Desired desired, Observation seen, RecoveryRequest request) {
+    NodeStatus survivor = node(desired, seen, request).orElseThrow();
     MemberId id = survivor.member().id();
-    if (order.binding().isEmpty()) {
+    if (request.binding().isEmpty()) {
       var binding =
-          new RecoveryOrder.Binding(
+          new RecoveryRequest.Binding(
               id.incarnation(),
               survivor.lastTerm(),
               survivor.lastIndex(),
-              claimsOfOthers(desired, seen, order));
+              claimsOfOthers(desired, seen, request));
       return new Action.Annotate(
           Annotations.FORCE_NEW_CLUSTER,
-          Optional.of(order.boundTo(binding)),
+          Optional.of(request.boundTo(binding)),
           "RecoveryBegins",
           "create a new cluster from %s; the claims of all other members are deleted afterwards"
               .formatted(end(survivor)));
@@ -106,9 +106,9 @@ public final class Recovery {
         new Action.Addressee(
             id.name(),
             seen.podOf(id).flatMap(ObservedPod::address).orElse(""),
-            order.clusterId(),
+            request.clusterId(),
             survivor.configuration().index()),
-        newClusterId(order).orElseThrow(),
+        newClusterId(request).orElseThrow(),
         end(survivor));
   }
 
@@ -118,8 +118,8 @@ public final class Recovery {
   }
 
   private static SortedSet<String> claimsOfOthers(
-      Desired desired, Observation seen, RecoveryOrder order) {
-    int own = desired.names().ordinal(order.member()).orElseThrow();
+      Desired desired, Observation seen, RecoveryRequest request) {
+    int own = desired.names().ordinal(request.member()).orElseThrow();
     return desired.retainStorage()
         ? new TreeSet<>()
         : seen.claims().headMap(seen.workload().replicas().orElse(0)).values().stream()
@@ -131,18 +131,18 @@ public final class Recovery {
   // ---- Reasons to refuse ----------------------------------------------------------------------
 
   private static Optional<Action> objection(
-      Desired desired, Observation seen, RecoveryOrder order) {
+      Desired desired, Observation seen, RecoveryRequest request) {
     if (desired.safetyMode() != SafetyMode.SAFE) {
       return refused("recovery requires safetyMode: safe; remove the annotation");
     }
     Optional<UUID> meant = Copies.clusterId(seen).or(() -> seen.recorded().clusterId());
-    if (!meant.equals(Optional.of(order.clusterId()))) {
+    if (!meant.equals(Optional.of(request.clusterId()))) {
       return refused(
           ("the annotation names Raft cluster %s, but status.clusterId is %s: make sure that you"
                   + " annotated the right cluster")
-              .formatted(order.clusterId(), meant.map(UUID::toString).orElse("none")));
+              .formatted(request.clusterId(), meant.map(UUID::toString).orElse("none")));
     }
-    return majority(seen, order.clusterId())
+    return majority(seen, request.clusterId())
         .flatMap(
             alive ->
                 refused(
@@ -150,31 +150,33 @@ public final class Recovery {
                             + " recovery: remove the annotation, and check what prevents the"
                             + " election")
                         .formatted(alive)))
-        .or(() -> outOfReach(seen, order))
-        .or(() -> otherThatWentOn(seen, order));
+        .or(() -> outOfReach(seen, request))
+        .or(() -> otherThatWentOn(seen, request));
   }
 
   private static Optional<Action> survivorObjection(
-      Desired desired, Observation seen, RecoveryOrder order) {
-    Optional<NodeStatus> answer = node(desired, seen, order);
+      Desired desired, Observation seen, RecoveryRequest request) {
+    Optional<NodeStatus> answer = node(desired, seen, request);
     if (answer.isEmpty()) {
-      return order.binding().isPresent()
+      return request.binding().isPresent()
           ? Optional.of(
               Action.Hold.asBefore(
                   Reason.NO_LEADER,
-                  "waiting for " + order.member() + ", the member chosen for recovery, to answer"))
-          : refused(order.member() + " does not answer: choose a member that does");
+                  "waiting for "
+                      + request.member()
+                      + ", the member chosen for recovery, to answer"))
+          : refused(request.member() + " does not answer: choose a member that does");
     }
     NodeStatus survivor = answer.get();
     MemberId id = survivor.member().id();
     boolean fits =
         (survivor.state().equals(NodeStatus.ACTIVE) || survivor.state().equals(NodeStatus.COPY))
-            && (survivor.clusterId().equals(Optional.of(order.clusterId()))
-                || wentOn(survivor, order.clusterId()))
+            && (survivor.clusterId().equals(Optional.of(request.clusterId()))
+                || wentOn(survivor, request.clusterId()))
             && survivor.configuration().configuration().isVoter(id)
-            && order
+            && request
                 .binding()
-                .map(RecoveryOrder.Binding::incarnation)
+                .map(RecoveryRequest.Binding::incarnation)
                 .filter(bound -> !bound.equals(id.incarnation()))
                 .isEmpty();
     return fits
@@ -182,24 +184,24 @@ public final class Recovery {
         : refused(
             ("%s is not a voter of Raft cluster %s, or its disk was replaced: choose a voter that"
                     + " still has its data")
-                .formatted(order.member(), order.clusterId()));
+                .formatted(request.member(), request.clusterId()));
   }
 
   /**
    * Refuses if another member has already created a new cluster, because there would then be two.
    */
-  private static Optional<Action> otherThatWentOn(Observation seen, RecoveryOrder order) {
+  private static Optional<Action> otherThatWentOn(Observation seen, RecoveryRequest request) {
     return seen.active()
-        .filter(node -> wentOn(node, order.clusterId()))
+        .filter(node -> wentOn(node, request.clusterId()))
         .map(node -> node.member().name())
-        .filter(name -> !name.equals(order.member()))
+        .filter(name -> !name.equals(request.member()))
         .findFirst()
         .flatMap(
             other ->
                 refused(
                     ("%1$s already started a new cluster because of an earlier request: repeat"
                             + " that request (%1$s/%2$s), or delete its pod and claim first")
-                        .formatted(other, order.clusterId())));
+                        .formatted(other, request.clusterId())));
   }
 
   /** Names the members that make up a majority, by the configuration of any node that answers. */
@@ -218,15 +220,16 @@ public final class Recovery {
   }
 
   /**
-   * Refuses if a pod is ready but does not answer. A ready member has a leader, so only the
-   * operator's connection is broken. The pod's membership is not checked, because the survivor's
-   * configuration may be outdated: the survivor may not know that it was removed.
+   * Refuses if another pod is ready but does not answer the operator. A pod is ready only while its
+   * member has a leader, so the cluster still works and needs no recovery. This applies even to
+   * pods that the survivor's configuration does not name, because that configuration may be
+   * outdated.
    */
-  private static Optional<Action> outOfReach(Observation seen, RecoveryOrder order) {
+  private static Optional<Action> outOfReach(Observation seen, RecoveryRequest request) {
     return seen.pods().values().stream()
         .filter(pod -> pod.ready() && !pod.terminating() && seen.node(pod.ordinal()).isEmpty())
         .map(ObservedPod::name)
-        .filter(name -> !name.equals(order.member()))
+        .filter(name -> !name.equals(request.member()))
         .findFirst()
         .flatMap(
             ready ->
@@ -242,18 +245,20 @@ public final class Recovery {
    */
   private static boolean wentOn(NodeStatus node, UUID clusterId) {
     UUID incarnation = node.member().id().incarnation();
-    return node.clusterId().equals(Optional.of(RecoveryOrder.newClusterId(clusterId, incarnation)));
+    return node.clusterId()
+        .equals(Optional.of(RecoveryRequest.newClusterId(clusterId, incarnation)));
   }
 
-  private static Optional<NodeStatus> node(Desired desired, Observation seen, RecoveryOrder order) {
-    var ordinal = desired.names().ordinal(order.member());
+  private static Optional<NodeStatus> node(
+      Desired desired, Observation seen, RecoveryRequest request) {
+    var ordinal = desired.names().ordinal(request.member());
     return ordinal.isPresent() ? seen.node(ordinal.getAsInt()) : Optional.empty();
   }
 
-  private static Optional<UUID> newClusterId(RecoveryOrder order) {
-    return order
+  private static Optional<UUID> newClusterId(RecoveryRequest request) {
+    return request
         .binding()
-        .map(binding -> RecoveryOrder.newClusterId(order.clusterId(), binding.incarnation()));
+        .map(binding -> RecoveryRequest.newClusterId(request.clusterId(), binding.incarnation()));
   }
 
   // ---- When there is a leader again -----------------------------------------------------------
@@ -262,20 +267,20 @@ public final class Recovery {
   static Optional<Action> led(Situation situation) {
     return situation
         .desired()
-        .orders()
+        .requests()
         .forceNewCluster()
         .flatMap(
             text ->
-                RecoveryOrder.parse(text)
-                    .map(order -> led(situation, order))
+                RecoveryRequest.parse(text)
+                    .map(request -> led(situation, request))
                     .orElseGet(() -> Optional.of(nonsense(text))));
   }
 
-  private static Optional<Action> led(Situation situation, RecoveryOrder order) {
-    if (hasFounded(situation.seen(), order, situation.clusterId())) {
+  private static Optional<Action> led(Situation situation, RecoveryRequest request) {
+    if (hasFounded(situation.seen(), request, situation.clusterId())) {
       return Optional.empty();
     }
-    if (!newClusterId(order).equals(Optional.of(situation.clusterId()))) {
+    if (!newClusterId(request).equals(Optional.of(situation.clusterId()))) {
       return refused(
           "%s is the leader, so the cluster needs no recovery: remove the annotation"
               .formatted(situation.leader().member().name()));
@@ -283,7 +288,7 @@ public final class Recovery {
     SortedSet<String> former =
         situation.desired().retainStorage()
             ? new TreeSet<>()
-            : order.binding().orElseThrow().claimUids();
+            : request.binding().orElseThrow().claimUids();
     boolean any = false;
     for (ObservedClaim claim : situation.seen().claims().values()) {
       if (former.contains(claim.uid())) {
@@ -304,7 +309,7 @@ public final class Recovery {
                 "Recovered",
                 ("no members or claims of Raft cluster %s remain; the new cluster %s continues"
                         + " from the data of %s")
-                    .formatted(order.clusterId(), situation.clusterId(), order.member())));
+                    .formatted(request.clusterId(), situation.clusterId(), request.member())));
   }
 
   /**
@@ -313,17 +318,20 @@ public final class Recovery {
   public static Optional<String> loss(Situation situation) {
     return situation
         .desired()
-        .orders()
+        .requests()
         .forceNewCluster()
-        .flatMap(RecoveryOrder::parse)
-        .filter(order -> newClusterId(order).equals(Optional.of(situation.clusterId())))
+        .flatMap(RecoveryRequest::parse)
+        .filter(request -> newClusterId(request).equals(Optional.of(situation.clusterId())))
         .map(
-            order -> {
-              RecoveryOrder.Binding binding = order.binding().orElseThrow();
+            request -> {
+              RecoveryRequest.Binding binding = request.binding().orElseThrow();
               return ("%s continues alone from index %d of term %d: any writes that Raft cluster %s"
                       + " acknowledged but this member did not receive are lost")
                   .formatted(
-                      order.member(), binding.lastIndex(), binding.lastTerm(), order.clusterId());
+                      request.member(),
+                      binding.lastIndex(),
+                      binding.lastTerm(),
+                      request.clusterId());
             });
   }
 

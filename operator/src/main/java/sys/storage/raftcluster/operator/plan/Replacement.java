@@ -18,10 +18,10 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  * Deletes the disk of one member, because a user requested it or because its claim is lost. The
  * empty disk that replaces it is a new member, and {@link MembershipChange} swaps the two.
  *
- * <p>The request is an annotation, which is also the only record of progress. It is first bound to
- * one disk, by incarnation and claim, so that it never affects the next disk with that name. The
- * annotation is removed when no configuration contains the old member. There is only one
- * annotation, so only one replacement runs at a time.
+ * <p>The request is an annotation, which is also the only record of progress. The operator first
+ * adds the disk's incarnation and claim UID to it, so that the request never affects a later disk
+ * of the same name. The annotation is removed when no configuration contains the old member. There
+ * is only one annotation, so only one replacement runs at a time.
  */
 final class Replacement {
 
@@ -34,13 +34,13 @@ final class Replacement {
   private record Note(String annotation, String prefix, Optional<String> end) {
 
     /** Records the disk in the request's own annotation. */
-    static final Note ORDER = new Note(Annotations.REPLACE_MEMBER, "", Optional.empty());
+    static final Note REQUEST = new Note(Annotations.REPLACE_MEMBER, "", Optional.empty());
   }
 
   private Replacement() {}
 
   static Optional<Action> next(Situation situation) {
-    Optional<String> text = situation.desired().orders().replaceMember();
+    Optional<String> text = situation.desired().requests().replaceMember();
     if (situation.desired().safetyMode() != SafetyMode.SAFE) {
       return text.map(
           _ -> refused("replacing a member requires safetyMode: safe; remove the annotation"));
@@ -53,7 +53,7 @@ final class Replacement {
   private static Optional<Action> withdrawn(Situation situation) {
     return situation
         .desired()
-        .orders()
+        .requests()
         .replacement()
         .map(
             _ ->
@@ -65,17 +65,17 @@ final class Replacement {
   }
 
   private static Optional<Action> ordered(Situation situation, String text) {
-    Optional<ReplacementOrder> parsed = ReplacementOrder.parse(text);
+    Optional<ReplacementRequest> parsed = ReplacementRequest.parse(text);
     if (parsed.isEmpty()) {
       return Optional.of(
           refused(
               "'%s' is not a member name such as %s: correct or remove the annotation"
                   .formatted(text, situation.desired().names().pod(0))));
     }
-    ReplacementOrder order = parsed.get();
-    return situation.desired().orders().declared()
-        ? declared(situation, text, order)
-        : carryOut(situation, order, Note.ORDER);
+    ReplacementRequest request = parsed.get();
+    return situation.desired().requests().declared()
+        ? declared(situation, text, request)
+        : carryOut(situation, request, Note.REQUEST);
   }
 
   /**
@@ -83,31 +83,32 @@ final class Replacement {
    * it.
    */
   private static Optional<Action> declared(
-      Situation situation, String text, ReplacementOrder order) {
-    String note = situation.desired().orders().replacement().orElse("");
+      Situation situation, String text, ReplacementRequest request) {
+    String note = situation.desired().requests().replacement().orElse("");
     if (note.equals(text)) {
       return Optional.empty(); // The request was already carried out.
     }
     if (note.startsWith(text + " ")) {
-      return ReplacementOrder.parse(note.substring(text.length()))
+      return ReplacementRequest.parse(note.substring(text.length()))
           .flatMap(lost -> carryOut(situation, lost, beside(text)));
     }
-    ReplacementOrder bound =
-        ReplacementOrder.parse(note)
-            .filter(noted -> noted.member().equals(order.member()) && noted.disk().isPresent())
-            .orElse(order);
+    ReplacementRequest bound =
+        ReplacementRequest.parse(note)
+            .filter(noted -> noted.member().equals(request.member()) && noted.disk().isPresent())
+            .orElse(request);
     return carryOut(situation, bound, new Note(Annotations.REPLACEMENT, "", Optional.of(text)));
   }
 
   /** The record for a disk that is lost while a completed request is still in the manifest. */
-  private static Note beside(String order) {
-    return new Note(Annotations.REPLACEMENT, order + " ", Optional.of(order));
+  private static Note beside(String request) {
+    return new Note(Annotations.REPLACEMENT, request + " ", Optional.of(request));
   }
 
-  private static Optional<Action> carryOut(Situation situation, ReplacementOrder order, Note note) {
-    return order.disk().isPresent()
-        ? carryOut(situation, order.member(), order.disk().get(), note)
-        : Optional.of(bind(situation, order.member(), note));
+  private static Optional<Action> carryOut(
+      Situation situation, ReplacementRequest request, Note note) {
+    return request.disk().isPresent()
+        ? carryOut(situation, request.member(), request.disk().get(), note)
+        : Optional.of(bind(situation, request.member(), note));
   }
 
   private static Action bind(Situation situation, String name, Note note) {
@@ -128,7 +129,7 @@ final class Replacement {
             .map(ObservedClaim::uid);
     return new Action.Annotate(
         note.annotation(),
-        Optional.of(note.prefix() + ReplacementOrder.text(member, claim)),
+        Optional.of(note.prefix() + ReplacementRequest.text(member, claim)),
         "ReplacementBegins",
         "replace the disk of %s (incarnation %s) with an empty one"
             .formatted(member.name(), member.incarnation()));
@@ -147,7 +148,7 @@ final class Replacement {
   }
 
   private static Optional<Action> carryOut(
-      Situation situation, String name, ReplacementOrder.Disk disk, Note note) {
+      Situation situation, String name, ReplacementRequest.Disk disk, Note note) {
     var member = new MemberId(name, disk.incarnation());
     if (!situation.configuration().contains(member)) {
       return Optional.of(
@@ -191,8 +192,8 @@ final class Replacement {
   }
 
   /**
-   * The hold or action that must precede deleting the disk. A learner is never needed for a
-   * majority.
+   * The action that must precede deleting the disk, which may be to wait. A learner is never needed
+   * for a majority.
    */
   private static Optional<Action> objection(Situation situation, MemberId member) {
     Optional<Action> retained = retained(situation, member);
@@ -201,7 +202,7 @@ final class Replacement {
     }
     return anotherIsReplaced(situation, member)
         .or(() -> neededForMajority(situation, member))
-        .or(() -> ChangeConditions.tooEarly(situation))
+        .or(() -> ChangePreconditions.tooEarly(situation))
         .or(() -> handOver(situation, member));
   }
 
@@ -301,9 +302,9 @@ final class Replacement {
                 bind(
                     situation,
                     voter,
-                    situation.desired().orders().declared()
-                        ? beside(situation.desired().orders().replaceMember().orElseThrow())
-                        : Note.ORDER));
+                    situation.desired().requests().declared()
+                        ? beside(situation.desired().requests().replaceMember().orElseThrow())
+                        : Note.REQUEST));
   }
 
   /** Voters whose claim was deleted while their pod still uses it, or whose volume is gone. */

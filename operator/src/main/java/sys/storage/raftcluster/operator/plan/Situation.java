@@ -33,7 +33,7 @@ public final class Situation {
   private final Instant now;
   private final Configuration configuration;
   private final UUID clusterId;
-  private final List<Seat> seats;
+  private final List<OrdinalState> ordinalStates;
 
   /**
    * @throws IllegalArgumentException when the leader does not name its cluster
@@ -50,7 +50,7 @@ public final class Situation {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException("leader " + leader.member() + " has no cluster"));
-    this.seats = seats();
+    this.ordinalStates = ordinalStates();
   }
 
   public Desired desired() {
@@ -78,8 +78,8 @@ public final class Situation {
   }
 
   /** The state of each desired ordinal, in order. */
-  public List<Seat> wantedSeats() {
-    return seats;
+  public List<OrdinalState> desiredOrdinals() {
+    return ordinalStates;
   }
 
   /** The leader as the addressee of a call. */
@@ -120,8 +120,9 @@ public final class Situation {
   }
 
   /**
-   * Whether voters are imposed as lists outside the log. The initial growth from one voter still
-   * uses the log, so that a demonstration starts from a healthy cluster.
+   * Whether the operator sends the voters directly to each node, bypassing the log (mode
+   * unsafe-early-vote). The initial growth from one voter still uses the log, so that a
+   * demonstration starts from a healthy cluster.
    */
   boolean goesByLists() {
     return desired.safetyMode() == SafetyMode.UNSAFE_EARLY_VOTE && !beingBorn();
@@ -133,8 +134,10 @@ public final class Situation {
   }
 
   private boolean anyLearner() {
-    return seats.stream()
-        .anyMatch(seat -> seat instanceof Seat.Ready || seat instanceof Seat.CatchingUp);
+    return ordinalStates.stream()
+        .anyMatch(
+            state ->
+                state instanceof OrdinalState.Ready || state instanceof OrdinalState.CatchingUp);
   }
 
   /** Whether the next step begins a change, which the rate limit counts. */
@@ -200,15 +203,15 @@ public final class Situation {
     return result;
   }
 
-  private List<Seat> seats() {
-    var found = new ArrayList<Seat>();
+  private List<OrdinalState> ordinalStates() {
+    var found = new ArrayList<OrdinalState>();
     for (int ordinal = 0; ordinal < desired.replicas(); ordinal++) {
-      found.add(seat(ordinal));
+      found.add(ordinalState(ordinal));
     }
     return List.copyOf(found);
   }
 
-  private Seat seat(int ordinal) {
+  private OrdinalState ordinalState(int ordinal) {
     String name = desired.names().pod(ordinal);
     Optional<NodeStatus> answer = seen.node(ordinal);
     if (answer.isEmpty()) {
@@ -217,28 +220,30 @@ public final class Situation {
     NodeStatus node = answer.get();
     MemberId id = node.member().id();
     if (configuration.voters().contains(id)) {
-      return new Seat.Voting(ordinal, id);
+      return new OrdinalState.Voting(ordinal, id);
     }
     if (configuration.learners().contains(id)) {
       // The member may have been removed and added again before it heard of either change. It then
       // retired permanently on learning of the removal, so its disk is stale.
       return node.state().equals(NodeStatus.REMOVED)
-          ? new Seat.Stale(ordinal, id)
+          ? new OrdinalState.Stale(ordinal, id)
           : learner(ordinal, id);
     }
     if (node.state().equals(NodeStatus.BLANK)) {
-      return goesByLists() ? new Seat.Ready(ordinal, id) : new Seat.Blank(ordinal, id);
+      return goesByLists()
+          ? new OrdinalState.Ready(ordinal, id)
+          : new OrdinalState.Blank(ordinal, id);
     }
     if (goesByLists() && isActiveHere(node)) {
-      return new Seat.Voting(ordinal, id); // in a list that the leader does not have yet
+      return new OrdinalState.Voting(ordinal, id); // the leader does not know this voter yet
     }
     return node.clusterId().equals(leader.clusterId())
-        ? new Seat.Stale(ordinal, id)
-        : new Seat.Foreign(ordinal, id);
+        ? new OrdinalState.Stale(ordinal, id)
+        : new OrdinalState.Foreign(ordinal, id);
   }
 
   /** Assumes that a node that does not answer is the configuration's member of that name. */
-  private Seat silent(int ordinal, String name) {
+  private OrdinalState silent(int ordinal, String name) {
     // Prefer the learner, because it has the newer disk and may be replacing the voter.
     Optional<MemberId> learner = named(configuration.learners(), name);
     if (learner.isPresent()) {
@@ -246,21 +251,21 @@ public final class Situation {
     }
     Optional<MemberId> voter = named(configuration.voters(), name);
     if (voter.isPresent()) {
-      return new Seat.Voting(ordinal, voter.get());
+      return new OrdinalState.Voting(ordinal, voter.get());
     }
     Optional<MemberId> listed = goesByLists() ? listed(name) : Optional.empty();
     if (listed.isPresent()) {
-      return new Seat.Voting(ordinal, listed.get());
+      return new OrdinalState.Voting(ordinal, listed.get());
     }
     Seen<NodeStatus> answer = seen.nodes().get(ordinal);
-    return new Seat.Absent(
+    return new OrdinalState.Absent(
         ordinal,
         answer instanceof Seen.Unreachable<NodeStatus>(String why)
             ? why
             : "its pod does not exist");
   }
 
-  /** The member of this name in the imposed list of any active node. */
+  /** The member of this name that any active node counts as a voter. */
   private Optional<MemberId> listed(String name) {
     return seen.answering()
         .filter(this::isActiveHere)
@@ -273,11 +278,11 @@ public final class Situation {
     return node.state().equals(NodeStatus.ACTIVE) && node.clusterId().equals(leader.clusterId());
   }
 
-  private Seat learner(int ordinal, MemberId id) {
+  private OrdinalState learner(int ordinal, MemberId id) {
     Optional<Peer> peer = peer(id);
     return peer.map(Peer::caughtUp).orElse(false)
-        ? new Seat.Ready(ordinal, id)
-        : new Seat.CatchingUp(ordinal, id, peer.map(Peer::active).orElse(false));
+        ? new OrdinalState.Ready(ordinal, id)
+        : new OrdinalState.CatchingUp(ordinal, id, peer.map(Peer::active).orElse(false));
   }
 
   /** Whether the member's name is that of a read replica. */

@@ -43,12 +43,12 @@ final class PlannerMutants {
             "a disk is known by its position",
             "A wiped one is another member, and has forgotten what that one promised.",
             killedBy("NewVotersAreReady"),
-            in("plan.Situation", new CallReplaced("seat", "contains#1", "containsName"))),
+            in("plan.Situation", new CallReplaced("ordinalState", "contains#1", "containsName"))),
         mutant(
-            "an empty disk is reason for a birth",
+            "an empty disk is reason to create a cluster",
             "Pravega's operator bootstrapped a second ensemble.",
             killedBy("OneBirth", "MembersKeepTheirPods"),
-            in("plan.Birth", new CallGives("plan", "born", false))),
+            in("plan.ClusterCreation", new CallGives("plan", "born", false))),
         mutant(
             "a claim is deleted by its name",
             "By now another disk may have the name (pravega #312).",
@@ -96,7 +96,7 @@ final class PlannerMutants {
             "the budget is not lowered before a joint configuration",
             "The smaller half loses its majority to a drain.",
             killedBy("BudgetIsRight", "EvictionsKeepMajorities"),
-            in("plan.ChangeConditions", new Returns("limitDisruption", Optional.empty()))),
+            in("plan.ChangePreconditions", new Returns("limitDisruption", Optional.empty()))),
         mutant(
             "the budget forgets the voter that is being replaced",
             "Its successor's pod is ready, so that Kubernetes sees nothing missing.",
@@ -111,12 +111,12 @@ final class PlannerMutants {
             "a leader that leaves does not hand over",
             "The same, in a membership change (tidb-operator #3341).",
             killedBy("LeavingLeadersHandOver"),
-            in("plan.ChangeConditions", new Returns("transferLeader", Optional.empty()))),
+            in("plan.ChangePreconditions", new Returns("transferLeader", Optional.empty()))),
         mutant(
             "a scale-in does not ask for a majority",
             "The rest could not commit that it is the rest.",
             killedBy("ScaleInKeepsMajority"),
-            in("plan.ChangeConditions", new Returns("refused", Optional.empty()))),
+            in("plan.ChangePreconditions", new Returns("refused", Optional.empty()))),
         mutant(
             "a living cluster is forced",
             "What the majority has acknowledged since is lost.",
@@ -130,7 +130,7 @@ final class PlannerMutants {
             in("plan.Housekeeping", new Returns("anotherIsOnItsWay", false))),
         mutant(
             "a disk is given up whatever the others hold",
-            "An order does not skip the arithmetic.",
+            "A request does not skip the arithmetic.",
             killedBy("RestartsKeepMajorities", "MembersKeepTheirClaims", "DataStaysOnMajorities"),
             in("plan.Replacement", new Returns("neededForMajority", Optional.empty()))),
         mutant(

@@ -14,10 +14,10 @@ import sys.storage.raftcluster.operator.observe.PodProblem;
 /** A backup of another namespace was restored under a resource that has no status yet. */
 class CopiesTest {
 
-  private static final String ORDER = "demo-1/" + CLUSTER;
+  private static final String REQUEST = "demo-1/" + CLUSTER;
   private static final String BOUND =
-      ORDER + "/" + new UUID(0, 1) + "/3.120/claim-uid-0,claim-uid-2";
-  private static final UUID NEW = RecoveryOrder.newClusterId(CLUSTER, member(1).incarnation());
+      REQUEST + "/" + new UUID(0, 1) + "/3.120/claim-uid-0,claim-uid-2";
+  private static final UUID NEW = RecoveryRequest.newClusterId(CLUSTER, member(1).incarnation());
 
   private static Scene restored() {
     return withCopies().leaderless();
@@ -44,7 +44,7 @@ class CopiesTest {
                     // That of the copy that holds most.
                     .endsWith(
                         "kubectl annotate -n staging raftcluster demo storage.sys/force-new-cluster="
-                            + ORDER));
+                            + REQUEST));
   }
 
   @Test
@@ -66,7 +66,7 @@ class CopiesTest {
 
   @Test
   void theOrderIsBoundAndCarriedOutAsAfterALostMajority() {
-    assertThat(restored().forces(ORDER).plan())
+    assertThat(restored().forces(REQUEST).plan())
         .isInstanceOfSatisfying(
             Action.Annotate.class,
             annotate -> {

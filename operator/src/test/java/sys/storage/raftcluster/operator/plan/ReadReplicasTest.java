@@ -75,7 +75,7 @@ class ReadReplicasTest {
             asked.paused(),
             asked.retainStorage(),
             asked.restores(),
-            asked.orders(),
+            asked.requests(),
             wanted),
         new Observation(
             seen.recorded(),

@@ -16,10 +16,10 @@ import sys.storage.raftcluster.api.SafetyMode;
 /** One member goes on alone, on a person's explicit word, when a majority is really gone. */
 class RecoveryTest {
 
-  private static final String ORDER = "demo-1/" + CLUSTER;
+  private static final String REQUEST = "demo-1/" + CLUSTER;
   private static final String BOUND =
-      ORDER + "/" + new UUID(0, 1) + "/3.100/claim-uid-0,claim-uid-2";
-  private static final UUID NEW = RecoveryOrder.newClusterId(CLUSTER, member(1).incarnation());
+      REQUEST + "/" + new UUID(0, 1) + "/3.100/claim-uid-0,claim-uid-2";
+  private static final UUID NEW = RecoveryRequest.newClusterId(CLUSTER, member(1).incarnation());
 
   /** demo-1 alone is left of three. */
   private static Scene oneIsLeft() {
@@ -46,13 +46,13 @@ class RecoveryTest {
   }
 
   @Test
-  void nothingHappensWithoutAnOrder() {
+  void nothingHappensWithoutARequest() {
     holds(oneIsLeft(), Reason.NO_LEADER);
   }
 
   @Test
   void theOrderIsFirstBoundToTheDiskAndToTheClaimsThatAreGivenUpLater() {
-    annotates(oneIsLeft().forces(ORDER), Optional.of(BOUND));
+    annotates(oneIsLeft().forces(REQUEST), Optional.of(BOUND));
   }
 
   @Test
@@ -94,14 +94,14 @@ class RecoveryTest {
 
   @Test
   void anOrderThatAFileBringsBackWasCarriedOut() {
-    assertThat(new Scene().inCluster(NEW).recordedAs(NEW).forces(ORDER).plan())
+    assertThat(new Scene().inCluster(NEW).recordedAs(NEW).forces(REQUEST).plan())
         .isInstanceOf(Action.Settled.class);
-    holds(oneIsLeft().recordedAs(NEW).wentOnAlone(1, NEW).forces(ORDER), Reason.NO_LEADER);
+    holds(oneIsLeft().recordedAs(NEW).wentOnAlone(1, NEW).forces(REQUEST), Reason.NO_LEADER);
   }
 
   @Test
   void aClaimThatCameLaterIsNotTouched() {
-    String former = ORDER + "/" + new UUID(0, 1) + "/3.100/claim-uid-former";
+    String former = REQUEST + "/" + new UUID(0, 1) + "/3.100/claim-uid-former";
     annotates(recovered().forces(former), Optional.empty());
   }
 
@@ -116,13 +116,13 @@ class RecoveryTest {
         "demo-0/00000000-0000-002a-0000-000000000000",
         "demo-1/00000000-0000-002a-0000-000000000000/all"
       })
-  void nonsenseAndOtherClustersAndMembersThatAreGoneAreRefused(String order) {
-    holds(oneIsLeft().forces(order), Reason.RECOVERY_REFUSED);
+  void nonsenseAndOtherClustersAndMembersThatAreGoneAreRefused(String request) {
+    holds(oneIsLeft().forces(request), Reason.RECOVERY_REFUSED);
   }
 
   @Test
   void itIsRefusedWhileThereIsALeader() {
-    holds(new Scene().forces(ORDER), Reason.RECOVERY_REFUSED);
+    holds(new Scene().forces(REQUEST), Reason.RECOVERY_REFUSED);
     holds(new Scene().forces(BOUND), Reason.RECOVERY_REFUSED);
   }
 
@@ -149,18 +149,18 @@ class RecoveryTest {
 
   @Test
   void anotherDiskOfThatNameIsRefused() {
-    String other = ORDER + "/" + new UUID(9, 9) + "/3.100/-";
+    String other = REQUEST + "/" + new UUID(9, 9) + "/3.100/-";
     holds(oneIsLeft().forces(other), Reason.RECOVERY_REFUSED);
   }
 
   @Test
   void anOrderThatWasTakenBackTooLateIsGivenAgain() {
-    annotates(oneIsLeft().wentOnAlone(1, NEW).forces(ORDER), Optional.of(BOUND));
+    annotates(oneIsLeft().wentOnAlone(1, NEW).forces(REQUEST), Optional.of(BOUND));
   }
 
   @Test
   void whoWentOnAloneDoesNotCountForTheFormerCluster() {
-    annotates(oneIsGone().wentOnAlone(1, NEW).forces(ORDER), Optional.of(BOUND));
+    annotates(oneIsGone().wentOnAlone(1, NEW).forces(REQUEST), Optional.of(BOUND));
   }
 
   @Test
@@ -171,20 +171,20 @@ class RecoveryTest {
   @Test
   void retainedClaimsAreLeftToPeople() {
     annotates(
-        oneIsLeft().retainsStorage().forces(ORDER),
-        Optional.of(ORDER + "/" + new UUID(0, 1) + "/3.100/-"));
+        oneIsLeft().retainsStorage().forces(REQUEST),
+        Optional.of(REQUEST + "/" + new UUID(0, 1) + "/3.100/-"));
     annotates(recovered().retainsStorage().forces(BOUND), Optional.empty());
   }
 
   @Test
   void anUnsafeModeIsNotRecovered() {
-    holds(oneIsLeft().mode(SafetyMode.UNSAFE_NO_JOINT).forces(ORDER), Reason.RECOVERY_REFUSED);
+    holds(oneIsLeft().mode(SafetyMode.UNSAFE_NO_JOINT).forces(REQUEST), Reason.RECOVERY_REFUSED);
   }
 
   @Test
   void twoMembersNeverFoundTheSameCluster() {
     assertThat(NEW)
-        .isNotEqualTo(RecoveryOrder.newClusterId(CLUSTER, member(2).incarnation()))
-        .isNotEqualTo(RecoveryOrder.newClusterId(new UUID(43, 0), member(1).incarnation()));
+        .isNotEqualTo(RecoveryRequest.newClusterId(CLUSTER, member(2).incarnation()))
+        .isNotEqualTo(RecoveryRequest.newClusterId(new UUID(43, 0), member(1).incarnation()));
   }
 }

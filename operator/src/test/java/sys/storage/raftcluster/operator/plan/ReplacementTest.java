@@ -204,8 +204,8 @@ class ReplacementTest {
         "demo-2/00000000-0000-0000-0000-000000000002",
         "demo-1 demo-2"
       })
-  void nonsenseIsSaidAndChangesNothing(String order) {
-    holds(new Scene().replaces(order), Reason.REPLACEMENT_REFUSED);
+  void nonsenseIsSaidAndChangesNothing(String request) {
+    holds(new Scene().replaces(request), Reason.REPLACEMENT_REFUSED);
   }
 
   @Test
@@ -231,13 +231,13 @@ class ReplacementTest {
   void aRetainedClaimOfALearnerIsLeftToPeople() {
     var scene =
         new Scene().running(3).wanted(4).statefulSetOf(4).learner(member(3)).lags(member(3));
-    String order = "demo-3/%s/claim-uid-3".formatted(member(3).incarnation());
-    assertThat(scene.retainsStorage().replaces(order).plan())
+    String request = "demo-3/%s/claim-uid-3".formatted(member(3).incarnation());
+    assertThat(scene.retainsStorage().replaces(request).plan())
         .isNotInstanceOf(Action.DeleteClaim.class);
   }
 
   @Test
-  void aClaimThatIsDeletedUnderItsPodOrLostIsReplacedWithoutAnOrder() {
+  void aClaimThatIsDeletedUnderItsPodOrLostIsReplacedWithoutARequest() {
     assertThat(written(new Scene().claimDeletedUnderPod(2))).contains(DISK_2);
     assertThat(written(new Scene().claimLost(2).silentNode(2))).contains(DISK_2);
   }

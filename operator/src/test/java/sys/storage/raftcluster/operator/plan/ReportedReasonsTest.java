@@ -36,9 +36,9 @@ class ReportedReasonsTest {
 
   @Test
   void aRefusedReplacementNamesWhyTheOtherMemberIsDown() {
-    var order = "demo-2/" + member(2).incarnation() + "/claim-uid-2";
+    var request = "demo-2/" + member(2).incarnation() + "/claim-uid-2";
     assertThat(
-            message("Degraded", new Scene().replaces(order).broken(1, false).notHeard(member(1))))
+            message("Degraded", new Scene().replaces(request).broken(1, false).notHeard(member(1))))
         .startsWith("the disk of demo-2 is needed while demo-1 is unhealthy")
         .endsWith("; no such image");
   }

@@ -16,7 +16,7 @@ abstract class Wishes {
   private boolean paused;
   private boolean retain;
   private boolean restores;
-  private Orders orders = Orders.NONE;
+  private AnnotationRequests requests = AnnotationRequests.NONE;
 
   abstract Scene itself();
 
@@ -25,13 +25,17 @@ abstract class Wishes {
     return itself();
   }
 
-  Scene replaces(String order) {
-    orders = new Orders(Optional.of(order), Optional.empty(), false, orders.forceNewCluster());
+  Scene replaces(String request) {
+    requests =
+        new AnnotationRequests(
+            Optional.of(request), Optional.empty(), false, requests.forceNewCluster());
     return itself();
   }
 
-  Scene forces(String order) {
-    orders = new Orders(orders.replaceMember(), Optional.empty(), false, Optional.of(order));
+  Scene forces(String request) {
+    requests =
+        new AnnotationRequests(
+            requests.replaceMember(), Optional.empty(), false, Optional.of(request));
     return itself();
   }
 
@@ -60,14 +64,14 @@ abstract class Wishes {
     return itself();
   }
 
-  /** A file orders a replacement, and the operator has noted so much. */
-  Scene declares(String order, String note) {
-    orders =
-        new Orders(
-            Optional.of(order),
+  /** A manifest requests a replacement, and the operator has recorded this progress. */
+  Scene declares(String request, String note) {
+    requests =
+        new AnnotationRequests(
+            Optional.of(request),
             Optional.of(note).filter(text -> !text.isEmpty()),
             true,
-            orders.forceNewCluster());
+            requests.forceNewCluster());
     return itself();
   }
 
@@ -82,6 +86,6 @@ abstract class Wishes {
         paused,
         retain,
         restores,
-        orders);
+        requests);
   }
 }

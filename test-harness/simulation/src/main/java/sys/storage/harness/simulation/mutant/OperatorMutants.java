@@ -37,7 +37,8 @@ final class OperatorMutants {
             "Their data go with their pods, and what they acknowledged with them.",
             killedBy("ReadReplicasNeverVote"),
             operator(
-                "plan.NextVoters", new CallReplaced("of", "wantedSeats", "seatsOfReadReplicas")),
+                "plan.NextVoters",
+                new CallReplaced("of", "desiredOrdinals", "ordinalsWithReadReplicas")),
             server("admin.Membership", new CallSkipped("enterJoint", "refuseReadReplicas"))),
         mutant(
             "the operator restarts two voters at once",
@@ -63,6 +64,6 @@ final class OperatorMutants {
             "the operator forgets that the cluster was born",
             "An empty disk is no reason for a second cluster of the same name (Pravega's operator did).",
             killedBy("ElectionSafety", "StateMachineSafety", "LogMatching", "OperatorKeepsMembers"),
-            operator("plan.Birth", new CallGives("plan", "born", false))));
+            operator("plan.ClusterCreation", new CallGives("plan", "born", false))));
   }
 }

@@ -34,7 +34,7 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
 import sys.storage.raftcluster.operator.observe.Observation;
-import sys.storage.raftcluster.operator.plan.Seat;
+import sys.storage.raftcluster.operator.plan.OrdinalState;
 import sys.storage.raftcluster.operator.plan.Situation;
 
 /** What mutants call instead of the product's code: {@link Edit.CallReplaced} names them. */
@@ -215,12 +215,12 @@ public final class Replacements {
   // What the operator sees.
 
   /** Each learner for good is taken for one that is ready to vote. */
-  public static List<Seat> seatsOfReadReplicas(Situation situation) {
+  public static List<OrdinalState> ordinalsWithReadReplicas(Situation situation) {
     return Stream.concat(
-            situation.wantedSeats().stream(),
+            situation.desiredOrdinals().stream(),
             situation.configuration().learners().stream()
                 .filter(situation::isReadReplica)
-                .map(replica -> new Seat.Ready(Integer.MAX_VALUE, replica)))
+                .map(replica -> new OrdinalState.Ready(Integer.MAX_VALUE, replica)))
         .toList();
   }
 }

@@ -13,12 +13,12 @@ import java.util.Optional;
  *     would reappear if the operator removed it
  * @param forceNewCluster see {@link sys.storage.raftcluster.api.Annotations#FORCE_NEW_CLUSTER}
  */
-public record Orders(
+public record AnnotationRequests(
     Optional<String> replaceMember,
     Optional<String> replacement,
     boolean declared,
     Optional<String> forceNewCluster) {
 
-  public static final Orders NONE =
-      new Orders(Optional.empty(), Optional.empty(), false, Optional.empty());
+  public static final AnnotationRequests NONE =
+      new AnnotationRequests(Optional.empty(), Optional.empty(), false, Optional.empty());
 }

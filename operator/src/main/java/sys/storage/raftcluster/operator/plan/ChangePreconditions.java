@@ -9,12 +9,12 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * The preconditions for changing the voters. Each method returns the hold or the action that must
- * come first, or empty if the change may begin.
+ * The preconditions for changing the voters. Each method returns an {@link Action.Hold} or the
+ * action that must come first, or empty if the change may begin.
  */
-final class ChangeConditions {
+final class ChangePreconditions {
 
-  private ChangeConditions() {}
+  private ChangePreconditions() {}
 
   /**
    * Refuses a change after which the healthy voters would not be a majority.

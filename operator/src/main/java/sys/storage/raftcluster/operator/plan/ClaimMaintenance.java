@@ -14,9 +14,9 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
  * StatefulSet of three members to thirty pods, the 27 surplus disks must not grow. A claim that is
  * about to be deleted needs no owner either.
  */
-final class ClaimCare {
+final class ClaimMaintenance {
 
-  private ClaimCare() {}
+  private ClaimMaintenance() {}
 
   /**
    * The next correction. If the API server has refused to expand a claim, {@link Housekeeping}
@@ -45,8 +45,8 @@ final class ClaimCare {
   }
 
   /**
-   * Recreates an unbound claim of the wrong storage class, and deletes its pod if that holds the
-   * claim.
+   * Recreates a claim that has the wrong storage class and no volume yet. Also deletes the pod if
+   * it blocks the deletion of the claim.
    */
   private static Optional<Action> makeAnew(Observation seen) {
     return seen.claims().values().stream()

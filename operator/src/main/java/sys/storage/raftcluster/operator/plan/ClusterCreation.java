@@ -13,9 +13,9 @@ import sys.storage.raftcluster.operator.observe.Seen;
  * cluster. An empty disk alone never triggers a bootstrap. (Pravega's ZooKeeper operator
  * bootstrapped a second ensemble when it found an empty disk.)
  */
-final class Birth {
+final class ClusterCreation {
 
-  private Birth() {}
+  private ClusterCreation() {}
 
   /** The next step of the bootstrap; empty once the cluster exists. */
   static Optional<Action> plan(Desired desired, Observation seen) {
@@ -31,7 +31,7 @@ final class Birth {
           Action.Hold.atRest(
               Reason.HIBERNATED, "spec.replicas is 0: raise it to bootstrap the cluster"));
     }
-    // Inherited claims may hold an existing cluster, so wait for their nodes to report first.
+    // Inherited claims may contain an existing cluster, so wait for their nodes to report first.
     return formerData(desired, seen)
         .or(
             () ->
@@ -45,7 +45,8 @@ final class Birth {
   }
 
   /**
-   * Waits for the node of each claim that predates the resource, as it may hold a former cluster.
+   * Waits for the node of each claim that predates the resource, as it may contain a former
+   * cluster.
    */
   private static Optional<Action> formerData(Desired desired, Observation seen) {
     return seen.claims().headMap(desired.replicas()).values().stream()

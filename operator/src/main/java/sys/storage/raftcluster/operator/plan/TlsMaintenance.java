@@ -13,9 +13,9 @@ import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 
 /** Maintains the certificates, and moves a running cluster to or from TLS: see {@link TlsStage}. */
-final class TlsCare {
+final class TlsMaintenance {
 
-  private TlsCare() {}
+  private TlsMaintenance() {}
 
   /**
    * The next change to the TLS Secrets. It precedes the StatefulSet, whose pods mount the Secret.
@@ -38,7 +38,7 @@ final class TlsCare {
   }
 
   /**
-   * Holds a new cluster that lacks its certificate, so that it does not start in plain text. A
+   * Delays a new cluster until it has its certificate, so that it does not start in plain text. A
    * running cluster continues unchanged.
    */
   private static Optional<Action> withoutCertificate(Observation seen, ObservedTls tls) {
@@ -50,7 +50,7 @@ final class TlsCare {
   }
 
   /**
-   * Holds while members, or the files mounted in their pods, are not ready for the next TLS stage.
+   * Waits while members, or the files mounted in their pods, are not ready for the next TLS stage.
    */
   static Optional<Action> awaited(Observation seen) {
     ObservedTls tls = seen.workload().tls();
@@ -79,7 +79,7 @@ final class TlsCare {
   }
 
   private static TlsStage.Speech speech(ObservedPod pod, Optional<NodeStatus> node) {
-    return node.map(TlsCare::speech)
+    return node.map(TlsMaintenance::speech)
         .orElse(pod.ready() && !pod.terminating() ? TlsStage.Speech.UNKNOWN : TlsStage.Speech.NONE);
   }
 

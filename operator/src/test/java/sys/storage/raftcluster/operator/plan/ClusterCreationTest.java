@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** A cluster is born once, with one voter, and only when nobody remembers it. */
-class BirthTest {
+class ClusterCreationTest {
 
   private static final UUID FORMER = new UUID(43, 0);
 
@@ -96,7 +96,7 @@ class BirthTest {
   }
 
   @Test
-  void aNodeThatRemembersAClusterPreventsABirth() {
+  void aNodeThatRemembersAClusterPreventsClusterCreation() {
     holds(new Scene().unborn().running(2), Reason.NO_LEADER);
   }
 }

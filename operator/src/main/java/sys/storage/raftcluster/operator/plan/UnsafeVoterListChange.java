@@ -14,14 +14,15 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  * Changes the voters in the mode unsafe-early-vote, once the cluster has grown beyond its first
  * voter. The operator sends the list of desired voters to each reachable node separately. The mode
  * deliberately uses no log entry, no learner and no majority. The operator derives its progress
- * from the list that each node reports.
+ * from the voters that each node reports.
  */
-final class EarlyVote {
+final class UnsafeVoterListChange {
 
-  private EarlyVote() {}
+  private UnsafeVoterListChange() {}
 
   /**
-   * Sends the list to the next node. Holds while pods are missing; empty when the change is done.
+   * Returns the action that sends the new voters to one node that does not use them yet. If no such
+   * node answers, waits for any missing pods. Returns empty when the change is complete.
    */
   static Optional<Action> next(Situation situation) {
     SortedSet<MemberId> next = NextVoters.of(situation);
@@ -35,10 +36,10 @@ final class EarlyVote {
     var answering = situation.seen().answering().map(NodeStatus::member).map(Member::id).toList();
     Optional<Action> objection =
         starts
-            ? ChangeConditions.refused(situation, next, answering)
-                .or(() -> ChangeConditions.tooEarly(situation))
-                .or(() -> ChangeConditions.transferLeader(situation, next))
-                .or(() -> ChangeConditions.limitDisruption(situation, next))
+            ? ChangePreconditions.refused(situation, next, answering)
+                .or(() -> ChangePreconditions.tooEarly(situation))
+                .or(() -> ChangePreconditions.transferLeader(situation, next))
+                .or(() -> ChangePreconditions.limitDisruption(situation, next))
             : Optional.empty();
     return objection.or(
         () ->
@@ -50,8 +51,9 @@ final class EarlyVote {
   }
 
   /**
-   * Continues a change that has begun, even without a leader. The lists sent so far may leave no
-   * reachable majority, but sending a list needs no leader.
+   * Continues a change that has begun, even without a leader. While the nodes disagree about the
+   * voters, they may be unable to elect one. The operator needs no leader to update the remaining
+   * nodes.
    */
   static Optional<Action> goOnWithoutLeader(Desired desired, Observation seen, Instant now) {
     return seen.active()
@@ -61,12 +63,13 @@ final class EarlyVote {
         .map(latest -> new Situation(desired, seen, latest, now))
         .filter(Situation::goesByLists)
         .filter(situation -> isUnderWay(situation, NextVoters.of(situation)))
-        .flatMap(EarlyVote::next)
+        .flatMap(UnsafeVoterListChange::next)
         .filter(action -> action instanceof Action.UnsafePeers);
   }
 
   /**
-   * The next node that lacks the list: blank nodes first, and the leader last, as it may step down.
+   * The next node to receive the new voters: blank nodes first, and the leader last, as it may step
+   * down.
    */
   private static Optional<NodeStatus> lacking(Situation situation, SortedSet<MemberId> next) {
     return situation
@@ -95,7 +98,7 @@ final class EarlyVote {
     return node.member().equals(situation.leader().member()) ? 2 : 1;
   }
 
-  /** Whether any node already uses the list. */
+  /** Whether any node already uses the new voters. */
   private static boolean isUnderWay(Situation situation, SortedSet<MemberId> next) {
     return situation
         .seen()

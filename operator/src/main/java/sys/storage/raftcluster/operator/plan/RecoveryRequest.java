@@ -12,15 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The value of the annotation that requests a new cluster from one member.
+ * The parsed value of the force-new-cluster annotation. A user writes {@code MEMBER/CLUSTER_ID} to
+ * make that member the only voter of a new cluster. Before it acts, the operator appends {@code
+ * /INCARNATION/TERM.INDEX/CLAIM_UIDS}, so that the request cannot affect disks that are created
+ * later.
  *
  * @param member name of the surviving member
- * @param clusterId the cluster that lost its majority, which confirms that the user means this
- *     cluster
- * @param binding the disk and claims that the request applies to; empty until the operator has
- *     bound it
+ * @param clusterId id of the cluster that lost its majority. The user gives it as a confirmation
+ * @param binding the part that the operator appends; empty until it has done so
  */
-record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
+record RecoveryRequest(String member, UUID clusterId, Optional<Binding> binding) {
 
   private static final String NO_CLAIM = "-";
   private static final String ID = "([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})";
@@ -33,9 +34,14 @@ record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
               + "/([0-9]{1,18})\\.([0-9]{1,18})/([^\\s/]+))?");
 
   /**
-   * @param lastTerm term of the last entry of the survivor's log when the request was bound
+   * The disks that the request applies to, as the operator observed them when it accepted the
+   * request.
+   *
+   * @param incarnation identifies the survivor's disk
+   * @param lastTerm term of the last entry in the survivor's log
    * @param lastIndex index of that entry
-   * @param claimUids claims of the other members, to be deleted once the new cluster has a leader
+   * @param claimUids UIDs of the other members' claims, which are deleted once the new cluster has
+   *     a leader
    */
   record Binding(UUID incarnation, long lastTerm, long lastIndex, SortedSet<String> claimUids) {
     Binding {
@@ -44,7 +50,7 @@ record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
   }
 
   /** Parses the annotation's value; empty if it is malformed. */
-  static Optional<RecoveryOrder> parse(String text) {
+  static Optional<RecoveryRequest> parse(String text) {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches()) {
       return Optional.empty();
@@ -59,29 +65,29 @@ record RecoveryOrder(String member, UUID clusterId, Optional<Binding> binding) {
                         Long.parseLong(matcher.group(5)),
                         claims(matcher.group(6))));
     return Optional.of(
-        new RecoveryOrder(matcher.group(1), UUID.fromString(matcher.group(2)), binding));
+        new RecoveryRequest(matcher.group(1), UUID.fromString(matcher.group(2)), binding));
   }
 
   private static SortedSet<String> claims(String text) {
     return new TreeSet<>(text.equals(NO_CLAIM) ? Set.of() : List.of(text.split(",")));
   }
 
-  /** The annotation's value with the binding added. */
-  String boundTo(Binding looked) {
+  /** Returns the annotation's value with the given disks appended. */
+  String boundTo(Binding observed) {
     return "%s/%s/%s/%d.%d/%s"
         .formatted(
             member,
             clusterId,
-            looked.incarnation(),
-            looked.lastTerm(),
-            looked.lastIndex(),
-            looked.claimUids().isEmpty() ? NO_CLAIM : String.join(",", looked.claimUids()));
+            observed.incarnation(),
+            observed.lastTerm(),
+            observed.lastIndex(),
+            observed.claimUids().isEmpty() ? NO_CLAIM : String.join(",", observed.claimUids()));
   }
 
   /**
-   * Derives the id of the new cluster. The id is deterministic, so a repeated request gives the
-   * same one. It differs per member, so two members that both recover never mistake each other for
-   * peers.
+   * Derives the id of the new cluster from the old id and the survivor's incarnation. A repeated
+   * request therefore gives the same id. If two members each create a new cluster, they get
+   * different ids and do not accept each other as peers.
    */
   static UUID newClusterId(UUID clusterId, UUID incarnation) {
     String name = "force-new-cluster %s %s".formatted(clusterId, incarnation);

@@ -10,9 +10,9 @@ import sys.storage.raft.core.configuration.MemberId;
  * The value of the annotation that requests a replacement.
  *
  * @param member name of the member
- * @param disk the disk to replace; empty until the operator has bound the request to one
+ * @param disk the disk to replace; empty until the operator has recorded it in the annotation
  */
-record ReplacementOrder(String member, Optional<Disk> disk) {
+record ReplacementRequest(String member, Optional<Disk> disk) {
 
   /** Stands in for the claim's UID when the claim is already gone. */
   private static final String NO_CLAIM = "-";
@@ -27,7 +27,7 @@ record ReplacementOrder(String member, Optional<Disk> disk) {
   record Disk(UUID incarnation, Optional<String> claimUid) {}
 
   /** Parses the annotation's value; empty if it is malformed. */
-  static Optional<ReplacementOrder> parse(String text) {
+  static Optional<ReplacementRequest> parse(String text) {
     Matcher matcher = FORM.matcher(text.strip());
     if (!matcher.matches()) {
       return Optional.empty();
@@ -39,10 +39,10 @@ record ReplacementOrder(String member, Optional<Disk> disk) {
                     new Disk(
                         UUID.fromString(incarnation),
                         Optional.of(matcher.group(3)).filter(uid -> !uid.equals(NO_CLAIM))));
-    return Optional.of(new ReplacementOrder(matcher.group(1), disk));
+    return Optional.of(new ReplacementRequest(matcher.group(1), disk));
   }
 
-  /** The annotation's value for a request that is bound to this disk. */
+  /** The annotation's value for a request to replace exactly this disk. */
   static String text(MemberId member, Optional<String> claimUid) {
     return "%s/%s/%s".formatted(member.name(), member.incarnation(), claimUid.orElse(NO_CLAIM));
   }
