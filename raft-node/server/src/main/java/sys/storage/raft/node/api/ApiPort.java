@@ -4,7 +4,7 @@ import io.javalin.config.JavalinConfig;
 import io.javalin.http.HandlerType;
 import java.util.Optional;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
@@ -96,7 +96,7 @@ public final class ApiPort implements AutoCloseable {
 
   private static void metrics(JavalinConfig config, NodeMetrics metrics) {
     config.routes.get(
-        PortPath.METRICS.path(), ctx -> ctx.contentType(PROMETHEUS_TEXT).result(metrics.scrape()));
+        HttpRoute.METRICS.path(), ctx -> ctx.contentType(PROMETHEUS_TEXT).result(metrics.scrape()));
     config.requestLogger.http(
         (ctx, millis) ->
             metrics.request(

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.page.LogLine;
@@ -51,12 +51,12 @@ final class HealthRoutes {
 
   void addTo(RoutesConfig routes) {
     drain.addTo(routes);
-    routes.get(PortPath.LIVE.path(), ctx -> answer(ctx, problemOfLife()));
-    for (PortPath path : List.of(PortPath.READY, PortPath.HEALTH)) {
+    routes.get(HttpRoute.LIVE.path(), ctx -> answer(ctx, problemOfLife()));
+    for (HttpRoute path : List.of(HttpRoute.READY, HttpRoute.HEALTH)) {
       routes.get(path.path(), ctx -> answer(ctx, problemOfLife().or(this::problemOfService)));
     }
     routes.get(
-        PortPath.STATUS.path(),
+        HttpRoute.STATUS.path(),
         ctx -> Replies.json(ctx, new StatusAndLog(member.status(), member.log())));
   }
 

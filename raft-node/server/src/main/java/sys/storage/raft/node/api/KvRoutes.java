@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.node.http.Bodies;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.state.KeyValueState;
@@ -42,16 +42,16 @@ final class KvRoutes {
   record PutBody(Optional<String> value, Optional<String> valueBase64) {}
 
   void addTo(RoutesConfig routes) {
-    String path = PortPath.KEY.path();
+    String path = HttpRoute.KEY.path();
     routes.put(path, this::put);
     routes.post(path, this::put);
     routes.get(path, this::get);
     routes.delete(path, this::delete);
     // A path parameter cannot be empty, so these routes report the missing key.
-    routes.get(PortPath.NO_KEY.path(), RequestParser::pathKey);
-    routes.put(PortPath.NO_KEY.path(), RequestParser::pathKey);
-    routes.post(PortPath.NO_KEY.path(), RequestParser::pathKey);
-    routes.delete(PortPath.NO_KEY.path(), RequestParser::pathKey);
+    routes.get(HttpRoute.NO_KEY.path(), RequestParser::pathKey);
+    routes.put(HttpRoute.NO_KEY.path(), RequestParser::pathKey);
+    routes.post(HttpRoute.NO_KEY.path(), RequestParser::pathKey);
+    routes.delete(HttpRoute.NO_KEY.path(), RequestParser::pathKey);
   }
 
   private void put(Context ctx) {

@@ -49,7 +49,7 @@ final class LeaderRouter {
   private final Semaphore slots = new Semaphore(MAX_OPERATIONS);
 
   /**
-   * @param state the state machine of this node's current or future member
+   * @param state this node's state machine, which is empty until the node joins a cluster
    */
   LeaderRouter(
       RaftNode node,

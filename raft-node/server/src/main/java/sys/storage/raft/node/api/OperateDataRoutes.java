@@ -13,7 +13,7 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.Bodies;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.member.RaftMember;
@@ -69,9 +69,9 @@ final class OperateDataRoutes {
   private record Plan(List<Condition> conditions, Operation operation) {}
 
   void addTo(RoutesConfig routes) {
-    routes.get(PortPath.STATE.path(), this::state);
-    routes.post(PortPath.OPERATE_DATA.path(), this::operate);
-    routes.get(PortPath.GET_ALL_DATA.path(), this::all);
+    routes.get(HttpRoute.STATE.path(), this::state);
+    routes.post(HttpRoute.OPERATE_DATA.path(), this::operate);
+    routes.get(HttpRoute.GET_ALL_DATA.path(), this::all);
   }
 
   private void state(Context ctx) {

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HeadRequests;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.page.ClusterFeed;
@@ -33,10 +33,16 @@ import sys.storage.raft.node.page.WebPage;
  */
 final class PageRoutes {
 
-  /** Covers both browsers and the other members, which subscribe on behalf of their own viewers. */
+  /**
+   * The limit on open event streams. It counts both browsers and the other members, which subscribe
+   * on behalf of their own viewers.
+   */
   private static final int MAX_STREAMS = 64;
 
-  /** Well below the time after which clients close an idle connection. */
+  /**
+   * The longest time that a stream waits for an event before it sends a keep-alive. Well below the
+   * time after which clients close an idle connection.
+   */
   private static final long QUIET_MILLIS = 2_000;
 
   /** The pause between events. A viewer could not perceive faster updates. */
@@ -65,8 +71,8 @@ final class PageRoutes {
   }
 
   void addTo(RoutesConfig routes) {
-    routes.get(PortPath.PAGE.path(), PageRoutes::page);
-    routes.get(PortPath.EVENTS.path(), this::events);
+    routes.get(HttpRoute.PAGE.path(), PageRoutes::page);
+    routes.get(HttpRoute.EVENTS.path(), this::events);
   }
 
   /** Ends all streams within some seconds. */

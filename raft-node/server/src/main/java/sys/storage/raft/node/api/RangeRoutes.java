@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import sys.storage.raft.client.kv.BatchOperation;
 import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.node.http.Bodies;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.state.KeyValueState;
@@ -37,8 +37,8 @@ final class RangeRoutes {
   }
 
   void addTo(RoutesConfig routes) {
-    routes.get(PortPath.KEYS.path(), this::page);
-    routes.post(PortPath.KEYS.path(), this::batch);
+    routes.get(HttpRoute.KEYS.path(), this::page);
+    routes.post(HttpRoute.KEYS.path(), this::batch);
   }
 
   private void page(Context ctx) {

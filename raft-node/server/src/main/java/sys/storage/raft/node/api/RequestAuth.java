@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
+import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.http.PeerCertificate;
-import sys.storage.raft.node.http.PortPath;
-import sys.storage.raft.node.http.PortPath.Trait;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.KeyValueState;
@@ -76,7 +76,7 @@ final class RequestAuth {
     routes.before(
         ctx -> {
           ctx.attribute(ATTRIBUTE, this);
-          if (!PortPath.has(withoutEnd(ctx.path()), Trait.WITHOUT_USER)) {
+          if (!HttpRoute.has(withoutEnd(ctx.path()), Trait.WITHOUT_USER)) {
             requireUser(ctx);
           }
         });

@@ -3,8 +3,8 @@ package sys.storage.raft.node.api;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.time.Duration;
-import sys.storage.raft.node.http.PortPath;
-import sys.storage.raft.node.http.PortPath.Trait;
+import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.http.HttpRoute.Trait;
 
 /**
  * Drains client traffic before a node shuts down. Services and proxies learn of the shutdown
@@ -27,7 +27,7 @@ public final class ShutdownDrain {
   private void arrived(Context ctx) {
     if (begun) {
       ctx.header("Connection", "close");
-      if (!PortPath.has(ctx.path(), Trait.ABOUT_THE_NODE)) {
+      if (!HttpRoute.has(ctx.path(), Trait.ABOUT_THE_NODE)) {
         lastRequestNanos = System.nanoTime();
       }
     }

@@ -8,8 +8,8 @@ import org.eclipse.jetty.ee10.websocket.server.JettyServerUpgradeRequest;
 import org.eclipse.jetty.ee10.websocket.server.JettyWebSocketServerContainer;
 import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletContainerInitializer;
 import sys.storage.raft.client.stream.StreamCodec;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.PeerCertificate;
-import sys.storage.raft.node.http.PortPath;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.member.RaftNode;
@@ -24,7 +24,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
  */
 final class StreamRoute {
 
-  private static final String PATH = PortPath.STREAM.path();
+  private static final String PATH = HttpRoute.STREAM.path();
   private static final Duration IDLE = Duration.ofMinutes(5);
 
   private final RaftNode node;

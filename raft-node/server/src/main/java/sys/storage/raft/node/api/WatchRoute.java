@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HeadRequests;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.jetty.HttpPort;
@@ -62,7 +62,7 @@ final class WatchRoute {
   }
 
   void addTo(RoutesConfig routes) {
-    routes.get(PortPath.WATCH.path(), this::watch);
+    routes.get(HttpRoute.WATCH.path(), this::watch);
   }
 
   int open() {

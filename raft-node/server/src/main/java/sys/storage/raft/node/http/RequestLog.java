@@ -32,7 +32,7 @@ public final class RequestLog {
    * second.
    */
   public static void answered(Context ctx, double millis) {
-    if (isOn() && !PortPath.has(ctx.path(), PortPath.Trait.HEALTH_CHECK)) {
+    if (isOn() && !HttpRoute.has(ctx.path(), HttpRoute.Trait.HEALTH_CHECK)) {
       answered(RequestId.of(ctx), describe(ctx), ctx.statusCode(), millis);
     }
   }

@@ -16,8 +16,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
-import sys.storage.raft.node.http.PortPath;
-import sys.storage.raft.node.http.PortPath.Trait;
+import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.member.Uncaught;
@@ -81,7 +81,7 @@ final class AdmissionHandler extends Handler.Wrapper {
    */
   private static boolean isWebSocket(Request request) {
     return request.getHeaders().contains(HttpHeader.UPGRADE, "websocket")
-        && PortPath.has(String.valueOf(request.getHttpURI().getCanonicalPath()), Trait.WEB_SOCKET);
+        && HttpRoute.has(String.valueOf(request.getHttpURI().getCanonicalPath()), Trait.WEB_SOCKET);
   }
 
   static boolean isHealthCheck(Request request) {
@@ -93,11 +93,11 @@ final class AdmissionHandler extends Handler.Wrapper {
    * @param path the raw path, which routing also uses: {@code /kv/../health} names a key
    */
   private static boolean isHealthCheck(String path) {
-    return PortPath.has(path, Trait.HEALTH_CHECK);
+    return HttpRoute.has(path, Trait.HEALTH_CHECK);
   }
 
   private static boolean stays(Request request) {
-    return PortPath.has(String.valueOf(request.getHttpURI().getCanonicalPath()), Trait.STAYS);
+    return HttpRoute.has(String.valueOf(request.getHttpURI().getCanonicalPath()), Trait.STAYS);
   }
 
   /**

@@ -132,7 +132,7 @@ public final class HttpPort implements AutoCloseable {
                     var threads =
                         new SelectorExecutor.Threads((QueuedThreadPool) server.getThreadPool());
                     var connector =
-                        new FrameConnector(
+                        new InlineWebSocketConnector(
                             server,
                             quick.isPresent() ? threads : null,
                             buffers(),

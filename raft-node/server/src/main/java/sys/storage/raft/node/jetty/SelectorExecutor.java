@@ -11,9 +11,10 @@ import org.eclipse.jetty.util.thread.TryExecutor;
 import org.eclipse.jetty.websocket.core.WebSocketConnection;
 
 /**
- * Runs non-blocking tasks on the selector thread of a port. Responses that are written between two
- * selects let many clients send their next requests together. The selector thread then wakes once
- * for all of them, and no other thread wakes.
+ * Runs non-blocking tasks on the selector thread of a port. The purpose is to save thread wake-ups.
+ * The selector thread writes all pending responses in one batch between two selects. The clients
+ * therefore send their next requests at about the same time, and a single wake-up of that thread
+ * reads them all.
  */
 public final class SelectorExecutor implements Executor {
 

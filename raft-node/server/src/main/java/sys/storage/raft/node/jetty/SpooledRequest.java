@@ -25,7 +25,7 @@ final class SpooledRequest extends Request.Wrapper {
   private final SpoolSpace space;
   private final MinimumDataRate rate;
   private final Spool spool;
-  private final Runnable whenThere;
+  private final Runnable onSpooled;
 
   /** The bytes that did not fit in the spool. They are read after the spooled bytes. */
   private ByteBuffer left = ByteBuffer.allocate(0);
@@ -36,19 +36,20 @@ final class SpooledRequest extends Request.Wrapper {
   private Optional<MinimumDataRate.Transfer> slow = Optional.empty();
 
   /**
-   * @param whenThere called on another thread if the body arrives later; must not block
+   * @param onSpooled called on another thread when spooling ends, but only if {@link #collect}
+   *     returned false; must not block
    */
-  SpooledRequest(Request request, SpoolSpace space, MinimumDataRate rate, Runnable whenThere) {
+  SpooledRequest(Request request, SpoolSpace space, MinimumDataRate rate, Runnable onSpooled) {
     super(request);
     this.space = space;
     this.rate = rate;
     this.spool = new Spool(space);
-    this.whenThere = whenThere;
+    this.onSpooled = onSpooled;
   }
 
   /**
    * Spools the bytes that have arrived. Returns true if the body is complete or no more of it can
-   * be spooled. Otherwise runs {@code whenThere} later.
+   * be spooled. Otherwise runs {@code onSpooled} later.
    */
   boolean collect() {
     while (true) {
@@ -105,7 +106,7 @@ final class SpooledRequest extends Request.Wrapper {
             () -> {
               if (collect()) {
                 slow.ifPresent(rate::finish);
-                whenThere.run();
+                onSpooled.run();
               }
             });
   }

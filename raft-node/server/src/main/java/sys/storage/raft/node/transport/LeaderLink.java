@@ -10,7 +10,7 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
@@ -116,7 +116,7 @@ public final class LeaderLink implements AutoCloseable {
     var fresh = new ForwardingConnection(leader);
     boolean opened = false;
     try {
-      fresh.opened(connector.connect(member.clusterId(), leader, PortPath.ASK.path(), fresh));
+      fresh.opened(connector.connect(member.clusterId(), leader, HttpRoute.ASK.path(), fresh));
       opened = true;
     } catch (IOException | RuntimeException e) { // For example, an invalid address.
       log.debug("cannot forward requests to {} on its peer port: {}", leader.name(), e.toString());

@@ -15,7 +15,7 @@ import org.eclipse.jetty.websocket.api.Session;
 import org.eclipse.jetty.websocket.client.ClientUpgradeRequest;
 import org.eclipse.jetty.websocket.client.WebSocketClient;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
@@ -87,17 +87,17 @@ final class PeerConnector implements AutoCloseable {
     try {
       client.start();
     } catch (Exception e) { // Jetty declares no narrower type.
-      throw new IOException("cannot start the client of the peer port", e);
+      throw new IOException("cannot start the WebSocket client that connects to peers", e);
     }
   }
 
   URI address(MemberId peer) {
-    return addresses.peer(peer).resolve(PortPath.PEER.path());
+    return addresses.peer(peer).resolve(HttpRoute.PEER.path());
   }
 
   /** Opens a one-way connection to a peer. */
   Connection connect(UUID clusterId, MemberId peer) throws IOException, InterruptedException {
-    return connect(clusterId, peer, PortPath.PEER.path(), new PongListener());
+    return connect(clusterId, peer, HttpRoute.PEER.path(), new PongListener());
   }
 
   /**
@@ -200,7 +200,7 @@ final class PeerConnector implements AutoCloseable {
     try {
       client.stop();
     } catch (Exception e) { // Jetty declares no narrower type.
-      throw new IOException("cannot stop the client of the peer port", e);
+      throw new IOException("cannot stop the WebSocket client that connects to peers", e);
     }
   }
 

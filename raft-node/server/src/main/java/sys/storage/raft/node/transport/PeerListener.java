@@ -22,8 +22,8 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.PeerCertificate;
-import sys.storage.raft.node.http.PortPath;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.Uncaught;
 
@@ -83,11 +83,11 @@ final class PeerListener {
           factory.setMaxFrameSize(MAX_FRAME_BYTES);
           factory.setIdleTimeout(IDLE);
         });
-    config.routes.wsBeforeUpgrade(PortPath.PEER.path(), this::check);
-    config.routes.wsBeforeUpgrade(PortPath.ASK.path(), this::check);
-    config.routes.ws(PortPath.ASK.path(), this::answerAsks);
+    config.routes.wsBeforeUpgrade(HttpRoute.PEER.path(), this::check);
+    config.routes.wsBeforeUpgrade(HttpRoute.ASK.path(), this::check);
+    config.routes.ws(HttpRoute.ASK.path(), this::answerAsks);
     config.routes.ws(
-        PortPath.PEER.path(),
+        HttpRoute.PEER.path(),
         ws -> {
           ws.onConnect(connection -> duplicates.connected(caller(connection)));
           ws.onClose(connection -> duplicates.disconnected(caller(connection)));

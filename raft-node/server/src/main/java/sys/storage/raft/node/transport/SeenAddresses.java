@@ -27,8 +27,8 @@ final class SeenAddresses {
   }
 
   /**
-   * Forgets an address at which the member does not answer. Behind NAT, the address was never
-   * reachable.
+   * Forgets the member's address after a connection to it has failed. This can happen behind NAT,
+   * where a member connects from an address at which it does not listen.
    */
   void forget(MemberId member) {
     byMember.remove(member.toString());

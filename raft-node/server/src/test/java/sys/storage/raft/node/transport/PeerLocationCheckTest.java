@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.telemetry.LogSetup;
 
@@ -216,7 +216,7 @@ class PeerLocationCheckTest {
         .header(HandshakeHeaders.FROM, B.toString())
         .header(HandshakeHeaders.TO, to.id().toString())
         .buildAsync(
-            URI.create("ws://%s:%d%s".formatted(HERE, to.port().port(), PortPath.PEER.path())),
+            URI.create("ws://%s:%d%s".formatted(HERE, to.port().port(), HttpRoute.PEER.path())),
             new WebSocket.Listener() {})
         .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.http.PortPath;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.NodeTls;
@@ -168,7 +168,7 @@ class PeerTlsTest {
 
   /** Calls a member as another one does. */
   private WebSocket open(Peer to, Peer from, SSLContext tls) throws Exception {
-    URI port = URI.create("wss://" + HERE + ":" + to.port().port() + PortPath.PEER.path());
+    URI port = URI.create("wss://" + HERE + ":" + to.port().port() + HttpRoute.PEER.path());
     return HttpClient.newBuilder()
         .sslContext(tls)
         .build()

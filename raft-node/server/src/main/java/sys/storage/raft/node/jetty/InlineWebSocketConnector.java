@@ -25,12 +25,12 @@ import sys.storage.raft.node.member.ThreadLanes;
  * thread costs more than handling most frames. A frame handler can check {@link
  * Invocable#isNonBlockingInvocation} to learn that it is holding up all other connections.
  */
-final class FrameConnector extends ServerConnector {
+final class InlineWebSocketConnector extends ServerConnector {
 
   /**
    * @param executor null to use the server's thread pool
    */
-  FrameConnector(
+  InlineWebSocketConnector(
       Server server,
       @Nullable Executor executor,
       ByteBufferPool buffers,

@@ -11,9 +11,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import sys.storage.raft.node.http.PortPath.Trait;
+import sys.storage.raft.node.http.HttpRoute.Trait;
 
-class PortPathTest {
+class HttpRouteTest {
 
   private static final Path SOURCES = Path.of("src/main/java/sys/storage/raft/node");
 
@@ -24,14 +24,14 @@ class PortPathTest {
   /** A route that does not stand there waits, asks for users and is logged as any other. */
   @Test
   void everyRouteOfThePortsStandsInTheTable() {
-    List<String> paths = Stream.of("api", "transport").flatMap(PortPathTest::routes).toList();
+    List<String> paths = Stream.of("api", "transport").flatMap(HttpRouteTest::routes).toList();
 
-    assertThat(paths).hasSizeGreaterThan(15).allMatch(PortPathTest::isOfTheTable);
+    assertThat(paths).hasSizeGreaterThan(15).allMatch(HttpRouteTest::isOfTheTable);
   }
 
   private static Stream<String> routes(String folder) {
     try (Stream<Path> files = Files.list(SOURCES.resolve(folder))) {
-      return files.flatMap(PortPathTest::routes).toList().stream();
+      return files.flatMap(HttpRouteTest::routes).toList().stream();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -64,13 +64,13 @@ class PortPathTest {
   }
 
   private static boolean isOfTheTable(String path) {
-    return path.startsWith("PortPath.") || path.equals("path.path()");
+    return path.startsWith("HttpRoute.") || path.equals("path.path()");
   }
 
   @Test
   void aPathThatIsNoneOfThePortsHasNoTraits() {
-    assertThat(PortPath.has("/health/live", Trait.HEALTH_CHECK)).isTrue();
-    assertThat(PortPath.has("/kv/health", Trait.HEALTH_CHECK)).isFalse();
-    assertThat(PortPath.has("null", Trait.WEB_SOCKET)).isFalse();
+    assertThat(HttpRoute.has("/health/live", Trait.HEALTH_CHECK)).isTrue();
+    assertThat(HttpRoute.has("/kv/health", Trait.HEALTH_CHECK)).isFalse();
+    assertThat(HttpRoute.has("null", Trait.WEB_SOCKET)).isFalse();
   }
 }

@@ -19,7 +19,7 @@ import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.telemetry.LogSetup;
 
-class FrameConnectorTest {
+class InlineWebSocketConnectorTest {
 
   static {
     LogSetup.configure("warn", "text");

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * it calls a handler. Routes are registered only through these constants, so no path can be missing
  * here.
  */
-public enum PortPath {
+public enum HttpRoute {
   KEYS("/kv"),
   KEY("/kv/<key>"),
   /** The key path without a key. */
@@ -54,12 +54,12 @@ public enum PortPath {
 
   private static final Map<String, Set<Trait>> TRAITS =
       Arrays.stream(values())
-          .collect(Collectors.toUnmodifiableMap(PortPath::path, path -> path.traits));
+          .collect(Collectors.toUnmodifiableMap(HttpRoute::path, path -> path.traits));
 
   private final String path;
   private final ImmutableSet<Trait> traits;
 
-  PortPath(String path, Trait... traits) {
+  HttpRoute(String path, Trait... traits) {
     this.path = path;
     this.traits = ImmutableSet.copyOf(traits);
   }
