@@ -60,7 +60,7 @@ public sealed interface Refusal {
   record StaleOperator(long epoch, long currentEpoch) implements Refusal {
     @Override
     public String text() {
-      return "operator epoch %d is older than the current epoch %d".formatted(epoch, currentEpoch);
+      return "operator epoch %d is older than %d, which acts now".formatted(epoch, currentEpoch);
     }
   }
 
