@@ -130,7 +130,6 @@ final class Node {
       wallNanos = tick.wallNanos();
     }
     lateNanos = tick.lateNanos();
-    patience.delayed(lateNanos, nowNanos);
     passedNanos = Math.min(nowNanos - before, options.longestRestNanos());
     if (promisedMore && !isBoundByFormerLife()) {
       promisedMore = false;
@@ -159,6 +158,11 @@ final class Node {
   /** The extra time to wait for a silent leader or quorum, because of recent delays. */
   long marginNanos() {
     return patience.marginNanos(nowNanos);
+  }
+
+  /** Notes how late this turn began, as a sign of a busy machine. */
+  void noteLateTurn() {
+    patience.delayed(lateNanos, nowNanos);
   }
 
   /** Records a gap between heartbeats or between their responses. Jitter of 10 % is normal. */

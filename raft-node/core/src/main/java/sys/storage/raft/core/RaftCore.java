@@ -77,6 +77,7 @@ public final class RaftCore {
       handle(event);
     }
     if (ticked) {
+      node.noteLateTurn();
       node.disk.look();
       roles.current().tick();
     }
