@@ -100,7 +100,7 @@ class BackupTest {
 
       assertThat(program.backup(0, cluster, "monday", "1")).isEqualTo(made);
       assertThat(program.backup(1, cluster, "monday", "2"))
-          .contains("demo-11111111/monday is in", "choose another name");
+          .contains("demo-11111111/monday already exists in", "choose another name");
     }
   }
 

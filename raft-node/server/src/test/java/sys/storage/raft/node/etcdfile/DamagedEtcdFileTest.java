@@ -133,7 +133,7 @@ class DamagedEtcdFileTest {
     ByteBuffer pages = pages();
     int branch = firstBranch(pages);
     pages.putInt(branch + 12, Integer.MAX_VALUE);
-    refusal(bytes(pages)).hasMessageContaining("has 2147483648 pages");
+    refusal(bytes(pages)).hasMessageContaining("spans 2147483648 pages");
   }
 
   /**
