@@ -223,7 +223,7 @@ test-etcd: build ## send the same commands and random requests to etcd and to a 
 	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
 	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),1) || status=$$?; \
-	 grep '^etcd: ' target/test-etcd.log || status=1; exit $$status
+	 grep -a '^etcd: ' target/test-etcd.log || status=1; exit $$status
 
 FROM ?= 28b8301
 .PHONY: test-upgrade

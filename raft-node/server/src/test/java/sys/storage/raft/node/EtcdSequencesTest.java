@@ -49,6 +49,7 @@ class EtcdSequencesTest {
       var random = new Random(SEED);
       var requests = new EtcdRequests(random);
       boolean streams = !text(real.streamed(ANY)).contains("unknown method");
+      boolean release36 = RealEtcd.isRelease36();
       Deque<String> story = new ArrayDeque<>();
       for (int i = 0; i < SEQUENCES * REQUESTS; i++) {
         MessageLite request = requests.next();
@@ -57,6 +58,9 @@ class EtcdSequencesTest {
         story.add(text(request) + "-> " + text(wanted));
         if (story.size() > 12) {
           story.remove();
+        }
+        if (release36 && namesTheOtherOfTwoErrors(request, wanted, found)) {
+          continue;
         }
         assertThat(text(found))
             .as("request %d of seed %d:%n%s", i, SEED, String.join("\n", story))
@@ -73,6 +77,14 @@ class EtcdSequencesTest {
       clients.forEach(EtcdClient::close);
       System.out.printf("etcd: %,d requests, the same answers%n", SEQUENCES * REQUESTS);
     }
+  }
+
+  /** A put may keep the value of a missing key and name a missing lease. Etcd 3.6 names the key. */
+  private static boolean namesTheOtherOfTwoErrors(
+      MessageLite request, Object wanted, Object found) {
+    return text(request).contains("ignore_value: true")
+        && text(wanted).equals("INVALID_ARGUMENT: etcdserver: key not found")
+        && text(found).equals("NOT_FOUND: etcdserver: requested lease not found");
   }
 
   /** Etcd 3.7 sorts each part by itself, and so gives keys twice or never: here it is refused. */

@@ -153,7 +153,12 @@ class EtcdctlUsersTest {
       var leasesOfEtcd = new ArrayList<String>();
       var wanted = new ArrayList<String>();
       var found = new ArrayList<String>();
+      // Etcd 3.6 shows the status to root alone while authentication is on.
+      boolean release36 = RealEtcd.isRelease36();
       for (String line : STORY.lines().toList()) {
+        if (release36 && line.matches("(A )?auth status")) {
+          continue;
+        }
         String command =
             line.replaceFirst("^A ", "--user=alice:ap ").replaceFirst("^R ", "--user=root:rp ");
         wanted.add(EtcdctlTest.run(etcd.address(), command, directory, leasesOfEtcd));

@@ -11,6 +11,14 @@ record RealEtcd(Process process, String address) implements AutoCloseable {
     return Path.of(Objects.requireNonNull(System.getProperty("etcd.bin"), "-Detcd.bin=FILE"));
   }
 
+  /** Where etcd 3.6 and 3.7 differ, this store follows 3.7: docs/etcd-api.md lists the cases. */
+  static boolean isRelease36() throws IOException {
+    Process version = new ProcessBuilder(program().toString(), "--version").start();
+    try (var lines = version.inputReader()) {
+      return lines.lines().anyMatch(line -> line.startsWith("etcd Version: 3.6."));
+    }
+  }
+
   static RealEtcd start(Path directory) throws IOException {
     int client = FreePorts.next();
     int peer = FreePorts.next();
