@@ -156,12 +156,13 @@ class EtcdctlUsersTest {
       // Etcd 3.6 shows the status to root alone while authentication is on.
       boolean release36 = RealEtcd.isRelease36();
       for (String line : STORY.lines().toList()) {
-        if (release36 && line.matches("(A )?auth status")) {
-          continue;
-        }
         String command =
             line.replaceFirst("^A ", "--user=alice:ap ").replaceFirst("^R ", "--user=root:rp ");
-        wanted.add(EtcdctlTest.run(etcd.address(), command, directory, leasesOfEtcd));
+        String ofEtcd = EtcdctlTest.run(etcd.address(), command, directory, leasesOfEtcd);
+        if (release36 && line.matches("(A )?auth status") && ofEtcd.contains("Error:")) {
+          continue;
+        }
+        wanted.add(ofEtcd);
         found.add(EtcdctlTest.run(cluster.follower().etcd(), command, directory, leases));
       }
       assertThat(found).containsExactlyElementsOf(wanted);
