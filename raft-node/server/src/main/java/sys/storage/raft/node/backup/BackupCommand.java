@@ -21,7 +21,7 @@ import sys.storage.raft.node.backup.store.BackupStore;
     mixinStandardHelpOptions = true,
     description = {
       "Takes a backup of a running cluster and stores it in a directory or a bucket.",
-      "The backup is read from a follower, so clients are not affected. The file is the same as etcdctl snapshot save would"
+      "The backup is read from a follower, to limit the effect on clients. The file is the same as etcdctl snapshot save would"
           + " write. raft-node restore also accepts it."
     },
     sortOptions = false)
