@@ -77,5 +77,6 @@ public record Problem(
   public static final String NOT_YET = "not-yet";
   public static final String LEARNER_NOT_READY = "learner-not-ready";
   public static final String DISK_FULL = "disk-full";
+  public static final String STANDBY = "standby";
   public static final String INTERNAL = "internal-error";
 }

@@ -19,7 +19,7 @@ import sys.storage.raft.client.Problem;
  * blocks longer than the timeout given at construction, plus the waiting time that the request
  * itself names.
  */
-public final class AdminClient implements AdminApi {
+public final class AdminClient implements AdminApi, StandbyApi {
 
   private static final int MAX_SHOWN_BODY_CHARS = 200;
   private static final long MAX_ANSWER_BYTES = 4 << 20;
@@ -106,6 +106,21 @@ public final class AdminClient implements AdminApi {
   @Override
   public Answer<AdminResult.SnapshotTaken> snapshot(AdminRequest.Snapshot request) {
     return post("snapshot", request, AdminResult.SnapshotTaken.class, 0);
+  }
+
+  @Override
+  public Answer<AdminResult.Standby> setPrimaryAccess(AdminRequest.SetPrimaryAccess request) {
+    return post("primary-access", request, AdminResult.Standby.class, 0);
+  }
+
+  @Override
+  public Answer<AdminResult.Standby> follow(AdminRequest.Follow request) {
+    return post("follow", request, AdminResult.Standby.class, 0);
+  }
+
+  @Override
+  public Answer<AdminResult.Standby> promote(AdminRequest.Promote request) {
+    return post("promote", request, AdminResult.Standby.class, 0);
   }
 
   @Override

@@ -94,6 +94,33 @@ public sealed interface AdminRequest {
   record Restore(UUID clusterId, long operatorEpoch, Member member) implements AdminRequest {}
 
   /**
+   * Stores on one member how to reach the primary. A blank member accepts the call too. A new
+   * cluster whose first member has an access refuses writes from its start.
+   *
+   * @param clusterId the access is used only while the member belongs to this cluster
+   * @param access absent to delete the stored access
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  record SetPrimaryAccess(UUID clusterId, long operatorEpoch, Optional<PrimaryAccess> access)
+      implements AdminRequest {}
+
+  /**
+   * Makes the cluster a standby, or cancels its promotion.
+   *
+   * @param expectedRoleVersion see {@link StandbyStatus#roleVersion}
+   */
+  record Follow(UUID clusterId, long operatorEpoch, long expectedRoleVersion)
+      implements AdminRequest {}
+
+  /**
+   * Starts the promotion of a standby.
+   *
+   * @param expectedRoleVersion see {@link StandbyStatus#roleVersion}
+   */
+  record Promote(UUID clusterId, long operatorEpoch, long expectedRoleVersion)
+      implements AdminRequest {}
+
+  /**
    * Of the mode unsafe-early-vote: the node goes by this list from now on, whatever its log says,
    * and a blank one is a member at once. No configuration index guards it: a list has none.
    *

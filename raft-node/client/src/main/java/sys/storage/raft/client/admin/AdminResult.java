@@ -50,4 +50,8 @@ public sealed interface AdminResult {
 
   @JsonIgnoreProperties(ignoreUnknown = true)
   record SnapshotTaken(long index, long sizeBytes) implements AdminResult {}
+
+  /** Answer of {@code primary-access}, {@code follow} and {@code promote}. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Standby(boolean alreadyDone, StandbyStatus status) implements AdminResult {}
 }

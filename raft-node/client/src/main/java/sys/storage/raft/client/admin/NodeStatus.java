@@ -31,6 +31,7 @@ import sys.storage.raft.client.Member;
  * @param full why this node takes no new data, and what to do; absent while there is room
  * @param tls absent while the node speaks plain text alone
  * @param copy present in the state of that name
+ * @param standby absent where it would be {@link StandbyStatus#ORDINARY}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -58,7 +59,86 @@ public record NodeStatus(
     Optional<FeatureLevel> featureLevel,
     Optional<String> full,
     Optional<Tls> tls,
-    Optional<Copy> copy) {
+    Optional<Copy> copy,
+    Optional<StandbyStatus> standby) {
+
+  /** The status of a member whose cluster never was a standby and never had one. */
+  public NodeStatus(
+      Member member,
+      String state,
+      Optional<UUID> clusterId,
+      String role,
+      long term,
+      Optional<Member> leader,
+      ConfigurationView configuration,
+      long operatorEpoch,
+      long commitIndex,
+      long appliedIndex,
+      long durableIndex,
+      long lastIndex,
+      long lastTerm,
+      long snapshotIndex,
+      long revision,
+      List<Peer> peers,
+      String mode,
+      List<String> violations,
+      Optional<FeatureLevel> featureLevel,
+      Optional<String> full,
+      Optional<Tls> tls,
+      Optional<Copy> copy) {
+    this(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        Optional.empty());
+  }
+
+  /** Returns this status with the cluster's role as a primary or a standby. */
+  public NodeStatus with(StandbyStatus status) {
+    return new NodeStatus(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY)));
+  }
 
   /** The status of a release that knows no feature levels. */
   public NodeStatus(

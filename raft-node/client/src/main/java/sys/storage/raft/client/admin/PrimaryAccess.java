@@ -1,0 +1,77 @@
+package sys.storage.raft.client.admin;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import sys.storage.raft.client.Login;
+
+/**
+ * How the members of a standby cluster reach the primary cluster.
+ *
+ * @param version chosen by the caller, and different for different contents. Members report it in
+ *     their status, so it must not reveal the credentials
+ * @param endpoints addresses of the primary's client port, such as {@code https://eu.example:8080}
+ * @param login a user with the role root, if the primary has authentication enabled
+ * @param authority the CA certificates to trust, as PEM; absent: those of the JVM
+ * @param certificate a client certificate as PEM, if the primary requires one
+ * @param key the private key of that certificate, as PEM
+ */
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
+public record PrimaryAccess(
+    String version,
+    List<String> endpoints,
+    Optional<Login> login,
+    Optional<String> authority,
+    Optional<String> certificate,
+    Optional<String> key) {
+  /** The largest number of endpoints. */
+  public static final int MAX_ENDPOINTS = 9;
+
+  /** The largest length of an endpoint. */
+  public static final int MAX_ENDPOINT_LENGTH = 300;
+
+  /**
+   * @throws IllegalArgumentException when an endpoint is no address, or a certificate lacks its key
+   */
+  public PrimaryAccess {
+    endpoints = List.copyOf(endpoints);
+    if (endpoints.isEmpty() || endpoints.size() > MAX_ENDPOINTS) {
+      throw new IllegalArgumentException(
+          "specify 1 to %d endpoints of the primary".formatted(MAX_ENDPOINTS));
+    }
+    endpoints.forEach(PrimaryAccess::check);
+    if (certificate.isPresent() != key.isPresent()) {
+      throw new IllegalArgumentException("specify a client certificate together with its key");
+    }
+  }
+
+  /** Access to a primary that needs no credentials. */
+  public static PrimaryAccess of(String version, List<String> endpoints) {
+    return new PrimaryAccess(
+        version, endpoints, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  private static void check(String endpoint) {
+    URI uri = URI.create(endpoint);
+    boolean valid =
+        endpoint.length() <= MAX_ENDPOINT_LENGTH
+            && Set.of("http", "https").contains(String.valueOf(uri.getScheme()))
+            && uri.getHost() != null
+            && uri.getUserInfo() == null
+            && uri.getQuery() == null
+            && uri.getFragment() == null
+            && Set.of("", "/").contains(uri.getPath());
+    if (!valid) {
+      throw new IllegalArgumentException(
+          "an endpoint of the primary must have the form https://HOST:PORT or http://HOST:PORT");
+    }
+  }
+
+  /** Shows no credentials. */
+  @Override
+  public String toString() {
+    return "PrimaryAccess" + endpoints;
+  }
+}

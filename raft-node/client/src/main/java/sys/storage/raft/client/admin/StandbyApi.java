@@ -1,0 +1,18 @@
+package sys.storage.raft.client.admin;
+
+import sys.storage.raft.client.Answer;
+
+/**
+ * The admin calls that make a cluster a standby or a primary. Each call is idempotent. Members of
+ * releases before feature level 7 answer with {@code not-found}.
+ */
+public interface StandbyApi {
+  /** Stores or deletes the access to the primary. Call this on every voter. */
+  Answer<AdminResult.Standby> setPrimaryAccess(AdminRequest.SetPrimaryAccess request);
+
+  /** Makes the cluster a standby. Call this on the leader. */
+  Answer<AdminResult.Standby> follow(AdminRequest.Follow request);
+
+  /** Starts the promotion of a standby, which the cluster completes. Call this on the leader. */
+  Answer<AdminResult.Standby> promote(AdminRequest.Promote request);
+}

@@ -1,0 +1,89 @@
+package sys.storage.raft.client.admin;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Optional;
+
+/**
+ * What a member knows about its cluster's role as a primary or a standby.
+ *
+ * @param role {@link #PRIMARY}, {@link #STANDBY}, {@link #PROMOTING} or {@link #FENCED}
+ * @param roleVersion increases with each change of the role; the compare-and-set token of {@code
+ *     follow} and {@code promote}
+ * @param epoch increases with each promotion; 0 until a standby has copied the data
+ * @param accessVersion {@link PrimaryAccess#version} of the access that this member has stored
+ * @param copying reported by the leader of a standby, also while the standby is being promoted
+ * @param promotion how this cluster became the primary; present while the cluster has that role
+ * @param diverged the latest writes that this cluster had to discard to follow its primary
+ */
+@JsonInclude(JsonInclude.Include.NON_ABSENT)
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record StandbyStatus(
+    String role,
+    long roleVersion,
+    long epoch,
+    Optional<String> accessVersion,
+    Optional<Copying> copying,
+    Optional<Promotion> promotion,
+    Optional<Diverged> diverged) {
+  /** The cluster accepts writes. */
+  public static final String PRIMARY = "primary";
+
+  /** The cluster copies the log of its primary, and refuses writes. */
+  public static final String STANDBY = "standby";
+
+  /** The cluster is taking over from its primary, and still refuses writes. */
+  public static final String PROMOTING = "promoting";
+
+  /** A standby has taken over from this cluster. The cluster refuses writes, and copies nothing. */
+  public static final String FENCED = "fenced";
+
+  /** The status of a cluster that never was a standby and never had one. */
+  public static final StandbyStatus ORDINARY =
+      new StandbyStatus(
+          PRIMARY, 0, 0, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  /**
+   * The progress of a standby.
+   *
+   * @param state {@link #FOLLOWING}, {@link #LOADING}, {@link #DISCONNECTED} or {@link #REFUSED}
+   * @param message the state in words, with the next step if one is needed
+   * @param delayMillis the standby has every write that the primary acknowledged this long ago;
+   *     absent before the first copy
+   * @param delayRevisions how far the standby is behind the primary's last known revision
+   */
+  @JsonInclude(JsonInclude.Include.NON_ABSENT)
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Copying(
+      String state, String message, Optional<Long> delayMillis, long delayRevisions) {
+    /** The standby copies the primary's log. */
+    public static final String FOLLOWING = "following";
+
+    /** The standby loads a snapshot of the primary. */
+    public static final String LOADING = "loading";
+
+    /** The standby cannot copy at the moment, and keeps trying. */
+    public static final String DISCONNECTED = "disconnected";
+
+    /** The cluster at the endpoints cannot be the primary of this one. */
+    public static final String REFUSED = "refused";
+  }
+
+  /**
+   * @param revision the cluster has every write of the former primary up to this revision
+   * @param lossless the former primary handed over, and had no later write
+   * @param formerFenced the former primary has confirmed that it accepts no more writes. Until
+   *     then, members need their {@link PrimaryAccess}
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Promotion(long revision, boolean lossless, boolean formerFenced) {}
+
+  /**
+   * Writes that the primary does not have. {@code GET /admin/diverged} returns them.
+   *
+   * @param afterRevision the last revision that both clusters had
+   * @param lastRevision the last revision that was discarded
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Diverged(long afterRevision, long lastRevision) {}
+}
