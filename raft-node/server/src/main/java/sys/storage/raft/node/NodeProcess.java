@@ -5,18 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.core.CoreStatus;
-import sys.storage.raft.core.Event;
-import sys.storage.raft.core.Role;
-import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.admin.AdminGate;
 import sys.storage.raft.node.admin.AdminPort;
@@ -26,6 +19,7 @@ import sys.storage.raft.node.admin.FaultRoutes;
 import sys.storage.raft.node.admin.FeatureLevels;
 import sys.storage.raft.node.admin.LogRoutes;
 import sys.storage.raft.node.admin.MemberReports;
+import sys.storage.raft.node.admin.RoleRoutes;
 import sys.storage.raft.node.admin.StateComparison;
 import sys.storage.raft.node.admin.StatusView;
 import sys.storage.raft.node.api.ApiPort;
@@ -41,13 +35,17 @@ import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.member.FatalErrors;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.MemberSurroundings;
-import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.member.Violations;
 import sys.storage.raft.node.page.MemberFeed;
+import sys.storage.raft.node.standby.MemberCluster;
+import sys.storage.raft.node.standby.StandbyFiles;
+import sys.storage.raft.node.standby.StandbyLink;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
+import sys.storage.raft.node.telemetry.StandbyMetrics;
 import sys.storage.raft.node.telemetry.Telemetry;
 import sys.storage.raft.node.telemetry.UnsafeWarning;
 import sys.storage.raft.node.tls.NodeTls;
@@ -60,7 +58,6 @@ import sys.storage.raft.node.transport.PeerTransport;
 final class NodeProcess implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(NodeProcess.class);
-  private static final long HAND_OVER_MILLIS = 1_000;
 
   private final Optional<NodeTls> tls;
   private final RaftNode node;
@@ -70,6 +67,7 @@ final class NodeProcess implements AutoCloseable {
   private final NodeHttpClient calls;
   private final StateComparison comparison;
   private final FeatureLevels levels;
+  private final StandbyLink standby;
   private final UnsafeWarning warning;
   private final HttpPort peerPort;
   private final AdminPort adminPort;
@@ -86,6 +84,7 @@ final class NodeProcess implements AutoCloseable {
       NodeHttpClient calls,
       StateComparison comparison,
       FeatureLevels levels,
+      StandbyLink standby,
       UnsafeWarning warning,
       HttpPort peerPort,
       AdminPort adminPort,
@@ -100,6 +99,7 @@ final class NodeProcess implements AutoCloseable {
     this.calls = calls;
     this.comparison = comparison;
     this.levels = levels;
+    this.standby = standby;
     this.warning = warning;
     this.peerPort = peerPort;
     this.adminPort = adminPort;
@@ -151,7 +151,8 @@ final class NodeProcess implements AutoCloseable {
       throws IOException {
     Optional<NodeTls> tls = openTls(settings);
     var node = new RaftNode(directory, options);
-    var state = new KeyValueState(options.state());
+    var standbyFiles = new StandbyFiles(directory.root());
+    var state = new KeyValueState(options.state(), standbyFiles);
     var metrics = new NodeMetrics(node, state, options.safetyMode());
     Consumer<Message> receive = node::receive;
     var transport =
@@ -179,8 +180,24 @@ final class NodeProcess implements AutoCloseable {
     }
     var violations = new Violations();
     metrics.watch(violations);
+    var calls = new NodeHttpClient(tls);
+    var gate = new AdminGate(settings.adminSecrets());
+    var reports = new MemberReports(addresses, calls, gate);
+    var levels =
+        new FeatureLevels(node, state, options.state(), reports, options.stateComparisonInterval());
+    var store = new Store(node, transport.leader());
+    var standby =
+        new StandbyLink(
+            new MemberCluster(node, state, store, levels::areSupported, options.stateBytes()),
+            standbyFiles);
+    StandbyMetrics.register(metrics.registry(), standby::status);
     var view =
-        new StatusView(node, options.safetyMode(), violations, () -> tls.map(NodeProcess::status));
+        new StatusView(
+            node,
+            options.safetyMode(),
+            violations,
+            () -> tls.map(NodeProcess::status),
+            standby::status);
     var feed = new MemberFeed(node, view);
     var archive = new ArchiveSource();
     metrics.watchArchive(archive::archivedUntilSeconds);
@@ -191,26 +208,21 @@ final class NodeProcess implements AutoCloseable {
             state,
             send,
             new Telemetry(metrics, violations, List.of(feed, archive)),
-            fatal));
-    var calls = new NodeHttpClient(tls);
-    var gate = new AdminGate(settings.adminSecrets());
-    var reports = new MemberReports(addresses, calls, gate);
+            fatal,
+            standby.admission()));
+    standby.start();
     var comparison =
         new StateComparison(node, reports, violations, options.stateComparisonInterval());
     comparison.start();
-    var levels =
-        new FeatureLevels(node, state, options.state(), reports, options.stateComparisonInterval());
     levels.start();
     var warning = UnsafeWarning.start(options.safetyMode());
     String bind = settings.bindAddress;
     var drain = new ShutdownDrain();
     var apiPort =
         new ApiPort(
-            node,
-            state,
+            standby.cluster(),
             addresses,
             calls,
-            transport.leader(),
             tls,
             metrics,
             feed,
@@ -219,6 +231,13 @@ final class NodeProcess implements AutoCloseable {
             settings.connectionsPerClient,
             bind,
             settings.clientPort);
+    var administration =
+        new Administration(
+            node,
+            options.safetyMode(),
+            member -> addresses.admin(member).toString(),
+            transport::reaches,
+            view);
     return new NodeProcess(
         tls,
         node,
@@ -228,19 +247,16 @@ final class NodeProcess implements AutoCloseable {
         calls,
         comparison,
         levels,
+        standby,
         warning,
         transport.listen(bind, settings.peerPort),
         new AdminPort(
             node,
             gate,
-            new Administration(
-                node,
-                options.safetyMode(),
-                member -> addresses.admin(member).toString(),
-                transport::reaches,
-                view),
-            new BackupRoutes(node, apiPort.store()),
-            new LogRoutes(node, apiPort.store(), archive),
+            administration,
+            new BackupRoutes(node, store),
+            new LogRoutes(node, store, archive),
+            new RoleRoutes(administration, standby, standbyFiles),
             new FaultRoutes(
                 faults.map(
                     injected ->
@@ -350,25 +366,7 @@ final class NodeProcess implements AutoCloseable {
 
   /** Gives leadership away, so that the cluster need not wait for an election. Bounded in time. */
   void handOver() {
-    Optional<RaftMember> leading =
-        node.member().filter(member -> member.status().role() == Role.LEADER);
-    if (leading.isEmpty() || leading.get().status().configuration().voters().size() < 2) {
-      return;
-    }
-    RaftMember member = leading.get();
-    CoreStatus status = member.status();
-    try {
-      Optional<MemberId> anyone = Optional.empty();
-      var reply =
-          member
-              .request(id -> new Event.TransferLeadership(id, anyone, status.operatorEpoch()))
-              .get(HAND_OVER_MILLIS, TimeUnit.MILLISECONDS);
-      log.info("leadership handed over: {}", reply);
-    } catch (TimeoutException | ExecutionException e) {
-      log.info("leadership was not handed over in time; the others will elect a leader");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    LeadershipHandover.run(node);
   }
 
   /**
@@ -380,6 +378,7 @@ final class NodeProcess implements AutoCloseable {
   public void close() throws IOException {
     comparison.close();
     levels.close();
+    standby.close();
     warning.close();
     node.stop();
     etcdPort.ifPresent(EtcdPort::close);

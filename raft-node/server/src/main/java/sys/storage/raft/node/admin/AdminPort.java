@@ -26,6 +26,7 @@ public final class AdminPort implements AutoCloseable {
       Administration administration,
       BackupRoutes backups,
       LogRoutes log,
+      RoleRoutes roles,
       FaultRoutes faults,
       Optional<NodeTls> tls,
       String bindAddress,
@@ -43,6 +44,7 @@ public final class AdminPort implements AutoCloseable {
               new AdminRoutes(node, administration).addTo(config.routes);
               backups.addTo(config.routes);
               log.addTo(config.routes);
+              roles.addTo(config.routes);
               faults.addTo(config.routes);
             });
   }

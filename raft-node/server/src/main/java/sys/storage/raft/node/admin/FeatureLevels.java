@@ -93,7 +93,8 @@ public final class FeatureLevels implements AutoCloseable {
     int present = state.featureLevel();
     int next = KeyValueState.HIGHEST_FEATURE_LEVEL;
     CoreStatus core = member.status();
-    if (core.role() != Role.LEADER) {
+    // A standby takes the level and the limits from the log of its primary.
+    if (core.role() != Role.LEADER || !state.lineage().standing().acceptsWrites()) {
       return;
     }
     if (present == next) {
@@ -111,6 +112,21 @@ public final class FeatureLevels implements AutoCloseable {
     log.info("all members support feature level {}: it is now enabled", next);
     // Lost with the leadership: the next one sees it.
     var unused = member.changeRules(new Rules(next, limits));
+  }
+
+  /** Whether every member says that it supports a level. Blocks while it asks them. */
+  public boolean areSupported(int level) throws InterruptedException {
+    RaftMember member = node.member().orElseThrow();
+    for (MemberId peer : member.status().configuration().members()) {
+      int known =
+          peer.equals(member.self())
+              ? KeyValueState.HIGHEST_FEATURE_LEVEL
+              : highestLevel(member, peer);
+      if (known < level) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** After a change of settings, or of the leader while settings are changed. */

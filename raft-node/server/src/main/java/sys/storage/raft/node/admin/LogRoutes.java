@@ -3,9 +3,6 @@ package sys.storage.raft.node.admin;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.backup.member.ArchiveSource;
 import sys.storage.raft.node.backup.member.LogPage;
@@ -13,13 +10,11 @@ import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.store.Store;
 
 /** Serves the committed log to the archive, which polls. The member keeps no entries for it. */
 public final class LogRoutes {
 
-  private static final long CONFIRMATION_MILLIS = 1_000;
   private static final String ARCHIVED_UNTIL = "archivedUntil";
 
   private final RaftNode node;
@@ -48,22 +43,12 @@ public final class LogRoutes {
         .ifPresent(text -> source.archivedUntil(AdminCalls.number(ARCHIVED_UNTIL, text)));
     LogPage page =
         source
-            .read(member, after, isConfirmed())
+            .read(member, after, store.isCurrent())
             .orElseThrow(
                 () ->
                     ProblemException.compacted(
                         "the entry after %d was compacted: continue from a new backup"
                             .formatted(after)));
     ctx.contentType(Bodies.BYTES).result(page.encode());
-  }
-
-  /** Without this check, a member that is cut off would look like a cluster without writes. */
-  private boolean isConfirmed() throws InterruptedException {
-    try {
-      return store.readable(false).get(CONFIRMATION_MILLIS, TimeUnit.MILLISECONDS)
-          instanceof ReadResult.Ready;
-    } catch (ExecutionException | TimeoutException _) {
-      return false;
-    }
   }
 }

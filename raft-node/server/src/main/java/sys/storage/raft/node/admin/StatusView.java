@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.SafetyMode;
@@ -26,12 +27,13 @@ public final class StatusView {
   private final SafetyMode safetyMode;
   private final Violations violations;
   private final Supplier<Optional<NodeStatus.Tls>> tls;
+  private final Supplier<StandbyStatus> standby;
 
   /**
    * @param safetyMode that the node was started with
    */
   public StatusView(RaftNode node, SafetyMode safetyMode, Violations violations) {
-    this(node, safetyMode, violations, Optional::empty);
+    this(node, safetyMode, violations, Optional::empty, () -> StandbyStatus.ORDINARY);
   }
 
   /**
@@ -41,11 +43,13 @@ public final class StatusView {
       RaftNode node,
       SafetyMode safetyMode,
       Violations violations,
-      Supplier<Optional<NodeStatus.Tls>> tls) {
+      Supplier<Optional<NodeStatus.Tls>> tls,
+      Supplier<StandbyStatus> standby) {
     this.node = node;
     this.safetyMode = safetyMode;
     this.violations = violations;
     this.tls = tls;
+    this.standby = standby;
   }
 
   /** The status as of some milliseconds ago. */
@@ -87,56 +91,58 @@ public final class StatusView {
   public NodeStatus of(RaftMember member, CoreStatus core) {
     boolean removed = core.role() == Role.RETIRED;
     return new NodeStatus(
-        Member.of(node.self()),
-        removed ? NodeStatus.REMOVED : NodeStatus.ACTIVE,
-        Optional.of(member.clusterId()),
-        role(core),
-        core.term(),
-        core.leader().map(Member::of),
-        configuration(core),
-        core.operatorEpoch(),
-        core.commitIndex(),
-        core.appliedIndex(),
-        core.durableIndex(),
-        core.lastIndex(),
-        core.lastTerm(),
-        core.snapshotIndex(),
-        member.state().revision(),
-        core.peers().stream().map(peer -> peer(core, peer)).toList(),
-        safetyMode.text(),
-        violations.all(),
-        Optional.of(
-            new NodeStatus.FeatureLevel(
-                member.state().featureLevel(), KeyValueState.HIGHEST_FEATURE_LEVEL)),
-        member.full(),
-        tls.get(),
-        Optional.empty());
+            Member.of(node.self()),
+            removed ? NodeStatus.REMOVED : NodeStatus.ACTIVE,
+            Optional.of(member.clusterId()),
+            role(core),
+            core.term(),
+            core.leader().map(Member::of),
+            configuration(core),
+            core.operatorEpoch(),
+            core.commitIndex(),
+            core.appliedIndex(),
+            core.durableIndex(),
+            core.lastIndex(),
+            core.lastTerm(),
+            core.snapshotIndex(),
+            member.state().revision(),
+            core.peers().stream().map(peer -> peer(core, peer)).toList(),
+            safetyMode.text(),
+            violations.all(),
+            Optional.of(
+                new NodeStatus.FeatureLevel(
+                    member.state().featureLevel(), KeyValueState.HIGHEST_FEATURE_LEVEL)),
+            member.full(),
+            tls.get(),
+            Optional.empty())
+        .with(standby.get());
   }
 
   private NodeStatus blank(Optional<UUID> clusterId) {
     return new NodeStatus(
-        Member.of(node.self()),
-        NodeStatus.BLANK,
-        clusterId,
-        NodeStatus.BLANK,
-        0,
-        Optional.empty(),
-        ConfigurationView.of(0, false, Configuration.EMPTY),
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        0,
-        List.of(),
-        safetyMode.text(),
-        List.of(),
-        Optional.of(new NodeStatus.FeatureLevel(0, KeyValueState.HIGHEST_FEATURE_LEVEL)),
-        Optional.empty(),
-        tls.get(),
-        Optional.empty());
+            Member.of(node.self()),
+            NodeStatus.BLANK,
+            clusterId,
+            NodeStatus.BLANK,
+            0,
+            Optional.empty(),
+            ConfigurationView.of(0, false, Configuration.EMPTY),
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            List.of(),
+            safetyMode.text(),
+            List.of(),
+            Optional.of(new NodeStatus.FeatureLevel(0, KeyValueState.HIGHEST_FEATURE_LEVEL)),
+            Optional.empty(),
+            tls.get(),
+            Optional.empty())
+        .with(standby.get());
   }
 
   private String role(CoreStatus core) {

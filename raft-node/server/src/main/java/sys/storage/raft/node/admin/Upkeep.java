@@ -35,6 +35,10 @@ public final class Upkeep {
     this.view = view;
   }
 
+  MemberAccess access() {
+    return access;
+  }
+
   /**
    * @param linearizable answer only as the leader, which a majority has confirmed
    */

@@ -11,6 +11,7 @@ import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.MemberFeed;
+import sys.storage.raft.node.standby.MemberCluster;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.store.Store;
@@ -20,7 +21,6 @@ import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.tls.Callers;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
-import sys.storage.raft.node.transport.LeaderLink;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** The client port with all its routes. */
@@ -43,11 +43,9 @@ public final class ApiPort implements AutoCloseable {
    * @param connectionsPerClient see {@link ClientQuota#divided}
    */
   public ApiPort(
-      RaftNode node,
-      KeyValueState state,
+      MemberCluster cluster,
       PeerAddresses addresses,
       NodeHttpClient calls,
-      LeaderLink leader,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
       MemberFeed member,
@@ -56,7 +54,9 @@ public final class ApiPort implements AutoCloseable {
       int connectionsPerClient,
       String bindAddress,
       int portNumber) {
-    store = new Store(node, leader);
+    RaftNode node = cluster.node();
+    KeyValueState state = cluster.state();
+    store = cluster.store();
     var storeCalls = new BlockingStore(node, store);
     var forwarder = new Forwarder(node.self().name(), calls, storeCalls);
     var router = new LeaderRouter(node, state, addresses, forwarder, store, storeCalls);
@@ -87,6 +87,7 @@ public final class ApiPort implements AutoCloseable {
                       drain,
                       readReplica ? Optional.of(new InitialSync(store)) : Optional.empty())
                   .addTo(config.routes);
+              new StandbyRoutes(cluster).addTo(config.routes);
               watch.addTo(config.routes);
               page.addTo(config.routes);
               new StreamRoute(node, state, addresses, memory, users, streams).addTo(config);

@@ -86,6 +86,7 @@ final class BlockingStore {
       case NOT_LEADING -> new NotLeaderException(text);
       case OVERLOADED -> throw ProblemException.retryLater(Problem.OVERLOADED, "Overloaded", text);
       case FULL -> throw ProblemException.diskFull(text);
+      case STANDBY -> throw ProblemException.retryLater(Problem.STANDBY, "Not the primary", text);
       case STOPPING -> throw ProblemException.noLeader(text);
     };
   }

@@ -26,7 +26,7 @@ final class InitialSync {
    */
   synchronized Optional<String> missing() {
     if (question.isDone() && !isHere()) {
-      question = store.readable(false);
+      question = store.current(false);
     }
     return isHere()
         ? Optional.empty()

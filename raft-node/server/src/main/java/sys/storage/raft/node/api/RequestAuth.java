@@ -94,6 +94,15 @@ final class RequestAuth {
     }
   }
 
+  /** Requires a user with the role root, if authentication is enabled. */
+  void requireRoot(Context ctx) {
+    try {
+      state.rights().requireAdministrator(caller(ctx));
+    } catch (EtcdFailure refused) {
+      throw problem(ctx, refused);
+    }
+  }
+
   /** Strips a trailing slash, which leads to the same route. */
   private static String withoutEnd(String path) {
     return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;

@@ -256,6 +256,7 @@ final class StreamConnection {
     var unused =
         member
             .readable(consistency == Consistency.LEASE)
+            .thenApply(member.admission()::admit)
             .thenAcceptAsync(
                 result -> {
                   switch (result) {
@@ -315,7 +316,7 @@ final class StreamConnection {
                   () -> error(asked, Status.NO_LEADER, notNow.text()));
       case OVERLOADED -> error(asked, Status.OVERLOADED, notNow.text());
       case FULL -> error(asked, Status.DISK_FULL, notNow.text());
-      case STOPPING -> error(asked, Status.NO_LEADER, notNow.text());
+      case STOPPING, STANDBY -> error(asked, Status.NO_LEADER, notNow.text());
     }
   }
 

@@ -22,7 +22,14 @@ final class EtcdErrors {
   static final Metadata.Key<String> NOT_EXECUTED =
       Metadata.Key.of("raft-not-executed", Metadata.ASCII_STRING_MARSHALLER);
 
+  private static final String STANDBY = "etcdserver: not the primary: ";
+
   private EtcdErrors() {}
+
+  /** Whether no member of this cluster would answer the request. */
+  static boolean isFromStandby(Throwable failure) {
+    return String.valueOf(of(failure).getStatus().getDescription()).startsWith(STANDBY);
+  }
 
   /** Creates the error for a request that this member cannot execute now and has not executed. */
   static StatusRuntimeException notHere(String text) {
@@ -102,6 +109,8 @@ final class EtcdErrors {
           Status.RESOURCE_EXHAUSTED
               .withDescription("etcdserver: mvcc: database space exceeded")
               .asRuntimeException();
+      case STANDBY ->
+          Status.UNAVAILABLE.withDescription(STANDBY + notNow.text()).asRuntimeException();
       case STOPPING -> notHere("etcdserver: server stopped");
     };
   }

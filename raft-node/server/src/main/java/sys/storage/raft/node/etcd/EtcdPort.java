@@ -90,7 +90,9 @@ public final class EtcdPort implements AutoCloseable {
     Optional<TlsChannels> channels = tls.map(TlsChannels::new);
     var credentials = new Credentials(state, channels);
     var leader = new LeaderCalls(node, addresses, store, tls, credentials);
-    var fresh = new LinearizableCalls(self, leader, store);
+    var fresh = new LinearizableCalls(self, leader, store, () -> store.readable(false));
+    // Users must be able to log in on a standby, for local reads and watches.
+    var accounts = new LinearizableCalls(self, leader, store, () -> store.current(false));
     var keys = new KvService(state, self, leader, fresh, credentials, RequestMemory.ofHeap());
     var leases = new LeaseService(node, state, leader, credentials);
     var watches = new WatchService(state, self, credentials);
@@ -120,7 +122,7 @@ public final class EtcdPort implements AutoCloseable {
                 watches,
                 new ClusterService(self, addresses, tls),
                 new MaintenanceService(state, self, store, credentials),
-                new AuthService(state, leader, fresh, credentials, passwords),
+                new AuthService(state, leader, accounts, credentials, passwords),
                 new LockService(line),
                 new ElectionService(state, line),
                 new HealthStatusManager().getHealthService(),

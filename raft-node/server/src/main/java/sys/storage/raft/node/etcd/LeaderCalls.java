@@ -163,6 +163,7 @@ final class LeaderCalls implements AutoCloseable {
   private static boolean mayRepeat(Question<?, ?> question, Throwable failure) {
     return EtcdErrors.isNotExecuted(failure)
         || (IDEMPOTENT.contains(question.method())
+            && !EtcdErrors.isFromStandby(failure)
             && EtcdErrors.of(failure).getStatus().getCode() == Status.Code.UNAVAILABLE);
   }
 

@@ -3,6 +3,7 @@ package sys.storage.raft.node.etcd;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -179,6 +180,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   }
 
   private static LeaseKeepAliveResponse renewed(RaftMember member, long id, Renewal renewal) {
+    // A renewal on a standby would not keep the primary from revoking the lease.
+    Optional<NotNow> refusal = member.admission().readRefusal();
+    if (refusal.isPresent()) {
+      throw EtcdErrors.of(refusal.get());
+    }
     return LeaseKeepAliveResponse.newBuilder()
         .setHeader(ResponseHeaders.of(member))
         .setID(id)

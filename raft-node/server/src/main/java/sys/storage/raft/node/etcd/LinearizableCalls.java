@@ -4,8 +4,10 @@ import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.store.Store;
 
 /**
@@ -17,8 +19,17 @@ final class LinearizableCalls {
   private final LocalMember self;
   private final LeaderCalls leader;
   private final Store store;
+  private final Supplier<CompletableFuture<ReadResult>> confirmation;
 
-  LinearizableCalls(LocalMember self, LeaderCalls leader, Store store) {
+  /**
+   * @param confirmation waits until the member's state may answer
+   */
+  LinearizableCalls(
+      LocalMember self,
+      LeaderCalls leader,
+      Store store,
+      Supplier<CompletableFuture<ReadResult>> confirmation) {
+    this.confirmation = confirmation;
     this.self = self;
     this.leader = leader;
     this.store = store;
@@ -49,8 +60,8 @@ final class LinearizableCalls {
 
   private <Q, A> CompletableFuture<A> answer(RaftMember member, Q request, Query<Q, A> look) {
     // Key lookups must not run on the thread that confirms reads.
-    return store
-        .readable(false)
+    return confirmation
+        .get()
         .thenApplyAsync(
             result -> {
               if (result instanceof NotNow notNow) {

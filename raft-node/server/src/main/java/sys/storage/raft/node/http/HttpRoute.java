@@ -30,6 +30,10 @@ public enum HttpRoute {
   STATE("/state", Trait.WITHOUT_USER),
   OPERATE_DATA("/operate_data"),
   GET_ALL_DATA("/get_all_data"),
+  /** Committed log entries, for a standby cluster. */
+  STANDBY_LOG("/standby/log"),
+  STANDBY_SNAPSHOT("/standby/snapshot", Trait.STAYS),
+  STANDBY_HAND_OVER("/standby/hand-over"),
   /** Raft messages between members. */
   PEER("/peer", Trait.WEB_SOCKET),
   /** Requests that a member forwards to its leader. Earlier releases do not have this path. */

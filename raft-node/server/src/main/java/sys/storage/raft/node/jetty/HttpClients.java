@@ -2,6 +2,7 @@ package sys.storage.raft.node.jetty;
 
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
@@ -25,13 +26,23 @@ public final class HttpClients {
    * @param tls empty if the node does not use TLS
    */
   public static HttpClient client(String name, Optional<NodeTls> tls) {
+    return client(name, tls.<SslContextFactory.Client>map(Tls::new).orElseGet(NoTls::new));
+  }
+
+  /** Creates a client for another cluster, which the caller must start. */
+  public static HttpClient client(String name, SSLContext context) {
+    var tls = new SslContextFactory.Client();
+    tls.setSslContext(context);
+    return client(name, tls);
+  }
+
+  private static HttpClient client(String name, SslContextFactory.Client tls) {
     var threads = new QueuedThreadPool(THREADS, 1, IDLE_THREAD_MILLIS);
     threads.setName(name);
     var connector = new ClientConnector();
     connector.setSelectors(1);
     connector.setExecutor(threads);
-    connector.setSslContextFactory(
-        tls.<SslContextFactory.Client>map(Tls::new).orElseGet(NoTls::new));
+    connector.setSslContextFactory(tls);
     var http = new HttpClient(new HttpClientTransportOverHTTP(connector));
     http.setExecutor(threads);
     // The caller's own thread resolves the name anew each time; the JVM caches it for one second.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -58,7 +59,10 @@ public final class Lessor {
   public void look(RaftMember member) {
     CoreStatus status = member.status();
     if (status.role() == Role.LEADER) {
-      for (long id : deadlines.look(leases.granted(), status.term(), clock.getAsLong())) {
+      // A standby keeps no deadlines, so each lease gets its full time after a promotion.
+      SortedMap<Long, Long> granted =
+          member.admission().writeRefusal().isEmpty() ? leases.granted() : new TreeMap<>();
+      for (long id : deadlines.look(granted, status.term(), clock.getAsLong())) {
         revoke(member, id);
       }
     }

@@ -12,6 +12,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
@@ -100,9 +101,20 @@ final class Applier implements Work {
 
   private static int length(Effects.ToApply toApply) {
     return switch (toApply) {
-      case Effects.ToApply.Entries(List<Entry> entries) -> entries.size();
+      case Effects.ToApply.Entries(List<Entry> entries) ->
+          entries.size() > SHORT_ENTRIES || copies(entries) ? SHORT_ENTRIES + 1 : entries.size();
       case Effects.ToApply.Restore _ -> SHORT_ENTRIES + 1;
     };
+  }
+
+  /** One entry of a standby may hold thousands of commands, or load a whole snapshot. */
+  private static boolean copies(List<Entry> entries) {
+    for (Entry entry : entries) {
+      if (StandbyCodec.isOne(entry)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

@@ -12,6 +12,7 @@ import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.Operation;
+import sys.storage.raft.node.state.lineage.StandbyCodec;
 
 /**
  * Decides whether the volume and the memory have space for a command. Each resource is measured
@@ -73,6 +74,9 @@ final class CapacityCheck {
   }
 
   private static boolean writesValues(byte[] encoded) {
+    if (StandbyCodec.isOne(encoded)) {
+      return StandbyCodec.writesValues(encoded);
+    }
     try {
       ByteBuffer command = CallerCommand.decode(ByteBuffer.wrap(encoded)).command();
       if (EtcdCommand.isOne(command)) {

@@ -2,6 +2,7 @@ package sys.storage.raft.node.member;
 
 import java.util.concurrent.CompletableFuture;
 import sys.storage.raft.core.Refusal;
+import sys.storage.raft.node.state.lineage.StandbyCodec;
 
 /**
  * The outcome of a command as its client sees it. Each API encodes the three cases in its own way.
@@ -29,6 +30,8 @@ public sealed interface CommandResult
   /** Converts the outcome of a proposal into the result for the client. */
   static CommandResult of(Proposal proposal) {
     return switch (proposal) {
+      case Proposal.Applied(long _, byte[] reply) when StandbyCodec.isReadOnlyReply(reply) ->
+          new NotNow(NotNow.Why.STANDBY, "this cluster has stopped being the primary");
       case Proposal.Applied(long index, byte[] reply) -> new Executed(index, reply);
       case Proposal.Refused(Refusal.LostLeadership lost) -> new Unknown(lost.text());
       case Proposal.Refused(Refusal refusal) -> NotNow.of(refusal);

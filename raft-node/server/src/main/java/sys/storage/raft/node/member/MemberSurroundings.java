@@ -18,4 +18,17 @@ public record MemberSurroundings(
     StateMachine state,
     Consumer<List<Message>> send,
     MemberListener listener,
-    FatalErrors fatal) {}
+    FatalErrors fatal,
+    Admission admission) {
+
+  /** The dependencies of a member that admits every request. */
+  public MemberSurroundings(
+      Lanes lanes,
+      RandomGenerator electionTimeouts,
+      StateMachine state,
+      Consumer<List<Message>> send,
+      MemberListener listener,
+      FatalErrors fatal) {
+    this(lanes, electionTimeouts, state, send, listener, fatal, Admission.OPEN);
+  }
+}

@@ -19,7 +19,9 @@ public record NotNow(Why why, String text) implements CommandResult, ReadResult 
     /** The volume is full, or the memory for keys and values is. */
     FULL,
     /** The node is going down. */
-    STOPPING
+    STOPPING,
+    /** The cluster is not the primary. */
+    STANDBY
   }
 
   static NotNow of(Refusal refusal) {

@@ -15,6 +15,7 @@ import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.core.log.LogReader;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.snapshot.HeldSnapshot;
@@ -40,6 +41,8 @@ public final class RaftMember implements AutoCloseable {
   private final Lane execution;
   private final Lane snapshotLane;
   private final Mailbox mailbox;
+  private final RequestQueue requests;
+  private final Admission admission;
   private final Pending pending = new Pending();
   private final StateHashes hashes = new StateHashes();
   private final Applier applier;
@@ -112,6 +115,8 @@ public final class RaftMember implements AutoCloseable {
     execution = lanes.execution();
     snapshotLane = lanes.snapshots();
     mailbox = new Mailbox(loop, options.queuedRequests(), options.queuedMessages());
+    requests = new RequestQueue(self.name(), pending, mailbox);
+    admission = surroundings.admission();
     applier =
         new Applier(
             execution, state, storage, pending, mailbox, hashes, options.core().maxApplyBytes());
@@ -161,6 +166,15 @@ public final class RaftMember implements AutoCloseable {
     return room.left(CapacityCheck.Resource.MEMORY);
   }
 
+  public Admission admission() {
+    return admission;
+  }
+
+  /** The log, for reading only. */
+  public LogReader log() {
+    return storage.log();
+  }
+
   public StateHashes stateHashes() {
     return hashes;
   }
@@ -192,7 +206,8 @@ public final class RaftMember implements AutoCloseable {
    * @return fails with {@link NodeBusyException} when it was not taken
    */
   public CompletableFuture<Proposal> propose(byte[] payload) {
-    Optional<NodeBusyException> refusal = room.refusal(payload);
+    Optional<NodeBusyException> refusal =
+        admission.refusalOf(payload).or(() -> room.refusal(payload));
     return refusal.isPresent()
         ? CompletableFuture.failedFuture(refusal.get())
         : propose(Entry.Kind.COMMAND, payload, false);
@@ -218,8 +233,7 @@ public final class RaftMember implements AutoCloseable {
 
   private CompletableFuture<Proposal> propose(Entry.Kind kind, byte[] payload, boolean essential) {
     proposals.increment();
-    Pending.Numbered<Event.Propose, Proposal> command = pending.command(kind, payload, essential);
-    return enqueued(command, mailbox.offerCommand(command.event()));
+    return requests.command(kind, payload, essential);
   }
 
   /**
@@ -299,22 +313,7 @@ public final class RaftMember implements AutoCloseable {
    * @return fails with {@link NodeBusyException} when the request was not accepted
    */
   public CompletableFuture<Reply> request(LongFunction<Event> event) {
-    Pending.Numbered<Event, Reply> request = pending.request(event);
-    return enqueued(request, mailbox.offerRequest(request.event()));
-  }
-
-  private <T> CompletableFuture<T> enqueued(Pending.Numbered<?, T> numbered, boolean taken) {
-    if (taken) {
-      return numbered.answer();
-    }
-    pending.withdraw(numbered);
-    return CompletableFuture.failedFuture(
-        mailbox.isClosed()
-            ? new NodeBusyException(
-                NotNow.Why.STOPPING, self.name() + " is shutting down: try another member")
-            : new NodeBusyException(
-                NotNow.Why.OVERLOADED,
-                "too many requests are queued at %s: retry later".formatted(self.name())));
+    return requests.request(event);
   }
 
   /** Sends the core an event that has no reply. */

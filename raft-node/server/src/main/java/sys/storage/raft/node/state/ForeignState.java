@@ -3,10 +3,12 @@ package sys.storage.raft.node.state;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.SortedMap;
 import sys.storage.raft.node.snapshot.SnapshotContent;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.session.SessionTable;
 
 /**
@@ -44,10 +46,11 @@ public record ForeignState(
         revision,
         new Horizon.Reach(revision, revision, StateOptions.DEFAULTS, true),
         revision + 1,
-        sessions.toByteArray());
+        sessions.toByteArray(),
+        Lineage.NONE);
     out.accounts(accounts);
     out.leases(leases);
     keys.forEach(out::key);
-    out.end();
+    out.end(Optional.empty());
   }
 }

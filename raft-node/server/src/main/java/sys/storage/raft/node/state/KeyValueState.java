@@ -1,8 +1,6 @@
 package sys.storage.raft.node.state;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,8 +22,8 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.session.Retention;
-import sys.storage.raft.node.state.session.SessionTable;
 
 /**
  * The replicated state machine.
@@ -44,6 +42,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
           Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES,
+          Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES);
 
   /** From this level on there are leases, and commands of the etcd API. */
@@ -55,10 +54,10 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   /** The highest {@link #featureLevel} that this program knows. */
   public static final int HIGHEST_FEATURE_LEVEL = LEVELS.size();
 
-  private final StateOptions options;
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
   private final RevisionSignal signal = new RevisionSignal();
-  private final Sessions sessions = new Sessions(new SessionTable(LEVELS));
+  private final StoredData data;
+  private final EntryExecutor executor;
 
   /** Guarded by the lock, as is all that follows; the apply thread reads without it. */
   private Keyspace keyspace;
@@ -72,12 +71,18 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   private volatile long memoryBytes;
   private volatile Rights rights = Rights.OF_ALL;
 
-  private volatile boolean restoring;
+  private volatile Lineage lineage = Lineage.NONE;
+
+  /** The state before the first entry, for a process without a data directory. */
+  public KeyValueState(StateOptions options) {
+    this(options, StandbyStorage.inMemory(_ -> {}));
+  }
 
   /** The state before the first entry. */
-  public KeyValueState(StateOptions options) {
-    this.options = options;
-    this.keyspace = new Keyspace(options);
+  public KeyValueState(StateOptions options, StandbyStorage storage) {
+    this.data = new StoredData(options);
+    this.executor = new EntryExecutor(data, storage);
+    this.keyspace = data.keyspace();
     publish();
   }
 
@@ -102,20 +107,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     SnapshotMetadata next = applied.after(entry);
     lock.writeLock().lock();
     try {
-      byte[] reply =
-          switch (entry.kind()) {
-            case COMMAND -> sessions.execute(entry, keyspace);
-            case FEATURE_LEVEL -> {
-              Rules rules = Rules.decode(entry.payload());
-              sessions.raiseLevel(rules.level());
-              keyspace = keyspace.goingOnBy(rules);
-              yield new byte[0];
-            }
-            case BLANK, CONFIGURATION -> new byte[0];
-          };
+      byte[] reply = executor.execute(entry);
       applied = next;
       publish();
       return reply;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } finally {
       lock.writeLock().unlock();
     }
@@ -123,15 +120,17 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   /** Makes figures known that are read without the lock. */
   private void publish() {
+    keyspace = data.keyspace();
+    lineage = executor.lineage();
     revision = keyspace.revision();
-    featureLevel = sessions.level();
+    featureLevel = data.sessions().level();
     memoryBytes = keyspace.memoryBytes();
     rights = keyspace.rights();
   }
 
   /** Whether a snapshot takes the place of the state now, so that readers wait. Never waits. */
   public boolean isRestoring() {
-    return restoring;
+    return data.isReplacing();
   }
 
   /**
@@ -141,18 +140,13 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    */
   @Override
   public void restore(SnapshotInput snapshot) throws IOException {
-    restoring = true;
     lock.writeLock().lock();
     try {
-      keyspace.close(); // first, or both would be in memory
-      SnapshotBody.Content content = SnapshotBody.read(snapshot.body(), options);
-      keyspace = content.keyspace();
-      sessions.read(new DataInputStream(new ByteArrayInputStream(content.sessions())));
+      executor.restore(snapshot.body());
       applied = snapshot.metadata();
       publish();
     } finally {
       lock.writeLock().unlock();
-      restoring = false;
     }
     signal.reached(keyspace.revision());
   }
@@ -164,9 +158,14 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     try {
       keyspace.horizon().pin();
       var bytes = new ByteArrayOutputStream();
-      sessions.write(new DataOutputStream(bytes));
+      data.sessions().write(new DataOutputStream(bytes));
       return new StateCapture(
-          this, keyspace, applied, bytes.toByteArray(), SnapshotBody.version(sessions.level()));
+          this,
+          keyspace,
+          applied,
+          bytes.toByteArray(),
+          SnapshotBody.version(featureLevel),
+          executor);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     } finally {
@@ -223,6 +222,11 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   @Override
   public long revision() {
     return revision;
+  }
+
+  /** The cluster's role and epochs, as of the last entry. Never waits. */
+  public Lineage lineage() {
+    return lineage;
   }
 
   /** The oldest revision that can be read. */
@@ -380,7 +384,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   public void close() {
     lock.writeLock().lock();
     try {
-      keyspace.close();
+      executor.close();
     } finally {
       lock.writeLock().unlock();
     }

@@ -46,8 +46,11 @@ public record Rules(int level, StateOptions history, long usedRevisions) {
    * @param wallNanos since 1970
    */
   public static Rules ofNewCluster(StateOptions history, long wallNanos) {
-    return new Rules(
-        KeyValueState.HIGHEST_FEATURE_LEVEL, history, Math.max(1, wallNanos / NANOS_PER_REVISION));
+    return new Rules(KeyValueState.HIGHEST_FEATURE_LEVEL, history, usedRevisionsAt(wallNanos));
+  }
+
+  static long usedRevisionsAt(long wallNanos) {
+    return Math.max(1, wallNanos / NANOS_PER_REVISION);
   }
 
   /**
@@ -79,7 +82,7 @@ public record Rules(int level, StateOptions history, long usedRevisions) {
   }
 
   /** Reads the payload of an entry; one that has a level alone leaves the defaults. */
-  static Rules decode(ByteBuffer payload) {
+  public static Rules decode(ByteBuffer payload) {
     ByteBuffer in = payload.slice();
     int level = Byte.toUnsignedInt(in.get());
     return in.remaining() < BYTES - 1

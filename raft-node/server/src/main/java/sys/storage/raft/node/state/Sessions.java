@@ -3,10 +3,10 @@ package sys.storage.raft.node.state;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.Command;
@@ -31,14 +31,14 @@ final class Sessions {
   }
 
   /** The encoded outcome; a repetition gets that of the first execution. */
-  byte[] execute(Entry entry, Keyspace keyspace) {
+  byte[] execute(ByteBuffer payload, long clockMillis, Keyspace keyspace) {
     CallerCommand call;
     Command command;
     try {
       call =
           level() >= KeyValueState.LEVEL_OF_USERS
-              ? CallerCommand.decode(entry.payload())
-              : new CallerCommand(Caller.ANONYMOUS, entry.payload());
+              ? CallerCommand.decode(payload)
+              : new CallerCommand(Caller.ANONYMOUS, payload);
       if (level() >= KeyValueState.LEVEL_OF_ETCD && EtcdCommand.isOne(call.command())) {
         return EtcdExecutor.execute(call.command(), call.caller(), keyspace);
       }
@@ -59,7 +59,7 @@ final class Sessions {
             : Optional.empty();
     return refusal.isPresent()
         ? OutcomeCodec.encode(refusal.get())
-        : executeOnce(command, call.caller(), session.get(), entry.logTimeMillis(), keyspace);
+        : executeOnce(command, call.caller(), session.get(), clockMillis, keyspace);
   }
 
   private static Outcome execute(Command command, Caller caller, Keyspace keyspace) {

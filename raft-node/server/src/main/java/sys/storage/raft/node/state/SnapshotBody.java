@@ -12,13 +12,15 @@ import sys.storage.raft.node.state.auth.Rights;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.lineage.Lineage;
 
 /**
  * The body of a snapshot: version (4), revision (8), oldest revision (8), sessions (length (4) and
- * bytes), how much history all members keep (4 times 8); then parts, each with its kind (1): users
- * and roles if there are any, leases, changes of the history in order, keys in order, the end.
- * Version 1 has no leases, version 2 no users, version 3 does not tell about the history, and has
- * no changes of the oldest revision.
+ * bytes), how much history all members keep (4 times 8), the {@link Lineage}; then parts, each with
+ * its kind (1): users and roles if there are any, leases, changes of the history in order, keys in
+ * order, the end; then the {@link ArrivingSnapshot}. Version 1 has no leases, version 2 no users,
+ * version 3 does not tell about the history, and has no changes of the oldest revision. Version 4
+ * has no lineage and no arriving snapshot.
  */
 final class SnapshotBody {
 
@@ -28,6 +30,8 @@ final class SnapshotBody {
   static final int WITH_LEASES = 2;
   static final int WITH_USERS = 3;
   static final int WITH_RULES = 4;
+
+  static final int WITH_LINEAGE = 5;
 
   private static final int END = 0;
   private static final int CHANGE = 1;
@@ -45,6 +49,9 @@ final class SnapshotBody {
 
   /** What all members read at a feature level. */
   static int version(int featureLevel) {
+    if (featureLevel >= Lineage.LEVEL) {
+      return WITH_LINEAGE;
+    }
     if (featureLevel >= Rules.LEVEL) {
       return WITH_RULES;
     }
@@ -72,7 +79,8 @@ final class SnapshotBody {
     /**
      * @param firstChanged the first revision whose changes follow
      */
-    void start(long revision, Horizon.Reach reach, long firstChanged, byte[] sessions)
+    void start(
+        long revision, Horizon.Reach reach, long firstChanged, byte[] sessions, Lineage lineage)
         throws IOException {
       out.writeInt(version);
       out.writeLong(revision);
@@ -84,6 +92,9 @@ final class SnapshotBody {
         out.writeLong(reach.oldestForAll());
         out.writeLong(reach.limits().historyRevisions());
         out.writeLong(reach.limits().historyBytes());
+      }
+      if (version >= WITH_LINEAGE) {
+        lineage.writeTo(out);
       }
     }
 
@@ -121,8 +132,11 @@ final class SnapshotBody {
       version(keyValue);
     }
 
-    void end() throws IOException {
+    void end(Optional<ArrivingSnapshot.Parts> arriving) throws IOException {
       out.writeByte(END);
+      if (version >= WITH_LINEAGE) {
+        ArrivingSnapshot.write(arriving, out);
+      }
     }
 
     private void version(KeyValue written) throws IOException {
@@ -141,21 +155,28 @@ final class SnapshotBody {
     }
   }
 
-  /** What a snapshot held. */
+  /** The part of a body before its users, leases and keys. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
-  record Content(Keyspace keyspace, byte[] sessions) {}
+  record Head(
+      int version,
+      long revision,
+      byte[] sessions,
+      long firstChanged,
+      Horizon.Reach reach,
+      Lineage lineage) {}
 
   /**
-   * Reads a checked body.
+   * Reads the start of a checked body.
    *
+   * @param options the history limits to use if the body has none
    * @throws IOException when it cannot be read, or is of another version
    */
-  static Content read(DataInputStream in, StateOptions options) throws IOException {
+  static Head readHead(DataInputStream in, StateOptions options) throws IOException {
     int version = in.readInt();
-    if (version < WITHOUT_LEASES || version > WITH_RULES) {
+    if (version < WITHOUT_LEASES || version > WITH_LINEAGE) {
       throw new IOException(
           "the snapshot's body has version %d, but this program reads versions %d to %d"
-              .formatted(version, WITHOUT_LEASES, WITH_RULES));
+              .formatted(version, WITHOUT_LEASES, WITH_LINEAGE));
     }
     long revision = in.readLong();
     long oldestRevision = in.readLong();
@@ -166,14 +187,26 @@ final class SnapshotBody {
             ? new Horizon.Reach(
                 oldestRevision, in.readLong(), new StateOptions(in.readLong(), in.readLong()), true)
             : Horizon.Reach.from(oldestRevision, options);
-    var parts = new Parts(firstChanged, revision, version);
+    Lineage lineage = version >= WITH_LINEAGE ? Lineage.readFrom(in) : Lineage.NONE;
+    return new Head(version, revision, sessions, firstChanged, reach, lineage);
+  }
+
+  /** Reads the parts that follow the head, up to the end of the keys. */
+  static Keyspace readKeyspace(Head head, DataInputStream in) throws IOException {
+    var parts = new Parts(head.firstChanged, head.revision, head.version);
     try {
       Records records = parts.read(in);
-      Keyspace keyspace =
+      var keyspace =
           new Keyspace(
-              reach, records, parts.history, parts.hash, parts.leases, revision, parts.size);
+              head.reach,
+              records,
+              parts.history,
+              parts.hash,
+              parts.leases,
+              head.revision,
+              parts.size);
       keyspace.setRights(new Rights(parts.accounts));
-      return new Content(keyspace, sessions);
+      return keyspace;
     } catch (IOException | RuntimeException failure) {
       parts.close();
       throw failure;

@@ -8,6 +8,7 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.lineage.Lineage;
 
 /**
  * The state as of one moment, to be written to a snapshot while the state machine goes on. Nothing
@@ -31,6 +32,8 @@ public final class StateCapture implements StateMachine.Capture {
   private final long firstChanged;
   private final long historyEnd;
   private final StateHash hash;
+  private final Lineage lineage;
+  private final Optional<ArrivingSnapshot.Parts> arriving;
 
   /** Holds the state's lock. */
   StateCapture(
@@ -38,7 +41,8 @@ public final class StateCapture implements StateMachine.Capture {
       Keyspace keyspace,
       SnapshotMetadata metadata,
       byte[] sessions,
-      int version) {
+      int version,
+      EntryExecutor executor) {
     this.state = state;
     this.keyspace = keyspace;
     this.metadata = metadata;
@@ -51,6 +55,8 @@ public final class StateCapture implements StateMachine.Capture {
     this.firstChanged = SnapshotBody.firstChanged(version, keyspace.horizon());
     this.historyEnd = keyspace.history().end();
     this.hash = new StateHash(keyspace.hash(), metadata.index());
+    this.lineage = executor.lineage();
+    this.arriving = executor.arriving();
   }
 
   @Override
@@ -70,12 +76,12 @@ public final class StateCapture implements StateMachine.Capture {
   @Override
   public void writeTo(DataOutputStream body) throws IOException {
     var out = new SnapshotBody.Writer(body, version);
-    out.start(revision, reach, firstChanged, sessions);
+    out.start(revision, reach, firstChanged, sessions, lineage);
     out.accounts(accounts);
     out.leases(leases);
     writeHistory(out);
     writeKeys(out);
-    out.end();
+    out.end(arriving);
   }
 
   private void writeHistory(SnapshotBody.Writer out) throws IOException {

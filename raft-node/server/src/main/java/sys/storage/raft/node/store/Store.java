@@ -2,6 +2,8 @@ package sys.storage.raft.node.store;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.CommandResult;
@@ -14,7 +16,7 @@ import sys.storage.raft.node.transport.LeaderLink;
 /**
  * Executes commands and confirms reads on any member. A follower has the leader execute a command,
  * and answers only after it has executed the command too. The next read or watch on that follower
- * therefore sees the write. Thread-safe and non-blocking.
+ * therefore sees the write. Thread-safe.
  */
 public final class Store implements AutoCloseable {
 
@@ -136,6 +138,27 @@ public final class Store implements AutoCloseable {
    * @param lease trust the leader's lease in place of a quorum round
    */
   public CompletableFuture<ReadResult> readable(boolean lease) {
+    return current(lease)
+        .thenApply(read -> node.member().map(it -> it.admission().admit(read)).orElse(read));
+  }
+
+  /**
+   * Returns whether this member has its cluster's latest state. Blocks for up to a second. Without
+   * this check, a member that is cut off would look like a cluster without writes.
+   */
+  public boolean isCurrent() throws InterruptedException {
+    try {
+      return current(false).get(LAG_MILLIS, TimeUnit.MILLISECONDS) instanceof ReadResult.Ready;
+    } catch (ExecutionException | TimeoutException _) {
+      return false;
+    }
+  }
+
+  /**
+   * Waits until this member has its cluster's latest state. Unlike {@link #readable}, this works on
+   * a standby, whose latest state may be behind the primary's.
+   */
+  public CompletableFuture<ReadResult> current(boolean lease) {
     if (node.member().isEmpty()) {
       return CompletableFuture.completedFuture(noMember());
     }

@@ -77,7 +77,7 @@ record Identity(
     }
   }
 
-  private static X509Certificate[] chain(Path file, String pem) throws TlsFilesException {
+  static X509Certificate[] chain(Path file, String pem) throws TlsFilesException {
     X509Certificate[] chain;
     try {
       chain =
@@ -141,19 +141,23 @@ record Identity(
 
   private static SSLContext context(PrivateKey key, X509Certificate[] chain, TrustManager[] trust) {
     try {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      store.setKeyEntry("node", key, NO_PASSWORD, chain);
-      var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(store, NO_PASSWORD);
-      KeyManager[] own = keys.getKeyManagers();
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(own, trust, null);
+      context.init(keyManagers(key, chain), trust, null);
       context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
       return context;
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException("the JVM does not support TLS", e);
     }
+  }
+
+  static KeyManager[] keyManagers(PrivateKey key, X509Certificate[] chain)
+      throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    store.setKeyEntry("node", key, NO_PASSWORD, chain);
+    var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(store, NO_PASSWORD);
+    return keys.getKeyManagers();
   }
 
   private static TlsMode mode(Path file) throws TlsFilesException {

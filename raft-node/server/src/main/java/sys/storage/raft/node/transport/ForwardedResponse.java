@@ -30,7 +30,9 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
     UNKNOWN(4),
     OVERLOADED(5),
     DISK_FULL(6),
-    STOPPING(7);
+    STOPPING(7),
+    /** Sent only from feature level 7 on. */
+    STANDBY(8);
 
     private final byte code;
 
@@ -71,6 +73,7 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
           case OVERLOADED -> Status.OVERLOADED;
           case FULL -> Status.DISK_FULL;
           case STOPPING -> Status.STOPPING;
+          case STANDBY -> Status.STANDBY;
         };
     return new ForwardedResponse(id, status, 0, 0, notNow.text().getBytes(UTF_8));
   }
@@ -88,6 +91,7 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
       case OVERLOADED -> new NotNow(Why.OVERLOADED, text());
       case DISK_FULL -> new NotNow(Why.FULL, text());
       case STOPPING -> new NotNow(Why.STOPPING, text());
+      case STANDBY -> new NotNow(Why.STANDBY, text());
       case POSITION -> throw new IllegalStateException("a command was answered by " + this);
     };
   }

@@ -39,7 +39,7 @@ public final class NewestSnapshot {
     long deadline = System.nanoTime() + PATIENCE_NANOS;
     while (System.nanoTime() - deadline < 0) {
       try {
-        if (store.readable(false).get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)
+        if (store.current(false).get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)
             instanceof ReadResult.Ready) {
           return;
         }

@@ -1,0 +1,136 @@
+package sys.storage.raft.node.api;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.backup.member.NewestSnapshot;
+import sys.storage.raft.node.http.Bodies;
+import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.jetty.SpooledResponse;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.snapshot.HeldSnapshot;
+import sys.storage.raft.node.standby.Fencing;
+import sys.storage.raft.node.standby.HandedOver;
+import sys.storage.raft.node.standby.LogSource;
+import sys.storage.raft.node.standby.MemberCluster;
+import sys.storage.raft.node.standby.SnapshotStream;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.Position;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
+/**
+ * The routes that a standby cluster calls. They are on the client port, because that port is the
+ * one that other regions can reach. They expose all data, so they need the role root.
+ */
+final class StandbyRoutes {
+
+  private static final int PART_BYTES = 64 << 10;
+  private static final int MAX_REQUEST_BYTES = 1 << 10;
+
+  private final MemberCluster cluster;
+
+  StandbyRoutes(MemberCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void addTo(RoutesConfig routes) {
+    routes.get(HttpRoute.STANDBY_LOG.path(), this::page);
+    routes.post(HttpRoute.STANDBY_SNAPSHOT.path(), this::snapshot);
+    routes.post(HttpRoute.STANDBY_HAND_OVER.path(), this::handOver);
+  }
+
+  private RaftMember member(Context ctx) {
+    RequestAuth.of(ctx).requireRoot(ctx);
+    return cluster
+        .node()
+        .member()
+        .orElseThrow(() -> ProblemException.noLeader("this member belongs to no cluster yet"));
+  }
+
+  private Optional<List<Entry>> entries(long first, long last, int maxBytes) {
+    try {
+      return Optional.of(cluster.node().member().orElseThrow().log().read(first, last, maxBytes));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private void page(Context ctx) throws IOException, InterruptedException {
+    RaftMember member = member(ctx);
+    UUID epoch;
+    long after;
+    try {
+      epoch = UUID.fromString(String.valueOf(ctx.queryParam("epoch")));
+      after = Math.max(Position.UNKNOWN, Long.parseLong(String.valueOf(ctx.queryParam("after"))));
+    } catch (IllegalArgumentException _) {
+      throw ProblemException.badRequest("specify a UUID as epoch, and a log index as after");
+    }
+    boolean confirmed = cluster.store().isCurrent();
+    Lineage lineage = cluster.state().lineage();
+    if (lineage.standing().acceptsWrites() && lineage.standbyTerm() < member.status().term()) {
+      try {
+        cluster.execute(new StandbyCommand.StandbySeen(cluster.newId()));
+      } catch (IOException e) {
+        // A standby can still copy what this member has, even if the primary has lost its leader.
+        if (lineage.epochs().isEmpty()) {
+          throw notNow(e);
+        }
+      }
+    }
+    DataOutputStream out = begin(ctx);
+    LogSource.read(cluster.state(), this::entries, epoch, after, confirmed).writeTo(out);
+    out.flush();
+  }
+
+  private static DataOutputStream begin(Context ctx) throws IOException {
+    ctx.res().setContentType(Bodies.BYTES);
+    return new DataOutputStream(new BufferedOutputStream(ctx.res().getOutputStream(), PART_BYTES));
+  }
+
+  private void snapshot(Context ctx) throws IOException, InterruptedException {
+    try (HeldSnapshot snapshot = take(member(ctx))) {
+      DataOutputStream out = begin(ctx);
+      SnapshotStream.writeHead(snapshot, cluster.state().memoryBytes(), out);
+      for (long at = 0; at < snapshot.metadata().sizeBytes(); at += PART_BYTES) {
+        out.write(snapshot.read(at, PART_BYTES));
+        out.flush();
+        SpooledResponse.of(ctx).awaitTaken();
+      }
+    }
+  }
+
+  private HeldSnapshot take(RaftMember member) throws InterruptedException {
+    try {
+      return NewestSnapshot.take(member, cluster.store());
+    } catch (CompletionException e) {
+      throw ProblemException.diskFull("the snapshot could not be written: " + e.getCause());
+    }
+  }
+
+  private void handOver(Context ctx) throws IOException, InterruptedException {
+    var unused = member(ctx);
+    var request = Bodies.json(ctx, MAX_REQUEST_BYTES, StandbyCommand.HandOver.class);
+    boolean fenced;
+    try {
+      fenced = Fencing.handOver(cluster, request);
+    } catch (IOException e) {
+      throw notNow(e);
+    }
+    ctx.contentType(Bodies.JSON).result(Json.MAPPER.writeValueAsBytes(new HandedOver(fenced)));
+  }
+
+  private static ProblemException notNow(IOException cause) {
+    return ProblemException.retryLater(
+        Problem.NOT_YET, "Not yet", String.valueOf(cause.getMessage()));
+  }
+}

@@ -1,0 +1,34 @@
+package sys.storage.raft.node.member;
+
+import java.util.Optional;
+import sys.storage.raft.node.state.lineage.StandbyCodec;
+
+/** Decides whether a member serves clients. A standby cluster serves only local reads. */
+public interface Admission {
+
+  /** Admits every request. */
+  Admission OPEN = new Admission() {};
+
+  /** Why a client's command is refused; empty if the member may propose it. */
+  default Optional<NotNow> writeRefusal() {
+    return Optional.empty();
+  }
+
+  /** Why a linearizable read is refused, although the member has its cluster's latest state. */
+  default Optional<NotNow> readRefusal() {
+    return Optional.empty();
+  }
+
+  /** Applies {@link #writeRefusal} to an encoded command. A standby's own commands always pass. */
+  default Optional<NodeBusyException> refusalOf(byte[] command) {
+    return StandbyCodec.isOne(command)
+        ? Optional.empty()
+        : writeRefusal().map(refusal -> new NodeBusyException(refusal.why(), refusal.text()));
+  }
+
+  /** Applies {@link #readRefusal} to a read that has been confirmed. */
+  default ReadResult admit(ReadResult read) {
+    Optional<NotNow> refusal = readRefusal();
+    return refusal.isPresent() ? refusal.get() : read;
+  }
+}

@@ -1,0 +1,48 @@
+package sys.storage.raft.node.member;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import sys.storage.raft.core.Event;
+import sys.storage.raft.core.Reply;
+import sys.storage.raft.core.log.Entry;
+
+/**
+ * Puts requests into the mailbox, and returns their future answers. An answer fails with a {@link
+ * NodeBusyException} if the mailbox did not accept the request. Thread-safe.
+ */
+final class RequestQueue {
+
+  private final String member;
+  private final Pending pending;
+  private final Mailbox mailbox;
+
+  RequestQueue(String member, Pending pending, Mailbox mailbox) {
+    this.member = member;
+    this.pending = pending;
+    this.mailbox = mailbox;
+  }
+
+  CompletableFuture<Proposal> command(Entry.Kind kind, byte[] payload, boolean essential) {
+    Pending.Numbered<Event.Propose, Proposal> command = pending.command(kind, payload, essential);
+    return enqueued(command, mailbox.offerCommand(command.event()));
+  }
+
+  CompletableFuture<Reply> request(LongFunction<Event> event) {
+    Pending.Numbered<Event, Reply> request = pending.request(event);
+    return enqueued(request, mailbox.offerRequest(request.event()));
+  }
+
+  private <T> CompletableFuture<T> enqueued(Pending.Numbered<?, T> numbered, boolean taken) {
+    if (taken) {
+      return numbered.answer();
+    }
+    pending.withdraw(numbered);
+    return CompletableFuture.failedFuture(
+        mailbox.isClosed()
+            ? new NodeBusyException(
+                NotNow.Why.STOPPING, member + " is shutting down: try another member")
+            : new NodeBusyException(
+                NotNow.Why.OVERLOADED,
+                "too many requests are queued at %s: retry later".formatted(member)));
+  }
+}

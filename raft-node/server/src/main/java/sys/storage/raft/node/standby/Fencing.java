@@ -1,0 +1,43 @@
+package sys.storage.raft.node.standby;
+
+import java.io.IOException;
+import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
+/** Stops the writes of a former primary that did not hand over (rule 28). */
+public final class Fencing {
+
+  private Fencing() {}
+
+  /**
+   * The new primary's side: tells the former primary about the new epoch, and records its answer.
+   *
+   * @throws IOException when the former primary has not confirmed
+   */
+  public static void fence(OwnCluster cluster, Primary former)
+      throws IOException, InterruptedException {
+    Lineage lineage = cluster.state().lineage();
+    Epochs epochs = lineage.epochs();
+    if (!lineage.mustFenceFormer()) {
+      return;
+    }
+    if (!former.handOver(
+        new StandbyCommand.HandOver(cluster.id(), epochs.origin(), epochs.number()))) {
+      throw new IOException(
+          "the former primary was promoted too, and both clusters accept writes: make one of them"
+              + " a standby");
+    }
+    cluster.execute(new StandbyCommand.FormerFenced(epochs.id()));
+  }
+
+  /** The former primary's side: see {@link Primary#handOver}. */
+  public static boolean handOver(OwnCluster cluster, StandbyCommand.HandOver request)
+      throws IOException, InterruptedException {
+    // Also for a request that has no effect, because the answer must not come from a stale state.
+    cluster.execute(request);
+    Lineage lineage = cluster.state().lineage();
+    return !lineage.standing().acceptsWrites()
+        || !lineage.epochs().origin().equals(request.origin());
+  }
+}

@@ -1,0 +1,68 @@
+package sys.storage.raft.node.standby;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.Position;
+
+/** Reads a member's committed log for a standby. The member keeps no entries for standbys. */
+public final class LogSource {
+
+  /** A standby executes a page as one entry, during which its readers wait. */
+  private static final int PAGE_BYTES = 1 << 20;
+
+  private LogSource() {}
+
+  /** A member's log, which may end with entries that are not committed. */
+  public interface Log {
+
+    /**
+     * Reads at least one entry, and stops at the size limit or the last index.
+     *
+     * @return empty if the first entry is compacted
+     */
+    Optional<List<Entry>> read(long first, long last, int maxBytes);
+  }
+
+  /**
+   * @param epoch the standby's current epoch
+   * @param after the standby's {@link Position#index}
+   * @param confirmed see {@link SourcePage#confirmed}
+   */
+  public static SourcePage read(
+      KeyValueState state, Log log, UUID epoch, long after, boolean confirmed) {
+    long revision = state.revision();
+    StateHash hash = state.hash();
+    // A member executes only committed entries (rule 26).
+    long last = hash.appliedIndex();
+    Optional<List<Entry>> entries =
+        after >= last ? Optional.of(List.of()) : entries(state, log, epoch, after, last);
+    // Read last, because the epoch may have ended while the entries were read.
+    Lineage lineage = state.lineage();
+    boolean continues = entries.isPresent() && isCurrent(epoch, lineage);
+    SourcePage.Kind kind = continues ? SourcePage.Kind.ENTRIES : SourcePage.Kind.NO_ENTRIES;
+    return new SourcePage(
+        lineage.isSource() ? kind : SourcePage.Kind.NO_SOURCE,
+        lineage.epochs(),
+        confirmed,
+        state.featureLevel(),
+        revision,
+        hash,
+        continues ? entries.get() : List.of());
+  }
+
+  private static Optional<List<Entry>> entries(
+      KeyValueState state, Log log, UUID epoch, long after, long last) {
+    return after != Position.UNKNOWN && isCurrent(epoch, state.lineage())
+        ? log.read(after + 1, last, PAGE_BYTES)
+        : Optional.empty();
+  }
+
+  private static boolean isCurrent(UUID epoch, Lineage lineage) {
+    return lineage.isSource() && lineage.epochs().id().equals(epoch);
+  }
+}

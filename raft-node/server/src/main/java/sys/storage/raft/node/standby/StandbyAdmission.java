@@ -1,0 +1,97 @@
+package sys.storage.raft.node.standby;
+
+import java.util.Optional;
+import sys.storage.raft.core.CoreStatus;
+import sys.storage.raft.core.Role;
+import sys.storage.raft.node.member.Admission;
+import sys.storage.raft.node.member.NotNow;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.lineage.Lineage;
+
+/** Refuses the requests of clients that the cluster's role does not allow. Thread-safe. */
+final class StandbyAdmission implements Admission {
+
+  private static final NotNow WAITING =
+      new NotNow(
+          NotNow.Why.NOT_LEADING,
+          "the cluster has just restarted, and checks whether a standby has taken over");
+
+  private final RaftNode node;
+  private final KeyValueState state;
+  private final StoredPrimaryAccess access;
+  private final ReturnHold hold = new ReturnHold(System.nanoTime());
+
+  /** Until the member has executed this index, its state may not show that there is a standby. */
+  private volatile long recoveredIndex;
+
+  StandbyAdmission(RaftNode node, KeyValueState state, StoredPrimaryAccess access) {
+    this.node = node;
+    this.state = state;
+    this.access = access;
+  }
+
+  /** Call this when the member has been recovered from its directory. */
+  void recovered() {
+    recoveredIndex = node.member().map(member -> member.status().commitIndex()).orElse(0L);
+  }
+
+  @Override
+  public Optional<NotNow> writeRefusal() {
+    if (isRecovering()) {
+      return Optional.of(new NotNow(NotNow.Why.NOT_LEADING, "the member is replaying its log"));
+    }
+    long standbyTerm = state.lineage().standbyTerm();
+    return readRefusal()
+        .or(() -> Optional.of(WAITING).filter(_ -> standbyTerm > 0 && holdsWrites(standbyTerm)));
+  }
+
+  private boolean isRecovering() {
+    if (recoveredIndex > 0 && state.appliedIndex() >= recoveredIndex) {
+      recoveredIndex = 0;
+    }
+    return recoveredIndex > 0;
+  }
+
+  /** A standby that asks for the log in the leader's term has not been promoted. */
+  private boolean holdsWrites(long standbyTerm) {
+    Optional<CoreStatus> status = node.member().map(RaftMember::status);
+    return status.filter(it -> it.term() > standbyTerm && observe(it)).isPresent();
+  }
+
+  /** See {@link ReturnHold#sawLeader}. */
+  boolean observe(CoreStatus status) {
+    return status.leader().isPresent()
+        && hold.sawLeader(status.role() == Role.LEADER, System.nanoTime());
+  }
+
+  @Override
+  public Optional<NotNow> readRefusal() {
+    Lineage lineage = state.lineage();
+    return switch (lineage.role()) {
+      case PRIMARY -> isNewStandby(lineage) ? standby() : Optional.empty();
+      case STANDBY -> standby();
+      case PROMOTING -> refusal("this standby cluster is being promoted: retry in a moment");
+      case FENCED ->
+          refusal(
+              "a standby has taken over from this cluster: use the new primary, whose cluster ID is "
+                  + lineage.successor().map(Object::toString).orElse("unknown"));
+    };
+  }
+
+  /** A cluster that is created as a standby gets that role a moment after its first election. */
+  private boolean isNewStandby(Lineage lineage) {
+    return state.revision() == 0 && lineage.equals(Lineage.NONE) && access.get().isPresent();
+  }
+
+  private Optional<NotNow> standby() {
+    return refusal(
+        "this cluster is a standby and serves only local reads: use the primary"
+            + access.get().map(it -> " at " + String.join(", ", it.endpoints())).orElse(""));
+  }
+
+  private static Optional<NotNow> refusal(String text) {
+    return Optional.of(new NotNow(NotNow.Why.STANDBY, text));
+  }
+}

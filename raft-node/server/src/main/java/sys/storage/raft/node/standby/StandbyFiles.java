@@ -1,0 +1,157 @@
+package sys.storage.raft.node.standby;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.base.Utf8;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.StandbyStatus.Diverged;
+import sys.storage.raft.node.state.ChangeEvent;
+import sys.storage.raft.node.state.DivergedWrites;
+import sys.storage.raft.node.state.StandbyStorage;
+
+/**
+ * A standby's files in the data directory. They are not part of snapshots, so the credentials never
+ * reach a backup or another cluster.
+ */
+public final class StandbyFiles implements StandbyStorage {
+
+  private static final Logger log = LoggerFactory.getLogger(StandbyFiles.class);
+
+  private static final String ACCESS = "primary-access.json";
+
+  private final Path directory;
+
+  public StandbyFiles(Path directory) {
+    this.directory = directory;
+  }
+
+  /**
+   * @param clusterId the access is for this cluster only. A cluster that is created from a copy of
+   *     the disk must not take over from the original's primary
+   */
+  record StoredAccess(UUID clusterId, PrimaryAccess access) {}
+
+  /** A damaged file counts as missing, because the operator then sends the access again. */
+  Optional<StoredAccess> readAccess() {
+    Path file = directory.resolve(ACCESS);
+    try {
+      return Files.exists(file)
+          ? Optional.of(Json.read(Files.readAllBytes(file), StoredAccess.class))
+          : Optional.empty();
+    } catch (IOException e) {
+      // The exception's message may quote the credentials.
+      log.warn("{} is ignored, because it cannot be read: {}", file, e.getClass().getSimpleName());
+      return Optional.empty();
+    }
+  }
+
+  void writeAccess(Optional<StoredAccess> access) throws IOException {
+    Path file = directory.resolve(ACCESS);
+    if (access.isPresent()) {
+      replace(file, out -> out.write(Json.MAPPER.writeValueAsBytes(access.get())));
+    } else {
+      Files.deleteIfExists(file);
+      syncDirectory();
+    }
+  }
+
+  /** The file with the writes. A member that was not running at the time may lack it. */
+  public Path fileOf(Diverged range) {
+    return directory.resolve(
+        "diverged-%d-%d.jsonl".formatted(range.afterRevision(), range.lastRevision()));
+  }
+
+  @Override
+  public void keep(DivergedWrites writes) throws IOException {
+    Path file = fileOf(writes.range());
+    replace(file, out -> write(writes, out));
+    log.warn(
+        "the new primary lacks this cluster's writes after revision {}: they are saved in {}",
+        writes.range().afterRevision(),
+        file);
+  }
+
+  private static void write(DivergedWrites writes, OutputStream out) throws IOException {
+    try (JsonGenerator json = Json.MAPPER.createGenerator(out)) {
+      json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).setRootValueSeparator(null);
+      json.writeStartObject();
+      json.writeNumberField("afterRevision", writes.range().afterRevision());
+      json.writeNumberField("lastRevision", writes.range().lastRevision());
+      json.writeNumberField("compactedRevision", writes.compactedRevision());
+      json.writeEndObject();
+      json.writeRaw('\n');
+      writes.forEach(write -> write(write, json));
+    }
+  }
+
+  private static void write(ChangeEvent write, JsonGenerator json) throws IOException {
+    json.writeStartObject();
+    json.writeNumberField("revision", write.revision());
+    json.writeStringField("type", write instanceof ChangeEvent.Written ? "put" : "delete");
+    bytes("key", write.key().bytes(), json);
+    if (write instanceof ChangeEvent.Written written) {
+      bytes("value", written.keyValue().value().bytes(), json);
+    }
+    json.writeEndObject();
+    json.writeRaw('\n');
+  }
+
+  private static void bytes(String field, byte[] bytes, JsonGenerator json) throws IOException {
+    if (Utf8.isWellFormed(bytes)) {
+      json.writeFieldName(field);
+      json.writeUTF8String(bytes, 0, bytes.length);
+    } else {
+      json.writeBinaryField(field + "Base64", bytes);
+    }
+  }
+
+  @FunctionalInterface
+  private interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  private void replace(Path file, Content content) throws IOException {
+    Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+    Files.deleteIfExists(temporary);
+    var ownerOnly =
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    try (FileChannel channel = FileChannel.open(temporary, Set.of(CREATE_NEW, WRITE), ownerOnly)) {
+      content.writeTo(Channels.newOutputStream(channel));
+      channel.force(true);
+    }
+    Files.move(temporary, file, ATOMIC_MOVE);
+    syncDirectory();
+  }
+
+  private void syncDirectory() throws IOException {
+    try (FileChannel channel = FileChannel.open(directory, READ)) {
+      channel.force(true);
+    }
+  }
+
+  /** The file is unlinked when it is opened, so it disappears however the process ends. */
+  @Override
+  public Spool newSpool() throws IOException {
+    Path file = directory.resolve("arriving-snapshot.tmp");
+    return new FileSpool(FileChannel.open(file, CREATE, READ, WRITE, DELETE_ON_CLOSE));
+  }
+}

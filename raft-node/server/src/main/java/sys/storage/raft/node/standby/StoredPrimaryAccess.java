@@ -1,0 +1,39 @@
+package sys.storage.raft.node.standby;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.standby.StandbyFiles.StoredAccess;
+
+/** How this member reaches the primary, as the operator last told it. Thread-safe. */
+final class StoredPrimaryAccess {
+
+  private final RaftNode node;
+  private final StandbyFiles files;
+  private volatile Optional<StoredAccess> stored;
+
+  StoredPrimaryAccess(RaftNode node, StandbyFiles files) {
+    this.node = node;
+    this.files = files;
+    this.stored = files.readAccess();
+  }
+
+  Optional<PrimaryAccess> get() {
+    return stored
+        .filter(it -> node.clusterId().map(it.clusterId()::equals).orElse(true))
+        .map(StoredAccess::access);
+  }
+
+  /** Returns whether anything changed. */
+  synchronized boolean set(UUID clusterId, Optional<PrimaryAccess> access) throws IOException {
+    Optional<StoredAccess> next = access.map(it -> new StoredAccess(clusterId, it));
+    if (next.equals(stored)) {
+      return false;
+    }
+    files.writeAccess(next);
+    stored = next;
+    return true;
+  }
+}

@@ -1,0 +1,139 @@
+package sys.storage.raft.node.state;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.Optional;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.lineage.Epoch;
+import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.Position;
+import sys.storage.raft.node.state.lineage.StandbyCodec;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.lineage.Standing;
+
+/**
+ * Executes the commands that bring the primary's entries and snapshots to a standby. A copied entry
+ * must have the effect that {@link EntryExecutor} gave it on the primary. Not thread-safe.
+ */
+final class CopyExecutor {
+
+  private final StoredData data;
+  private final ArrivingSnapshot arriving;
+  private final StandbyStorage storage;
+
+  CopyExecutor(StoredData data, ArrivingSnapshot arriving, StandbyStorage storage) {
+    this.data = data;
+    this.arriving = arriving;
+    this.storage = storage;
+  }
+
+  /** Returns the lineage after the command. */
+  Lineage execute(StandbyCommand.Copying command, Lineage lineage) throws IOException {
+    return switch (command) {
+      case StandbyCommand.Copy copy -> continues(copy, lineage) ? copy(copy, lineage) : lineage;
+      case StandbyCommand.EnterEpoch(Epochs epochs) -> enter(epochs, lineage);
+      case StandbyCommand.LoadPart part -> {
+        arriving.add(part);
+        yield lineage;
+      }
+      case StandbyCommand.LoadEnd end -> {
+        Optional<ArrivingSnapshot.Parts> whole = arriving.completedBy(end);
+        yield whole.isPresent() ? load(whole.get(), end, lineage) : lineage;
+      }
+    };
+  }
+
+  private static boolean continues(StandbyCommand.Copy copy, Lineage lineage) {
+    long last = lineage.position().map(Position::index).orElse(Position.UNKNOWN);
+    return copy.epoch().equals(lineage.epochs().id())
+        && copy.entries().getFirst().index() == last + 1;
+  }
+
+  private Lineage copy(StandbyCommand.Copy copy, Lineage lineage) throws IOException {
+    arriving.close();
+    Epochs epochs = lineage.epochs();
+    Position before = lineage.position().orElseThrow();
+    Standing owner = before.owner();
+    for (Entry entry : copy.entries()) {
+      if (StandbyCodec.isOne(entry)) {
+        owner = after(StandbyCodec.decode(entry), owner, epochs);
+      } else if (owner.acceptsWrites()) {
+        execute(entry, epochs);
+      }
+    }
+    Entry last = copy.entries().getLast();
+    return lineage.copying(
+        epochs,
+        new Position(
+            last.index(),
+            owner,
+            last.logTimeMillis() + epochs.clockOffsetMillis(),
+            Math.max(before.currentAtMillis(), copy.currentAtMillis())));
+  }
+
+  private void execute(Entry entry, Epochs epochs) {
+    switch (entry.kind()) {
+      case COMMAND -> {
+        var unused = data.execute(entry, entry.logTimeMillis() + epochs.clockOffsetMillis());
+      }
+      case FEATURE_LEVEL -> data.apply(Rules.decode(entry.payload()));
+      case BLANK, CONFIGURATION -> {}
+    }
+  }
+
+  private static Standing after(StandbyCommand command, Standing owner, Epochs epochs) {
+    return switch (command) {
+      case StandbyCommand.RoleChange change -> owner.after(change);
+      case StandbyCommand.HandOver handOver -> owner.after(handOver, epochs);
+      case StandbyCommand.TakeOver takeOver -> owner.after(takeOver);
+      case StandbyCommand.FormerFenced _, StandbyCommand.StandbySeen _, StandbyCommand.Copying _ ->
+          owner;
+    };
+  }
+
+  private Lineage enter(Epochs epochs, Lineage lineage) {
+    if (lineage.successor().isEmpty() || !epochs.continues(lineage.epochs())) {
+      return lineage;
+    }
+    Epoch next = epochs.latest().getLast();
+    return lineage.copying(
+        epochs,
+        new Position(
+            next.startIndex(), Standing.primary(next.roleVersion()), next.startClockMillis(), 0));
+  }
+
+  private Lineage load(ArrivingSnapshot.Parts whole, StandbyCommand.LoadEnd end, Lineage lineage)
+      throws IOException {
+    try (arriving) {
+      SnapshotBody.Head head;
+      try (DataInputStream body = whole.open()) {
+        head = SnapshotBody.readHead(body, StateOptions.DEFAULTS);
+      }
+      Lineage source = head.lineage();
+      long revision = data.keyspace().revision();
+      if (!source.isSource()
+          || lineage.epochs().refusalOf(source.epochs(), revision, head.revision()).isPresent()) {
+        return lineage;
+      }
+      Lineage kept = keepDiverged(lineage, source.epochs());
+      try (DataInputStream body = whole.open()) {
+        var unused = data.replace(body);
+      }
+      long clock = end.logTimeMillis() + source.epochs().clockOffsetMillis();
+      return kept.copying(source.epochs(), new Position(end.index(), source.standing(), clock, 0));
+    }
+  }
+
+  /** Acknowledged writes are never discarded without a record (rule 29). */
+  private Lineage keepDiverged(Lineage lineage, Epochs source) throws IOException {
+    long revision = data.keyspace().revision();
+    long common = lineage.epochs().lastCommonRevision(source, revision);
+    if (common == revision) {
+      return lineage;
+    }
+    var writes = new DivergedWrites(data.keyspace(), common);
+    storage.keep(writes);
+    return lineage.with(writes.range());
+  }
+}

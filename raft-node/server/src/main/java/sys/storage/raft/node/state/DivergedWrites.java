@@ -1,0 +1,70 @@
+package sys.storage.raft.node.state;
+
+import java.io.IOException;
+import java.util.Optional;
+import sys.storage.raft.client.admin.StandbyStatus.Diverged;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyValue;
+
+/**
+ * The writes that a cluster has and its new primary lacks. Valid only during {@link
+ * StandbyStorage#keep}.
+ */
+public final class DivergedWrites {
+
+  private static final int SLICE_BYTES = 1 << 20;
+
+  private final Keyspace keyspace;
+  private final long afterRevision;
+
+  DivergedWrites(Keyspace keyspace, long afterRevision) {
+    this.keyspace = keyspace;
+    this.afterRevision = afterRevision;
+  }
+
+  /** Receives the writes. */
+  @FunctionalInterface
+  public interface Sink {
+    void add(ChangeEvent write) throws IOException;
+  }
+
+  public Diverged range() {
+    return new Diverged(afterRevision, keyspace.revision());
+  }
+
+  /**
+   * The history up to this revision is compacted. Of those writes, only the values that keys had at
+   * this revision are left; deletions and overwritten values are not.
+   */
+  public long compactedRevision() {
+    return Math.max(afterRevision, keyspace.oldestForAll());
+  }
+
+  /** Passes on the compacted writes in key order, and then the others in revision order. */
+  public void forEach(Sink sink) throws IOException {
+    if (compactedRevision() > afterRevision) {
+      forEachCompacted(sink);
+    }
+    for (long from = compactedRevision() + 1; from <= keyspace.revision(); ) {
+      Changes.Events slice = keyspace.changes(KeyRange.ALL, from, SLICE_BYTES, false);
+      for (ChangeEvent write : slice.events()) {
+        sink.add(write);
+      }
+      from = slice.nextRevision();
+    }
+  }
+
+  private void forEachCompacted(Sink sink) throws IOException {
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice =
+          keyspace.scan(KeyRange.ALL, after, compactedRevision(), Integer.MAX_VALUE);
+      for (KeyValue found : slice.items()) {
+        if (found.modRevision() > afterRevision) {
+          sink.add(new ChangeEvent.Written(found));
+        }
+      }
+      after = slice.resumeAfter();
+    } while (after.isPresent());
+  }
+}

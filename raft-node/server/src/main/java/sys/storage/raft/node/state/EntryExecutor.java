@@ -1,0 +1,188 @@
+package sys.storage.raft.node.state;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.admin.StandbyStatus.Promotion;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.lineage.Epoch;
+import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.Position;
+import sys.storage.raft.node.state.lineage.StandbyCodec;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.lineage.Standing;
+
+/**
+ * Executes the entries of a cluster's own log. The cluster's role decides whether an entry may
+ * change the data. Not thread-safe.
+ */
+final class EntryExecutor implements AutoCloseable {
+
+  private static final byte[] NO_REPLY = {};
+
+  private final StoredData data;
+  private final ArrivingSnapshot arriving;
+  private final CopyExecutor copies;
+  private Lineage lineage = Lineage.NONE;
+
+  EntryExecutor(StoredData data, StandbyStorage storage) {
+    this.data = data;
+    this.arriving = new ArrivingSnapshot(storage);
+    this.copies = new CopyExecutor(data, arriving, storage);
+  }
+
+  Lineage lineage() {
+    return lineage;
+  }
+
+  Optional<ArrivingSnapshot.Parts> arriving() {
+    return arriving.parts();
+  }
+
+  /** Replaces the whole state with one of this cluster's own snapshots. */
+  void restore(DataInputStream body) throws IOException {
+    SnapshotBody.Head head = data.replace(body);
+    lineage = head.lineage();
+    arriving.close();
+    if (head.version() >= SnapshotBody.WITH_LINEAGE) {
+      arriving.read(body);
+    }
+  }
+
+  /**
+   * Returns the reply.
+   *
+   * @throws IOException when a standby's files cannot be used; the member must then stop
+   */
+  byte[] execute(Entry entry) throws IOException {
+    switch (entry.kind()) {
+      case COMMAND -> {
+        if (data.sessions().level() < Lineage.LEVEL || !StandbyCodec.isOne(entry)) {
+          return lineage.standing().acceptsWrites()
+              ? data.execute(entry, clockAt(entry))
+              : StandbyCodec.readOnlyReply();
+        }
+        lineage = after(StandbyCodec.decode(entry), entry);
+        if (!lineage.role().copies()) {
+          arriving.close();
+        }
+      }
+      case FEATURE_LEVEL -> apply(Rules.decode(entry.payload()), entry);
+      case BLANK, CONFIGURATION -> {}
+    }
+    return NO_REPLY;
+  }
+
+  private long clockAt(Entry entry) {
+    return entry.logTimeMillis() + lineage.epochs().clockOffsetMillis();
+  }
+
+  /** A standby takes its rules from the primary's log, or the two would compact differently. */
+  private void apply(Rules rules, Entry entry) {
+    boolean newCluster = rules.usedRevisions() > 0;
+    if (lineage.standing().acceptsWrites()) {
+      long revision = data.keyspace().revision();
+      data.apply(rules);
+      if (newCluster && !lineage.epochs().isEmpty()) {
+        branch(new UUID(rules.usedRevisions(), entry.index()), revision, entry);
+      }
+    } else if (newCluster && lineage.ownsEpoch()) {
+      // The recovered log may differ from the log that standbys have copied.
+      var lost = new Position(Position.UNKNOWN, Standing.primary(0), clockAt(entry), 0);
+      lineage = lineage.copying(lineage.epochs(), lost);
+    }
+  }
+
+  /**
+   * Starts the epoch of a cluster that was restored or recovered from a primary. The number stays,
+   * so that a standby which was promoted meanwhile can still fence this cluster.
+   */
+  private void branch(UUID id, long revision, Entry entry) {
+    Epochs epochs = lineage.epochs();
+    long version = lineage.standing().version();
+    var next =
+        new Epoch(
+            epochs.number(),
+            id,
+            false,
+            revision,
+            entry.index(),
+            version,
+            clockAt(entry),
+            epochs.clockOffsetMillis());
+    lineage = lineage.owning(epochs.then(next), version);
+  }
+
+  private Lineage after(StandbyCommand command, Entry entry) throws IOException {
+    Standing standing = lineage.standing();
+    return switch (command) {
+      case StandbyCommand.RoleChange change -> lineage.with(standing.after(change));
+      case StandbyCommand.HandOver handOver ->
+          lineage.ownsEpoch() ? lineage.with(standing.after(handOver, lineage.epochs())) : lineage;
+      case StandbyCommand.TakeOver takeOver ->
+          standing.awaits(takeOver) ? takeOver(takeOver, entry) : lineage;
+      case StandbyCommand.FormerFenced(UUID epoch) -> formerFenced(epoch);
+      case StandbyCommand.StandbySeen(UUID firstEpoch) -> standbySeen(firstEpoch, entry);
+      case StandbyCommand.Copying copying ->
+          standing.role().copies() ? copies.execute(copying, lineage) : lineage;
+    };
+  }
+
+  private Lineage takeOver(StandbyCommand.TakeOver takeOver, Entry entry) {
+    long revision = data.keyspace().revision();
+    if (lineage.ownsEpoch() && !lineage.standing().hasEnded()) {
+      Lineage resumed = lineage.with(lineage.standing().after(takeOver));
+      boolean neverLoaded = revision == 0 && lineage.epochs().isEmpty();
+      return neverLoaded || resumed.mustFenceFormer()
+          ? resumed
+          : resumed.with(new Promotion(revision, true, true));
+    }
+    boolean lossless = lineage.successor().equals(Optional.of(takeOver.cluster()));
+    if (!lossless) {
+      data.skipRevisions(takeOver.wallNanos());
+    }
+    long version = lineage.standing().version() + 1;
+    long clock = lineage.position().map(Position::clockMillis).orElse(clockAt(entry));
+    var next =
+        new Epoch(
+            lineage.epochs().number() + 1,
+            takeOver.epoch(),
+            lossless,
+            revision,
+            entry.index(),
+            version,
+            clock,
+            clock - entry.logTimeMillis());
+    return lineage
+        .owning(lineage.epochs().then(next), version)
+        .with(new Promotion(revision, lossless, lossless));
+  }
+
+  private Lineage formerFenced(UUID epoch) {
+    return lineage
+        .promotion()
+        .filter(_ -> epoch.equals(lineage.epochs().id()))
+        .map(it -> lineage.with(new Promotion(it.revision(), it.lossless(), true)))
+        .orElse(lineage);
+  }
+
+  private Lineage standbySeen(UUID firstEpoch, Entry entry) {
+    if (!lineage.standing().acceptsWrites()) {
+      return lineage;
+    }
+    if (!lineage.epochs().isEmpty()) {
+      return lineage.seenIn(entry.term());
+    }
+    long version = lineage.standing().version();
+    var first = new Epoch(1, firstEpoch, false, 0, entry.index(), version, clockAt(entry), 0);
+    return lineage.owning(Epochs.NONE.then(first), version).seenIn(entry.term());
+  }
+
+  @Override
+  public void close() {
+    arriving.close();
+    data.close();
+  }
+}

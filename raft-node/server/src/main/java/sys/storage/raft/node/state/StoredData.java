@@ -1,0 +1,81 @@
+package sys.storage.raft.node.state;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.session.SessionTable;
+
+/**
+ * The part of the replicated state that is the same on a primary and on its standbys: keys, leases,
+ * users, client sessions and the feature level. Not thread-safe.
+ */
+final class StoredData implements AutoCloseable {
+
+  private final StateOptions options;
+  private final Sessions sessions = new Sessions(new SessionTable(KeyValueState.LEVELS));
+  private Keyspace keyspace;
+  private volatile boolean replacing;
+
+  StoredData(StateOptions options) {
+    this.options = options;
+    this.keyspace = new Keyspace(options);
+  }
+
+  /** Another object after {@link #replace}, and after revisions were skipped. */
+  Keyspace keyspace() {
+    return keyspace;
+  }
+
+  Sessions sessions() {
+    return sessions;
+  }
+
+  /**
+   * Executes a client's command.
+   *
+   * @param clockMillis the time by which client sessions expire
+   */
+  byte[] execute(Entry entry, long clockMillis) {
+    return sessions.execute(entry.payload(), clockMillis, keyspace);
+  }
+
+  void apply(Rules rules) {
+    sessions.raiseLevel(rules.level());
+    keyspace = keyspace.goingOnBy(rules);
+  }
+
+  /** Skips the revisions that another cluster may have used (rule 22). */
+  void skipRevisions(long wallNanos) {
+    StateOptions limits = keyspace.horizon().reach().limits();
+    apply(new Rules(sessions.level(), limits, Rules.usedRevisionsAt(wallNanos)));
+  }
+
+  /** Whether a snapshot is being loaded, which takes seconds. Any thread. */
+  boolean isReplacing() {
+    return replacing;
+  }
+
+  /**
+   * Loads the body of a snapshot, up to the end of its keys.
+   *
+   * @throws IOException when the body cannot be read; the data is then lost
+   */
+  SnapshotBody.Head replace(DataInputStream body) throws IOException {
+    replacing = true;
+    try {
+      keyspace.close(); // First, or both would be in memory.
+      SnapshotBody.Head head = SnapshotBody.readHead(body, options);
+      keyspace = SnapshotBody.readKeyspace(head, body);
+      sessions.read(new DataInputStream(new ByteArrayInputStream(head.sessions())));
+      return head;
+    } finally {
+      replacing = false;
+    }
+  }
+
+  @Override
+  public void close() {
+    keyspace.close();
+  }
+}

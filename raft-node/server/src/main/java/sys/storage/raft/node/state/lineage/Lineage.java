@@ -1,0 +1,129 @@
+package sys.storage.raft.node.state.lineage;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.admin.StandbyStatus.Diverged;
+import sys.storage.raft.client.admin.StandbyStatus.Promotion;
+
+/**
+ * Where a cluster's data comes from, and whether the cluster may change it. Part of the replicated
+ * state.
+ *
+ * @param position empty if this cluster owns the current epoch
+ * @param standbyTerm the latest term in which a standby contacted this cluster; 0 if none has done
+ *     so in this epoch
+ */
+public record Lineage(
+    Epochs epochs,
+    Standing standing,
+    Optional<Position> position,
+    long standbyTerm,
+    Optional<Promotion> promotion,
+    Optional<Diverged> diverged) {
+
+  /** From this feature level on, a cluster can be a standby or have one. */
+  public static final int LEVEL = 7;
+
+  /** The lineage of a cluster that never was a standby and never had one. */
+  public static final Lineage NONE =
+      new Lineage(
+          Epochs.NONE,
+          Standing.primary(0),
+          Optional.empty(),
+          0,
+          Optional.empty(),
+          Optional.empty());
+
+  public ClusterRole role() {
+    return standing.role();
+  }
+
+  /** Whether the writes of the current epoch are in this cluster's own log. */
+  public boolean ownsEpoch() {
+    return position.isEmpty();
+  }
+
+  /** Whether standbys can copy from this cluster. A standby cannot have standbys of its own. */
+  public boolean isSource() {
+    return ownsEpoch() && !epochs.isEmpty();
+  }
+
+  /** The cluster that has ended the current epoch, as far as this cluster knows. */
+  public Optional<UUID> successor() {
+    return position.map(Position::owner).orElse(standing).successor();
+  }
+
+  /** Whether this cluster was promoted, and the former primary may still accept writes. */
+  public boolean mustFenceFormer() {
+    return standing.acceptsWrites() && promotion.filter(it -> !it.formerFenced()).isPresent();
+  }
+
+  public Lineage with(Standing next) {
+    return new Lineage(epochs, next, position, standbyTerm, promotion, diverged);
+  }
+
+  public Lineage with(Promotion next) {
+    return new Lineage(epochs, standing, position, standbyTerm, Optional.of(next), diverged);
+  }
+
+  public Lineage with(Diverged next) {
+    return new Lineage(epochs, standing, position, standbyTerm, promotion, Optional.of(next));
+  }
+
+  /** Records that a standby has contacted this cluster. */
+  public Lineage seenIn(long term) {
+    return new Lineage(epochs, standing, position, term, promotion, diverged);
+  }
+
+  /** The lineage of a cluster that has copied another cluster's log up to a position. */
+  public Lineage copying(Epochs source, Position reached) {
+    return new Lineage(
+        source, standing.withoutEpoch(), Optional.of(reached), 0, Optional.empty(), diverged);
+  }
+
+  /** The lineage of a primary that has just started an epoch. */
+  public Lineage owning(Epochs started, long roleVersion) {
+    return new Lineage(
+        started, Standing.primary(roleVersion), Optional.empty(), 0, Optional.empty(), diverged);
+  }
+
+  /** Writes the fields in order. An optional field starts with 1, or consists of 0. */
+  public void writeTo(DataOutput out) throws IOException {
+    epochs.writeTo(out);
+    standing.writeTo(out);
+    out.writeBoolean(position.isPresent());
+    if (position.isPresent()) {
+      position.get().writeTo(out);
+    }
+    out.writeLong(standbyTerm);
+    out.writeBoolean(promotion.isPresent());
+    if (promotion.isPresent()) {
+      out.writeLong(promotion.get().revision());
+      out.writeBoolean(promotion.get().lossless());
+      out.writeBoolean(promotion.get().formerFenced());
+    }
+    out.writeBoolean(diverged.isPresent());
+    if (diverged.isPresent()) {
+      out.writeLong(diverged.get().afterRevision());
+      out.writeLong(diverged.get().lastRevision());
+    }
+  }
+
+  /** Reads what {@link #writeTo} wrote. */
+  public static Lineage readFrom(DataInput in) throws IOException {
+    return new Lineage(
+        Epochs.readFrom(in),
+        Standing.readFrom(in),
+        in.readBoolean() ? Optional.of(Position.readFrom(in)) : Optional.empty(),
+        in.readLong(),
+        in.readBoolean()
+            ? Optional.of(new Promotion(in.readLong(), in.readBoolean(), in.readBoolean()))
+            : Optional.empty(),
+        in.readBoolean()
+            ? Optional.of(new Diverged(in.readLong(), in.readLong()))
+            : Optional.empty());
+  }
+}

@@ -1,0 +1,207 @@
+package sys.storage.raft.node.state.lineage;
+
+import com.google.common.io.ByteStreams;
+import java.io.ByteArrayInputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.lineage.StandbyCommand.Copy;
+import sys.storage.raft.node.state.lineage.StandbyCommand.EnterEpoch;
+import sys.storage.raft.node.state.lineage.StandbyCommand.Follow;
+import sys.storage.raft.node.state.lineage.StandbyCommand.FormerFenced;
+import sys.storage.raft.node.state.lineage.StandbyCommand.HandOver;
+import sys.storage.raft.node.state.lineage.StandbyCommand.LoadEnd;
+import sys.storage.raft.node.state.lineage.StandbyCommand.LoadPart;
+import sys.storage.raft.node.state.lineage.StandbyCommand.Promote;
+import sys.storage.raft.node.state.lineage.StandbyCommand.StandbySeen;
+import sys.storage.raft.node.state.lineage.StandbyCommand.TakeOver;
+
+/**
+ * The binary form of a {@link StandbyCommand}: version (4), kind (1), and the record's fields in
+ * order. Versions 1 to 3 are the commands of clients.
+ */
+public final class StandbyCodec {
+
+  private static final int VERSION = 4;
+
+  private static final int FOLLOW = 1;
+  private static final int PROMOTE = 2;
+  private static final int TAKE_OVER = 3;
+  private static final int HAND_OVER = 4;
+  private static final int FORMER_FENCED = 5;
+  private static final int STANDBY_SEEN = 6;
+  private static final int COPY = 7;
+  private static final int ENTER_EPOCH = 8;
+  private static final int LOAD_PART = 9;
+  private static final int LOAD_END = 10;
+
+  /** More than any entry, so that a damaged length cannot exhaust the heap. */
+  private static final int MAX_BLOCK_BYTES = 16 << 20;
+
+  /** The first byte of no other reply. */
+  private static final byte READ_ONLY = -1;
+
+  private StandbyCodec() {}
+
+  /** Whether an encoded command is a standby command. */
+  public static boolean isOne(byte[] command) {
+    return command.length > 1 && command[0] == VERSION;
+  }
+
+  /** Whether an entry holds a standby command. */
+  public static boolean isOne(Entry entry) {
+    return entry.kind() == Entry.Kind.COMMAND
+        && entry.size() > Entry.HEADER_BYTES + 1
+        && entry.encoded()[Entry.HEADER_BYTES] == VERSION;
+  }
+
+  /** Whether a standby command brings keys and values, for which there may be no room. */
+  public static boolean writesValues(byte[] command) {
+    return command[1] == COPY || command[1] == LOAD_PART;
+  }
+
+  /** The reply to a client's command that reached the log after the cluster became read-only. */
+  public static byte[] readOnlyReply() {
+    return new byte[] {READ_ONLY};
+  }
+
+  /** See {@link #readOnlyReply}. */
+  public static boolean isReadOnlyReply(byte[] reply) {
+    return reply.length == 1 && reply[0] == READ_ONLY;
+  }
+
+  public static byte[] encode(StandbyCommand command) {
+    var out = ByteStreams.newDataOutput();
+    out.writeByte(VERSION);
+    try {
+      write(command, out);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return out.toByteArray();
+  }
+
+  private static void write(StandbyCommand command, DataOutput out) throws IOException {
+    switch (command) {
+      case Follow(long roleVersion) -> {
+        out.writeByte(FOLLOW);
+        out.writeLong(roleVersion);
+      }
+      case Promote(long roleVersion) -> {
+        out.writeByte(PROMOTE);
+        out.writeLong(roleVersion);
+      }
+      case TakeOver(long roleVersion, UUID cluster, UUID epoch, long wallNanos) -> {
+        out.writeByte(TAKE_OVER);
+        out.writeLong(roleVersion);
+        Uuids.write(cluster, out);
+        Uuids.write(epoch, out);
+        out.writeLong(wallNanos);
+      }
+      case HandOver(UUID successor, UUID origin, long number) -> {
+        out.writeByte(HAND_OVER);
+        Uuids.write(successor, out);
+        Uuids.write(origin, out);
+        out.writeLong(number);
+      }
+      case FormerFenced(UUID epoch) -> {
+        out.writeByte(FORMER_FENCED);
+        Uuids.write(epoch, out);
+      }
+      case StandbySeen(UUID firstEpoch) -> {
+        out.writeByte(STANDBY_SEEN);
+        Uuids.write(firstEpoch, out);
+      }
+      case Copy(UUID epoch, long currentAtMillis, List<Entry> entries) -> {
+        out.writeByte(COPY);
+        Uuids.write(epoch, out);
+        out.writeLong(currentAtMillis);
+        writeEntries(entries, out);
+      }
+      case EnterEpoch(Epochs epochs) -> {
+        out.writeByte(ENTER_EPOCH);
+        epochs.writeTo(out);
+      }
+      case LoadPart(UUID load, long offset, byte[] bytes) -> {
+        out.writeByte(LOAD_PART);
+        Uuids.write(load, out);
+        out.writeLong(offset);
+        writeBlock(bytes, out);
+      }
+      case LoadEnd(UUID load, long bytes, long index, long logTimeMillis) -> {
+        out.writeByte(LOAD_END);
+        Uuids.write(load, out);
+        out.writeLong(bytes);
+        out.writeLong(index);
+        out.writeLong(logTimeMillis);
+      }
+    }
+  }
+
+  /**
+   * Reads the command of an entry for which {@link #isOne(Entry)} is true.
+   *
+   * @throws IOException when the bytes are no such command
+   */
+  public static StandbyCommand decode(Entry entry) throws IOException {
+    int from = Entry.HEADER_BYTES + 1;
+    var in =
+        new DataInputStream(new ByteArrayInputStream(entry.encoded(), from, entry.size() - from));
+    int kind = in.readUnsignedByte();
+    return switch (kind) {
+      case FOLLOW -> new Follow(in.readLong());
+      case PROMOTE -> new Promote(in.readLong());
+      case TAKE_OVER -> new TakeOver(in.readLong(), Uuids.read(in), Uuids.read(in), in.readLong());
+      case HAND_OVER -> new HandOver(Uuids.read(in), Uuids.read(in), in.readLong());
+      case FORMER_FENCED -> new FormerFenced(Uuids.read(in));
+      case STANDBY_SEEN -> new StandbySeen(Uuids.read(in));
+      case COPY -> new Copy(Uuids.read(in), in.readLong(), readEntries(in));
+      case ENTER_EPOCH -> new EnterEpoch(Epochs.readFrom(in));
+      case LOAD_PART -> new LoadPart(Uuids.read(in), in.readLong(), readBlock(in));
+      case LOAD_END -> new LoadEnd(Uuids.read(in), in.readLong(), in.readLong(), in.readLong());
+      default -> throw new IOException("unknown standby command " + kind);
+    };
+  }
+
+  /** Writes the number of entries (4), then each entry behind its length (4). */
+  public static void writeEntries(List<Entry> entries, DataOutput out) throws IOException {
+    out.writeInt(entries.size());
+    for (Entry entry : entries) {
+      writeBlock(entry.encoded(), out);
+    }
+  }
+
+  /** Reads what {@link #writeEntries} wrote. */
+  public static List<Entry> readEntries(DataInput in) throws IOException {
+    var entries = new ArrayList<Entry>();
+    for (int left = in.readInt(); left > 0; left--) {
+      try {
+        entries.add(Entry.decode(readBlock(in)));
+      } catch (IllegalArgumentException malformed) {
+        throw new IOException(malformed.getMessage(), malformed);
+      }
+    }
+    return entries;
+  }
+
+  private static void writeBlock(byte[] bytes, DataOutput out) throws IOException {
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  private static byte[] readBlock(DataInput in) throws IOException {
+    int length = in.readInt();
+    if (length < 0 || length > MAX_BLOCK_BYTES) {
+      throw new IOException("a length of %d is outside 0..%d".formatted(length, MAX_BLOCK_BYTES));
+    }
+    byte[] bytes = new byte[length];
+    in.readFully(bytes);
+    return bytes;
+  }
+}
