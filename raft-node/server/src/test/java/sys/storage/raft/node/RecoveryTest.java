@@ -15,46 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.core.CoreOptions;
-import sys.storage.raft.core.SafetyMode;
-import sys.storage.raft.node.member.MemberOptions;
-import sys.storage.raft.node.storage.StorageOptions;
 
 class RecoveryTest {
 
-  /** Keeps almost nothing of the log behind a snapshot. */
-  private static MemberOptions shortLog() {
-    MemberOptions usual = TestNode.options();
-    CoreOptions core = usual.core();
-    return new MemberOptions(
-        new CoreOptions(
-            core.electionTimeoutNanos(),
-            core.heartbeatIntervalNanos(),
-            core.maxInflightMessages(),
-            core.maxInflightBytes(),
-            core.maxMessageBytes(),
-            core.maxUncommittedBytes(),
-            core.maxLogMemoryBytes(),
-            core.maxApplyBytes(),
-            1_000,
-            core.snapshotBytesPerSecond(),
-            5,
-            core.promotionLagEntries(),
-            core.leaseDriftFraction(),
-            SafetyMode.SAFE),
-        new StorageOptions(16 << 10, false),
-        usual.state(),
-        usual.snapshotInterval(),
-        usual.snapshotLogBytes(),
-        usual.stateBytes(),
-        usual.queuedRequests(),
-        usual.queuedMessages(),
-        usual.stateComparisonInterval());
-  }
-
   @Test
   void aLearnerFarBehindIsBroughtUpByASnapshot(@TempDir Path directory) throws Exception {
-    try (var cluster = new TestCluster(directory, shortLog())) {
+    try (var cluster = new TestCluster(directory, TestNode.shortLog())) {
       cluster.grow(1);
       fill(cluster.node("n0"), 300);
       ok(cluster.node("n0").admin().snapshot(new AdminRequest.Snapshot(TestCluster.ID, 1)));
@@ -100,7 +66,7 @@ class RecoveryTest {
 
   @Test
   void aRestartBeginsWithTheSnapshotAndGoesOnWithTheLog(@TempDir Path directory) throws Exception {
-    try (var cluster = new TestCluster(directory, shortLog())) {
+    try (var cluster = new TestCluster(directory, TestNode.shortLog())) {
       cluster.grow(1);
       fill(cluster.node("n0"), 100);
       ok(cluster.node("n0").admin().snapshot(new AdminRequest.Snapshot(TestCluster.ID, 1)));

@@ -42,6 +42,7 @@ final class TestCluster implements AutoCloseable {
 
   private final Map<TestNode, EtcdClient> etcdClients = new HashMap<>();
 
+  private UUID id = ID;
   private boolean faults;
   private Place place = Place.UNKNOWN;
 
@@ -69,7 +70,7 @@ final class TestCluster implements AutoCloseable {
     for (int i = 0; i < voters; i++) {
       start("n" + i);
     }
-    ok(node("n0").admin().bootstrap(new AdminRequest.Bootstrap(ID, 1, member("n0"))));
+    ok(node("n0").admin().bootstrap(new AdminRequest.Bootstrap(id, 1, member("n0"))));
     var all = new ArrayList<Member>();
     for (String name : nodes.keySet()) {
       all.add(member(name));
@@ -103,6 +104,16 @@ final class TestCluster implements AutoCloseable {
     var cluster = new TestCluster(root);
     cluster.growWithEtcd(voters);
     return cluster;
+  }
+
+  /** Gives the cluster another id than {@link #ID}. Call this before the cluster grows. */
+  TestCluster distinct() {
+    id = UUID.randomUUID();
+    return this;
+  }
+
+  UUID id() {
+    return id;
   }
 
   void growWithEtcd(int voters) throws IOException {
@@ -183,29 +194,29 @@ final class TestCluster implements AutoCloseable {
             .admin()
             .addLearner(
                 new AdminRequest.AddLearner(
-                    ID, 1, status().configuration().index(), member(name))));
+                    id, 1, status().configuration().index(), member(name))));
   }
 
   AdminResult.CatchUpProgress catchUp() {
-    return ok(leader().admin().catchUp(new AdminRequest.CatchUp(ID, 1, LONGEST_CALL_MILLIS)));
+    return ok(leader().admin().catchUp(new AdminRequest.CatchUp(id, 1, LONGEST_CALL_MILLIS)));
   }
 
   /** All steps of a change to these voters, as an operator makes them. */
   AdminResult.LeaveProgress reconfigure(List<Member> voters, List<Member> removed) {
     assertThat(catchUp().caughtUp()).isTrue();
     long index = status().configuration().index();
-    var joint = ok(leader().admin().enterJoint(new AdminRequest.EnterJoint(ID, 1, index, voters)));
+    var joint = ok(leader().admin().enterJoint(new AdminRequest.EnterJoint(id, 1, index, voters)));
     var left =
         ok(
             leader()
                 .admin()
-                .commitNew(new AdminRequest.CommitNew(ID, 1, joint.configuration().index())));
+                .commitNew(new AdminRequest.CommitNew(id, 1, joint.configuration().index())));
     return ok(
         leader()
             .admin()
             .leaveJoint(
                 new AdminRequest.LeaveJoint(
-                    ID, 1, left.configuration().index(), removed, LONGEST_CALL_MILLIS)));
+                    id, 1, left.configuration().index(), removed, LONGEST_CALL_MILLIS)));
   }
 
   /** A client of the etcd API at one node. */

@@ -13,6 +13,7 @@ import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.core.CoreOptions;
+import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.directory.Place;
@@ -62,6 +63,36 @@ final class TestNode implements AutoCloseable {
    */
   static MemberOptions patientOptions() {
     return options(1L << 30, 10_000);
+  }
+
+  /** Keeps almost nothing of the log behind a snapshot. */
+  static MemberOptions shortLog() {
+    MemberOptions usual = options();
+    CoreOptions core = usual.core();
+    return new MemberOptions(
+        new CoreOptions(
+            core.electionTimeoutNanos(),
+            core.heartbeatIntervalNanos(),
+            core.maxInflightMessages(),
+            core.maxInflightBytes(),
+            core.maxMessageBytes(),
+            core.maxUncommittedBytes(),
+            core.maxLogMemoryBytes(),
+            core.maxApplyBytes(),
+            1_000,
+            core.snapshotBytesPerSecond(),
+            5,
+            core.promotionLagEntries(),
+            core.leaseDriftFraction(),
+            SafetyMode.SAFE),
+        new StorageOptions(16 << 10, false),
+        usual.state(),
+        usual.snapshotInterval(),
+        usual.snapshotLogBytes(),
+        usual.stateBytes(),
+        usual.queuedRequests(),
+        usual.queuedMessages(),
+        usual.stateComparisonInterval());
   }
 
   private static MemberOptions options(long stateBytes, long electionTimeoutMillis) {
