@@ -52,6 +52,10 @@ spec:
       name: Read
       priority: 1
       type: integer
+    - jsonPath: .status.standby.role
+      name: Role
+      priority: 1
+      type: string
     name: v1
     schema:
       openAPIV3Schema:
@@ -709,6 +713,30 @@ spec:
                     - messageExpression: "'rateLimit ' + self + ' is not a number of changes per s, min or h, for example 1/min'"
                       rule: "self.matches('^[1-9][0-9]{0,3}/(s|min|h)$')"
                 type: object
+              replicaOf:
+                description: "Makes the cluster a read-only standby that copies another cluster, the primary. Remove the field to promote the standby"
+                properties:
+                  endpoints:
+                    description: "URLs of the primary's client port, for example https://eu.example:8080"
+                    items:
+                      maxLength: 300
+                      type: string
+                    maxItems: 9
+                    minItems: 1
+                    type: array
+                    x-kubernetes-validations:
+                    - message: "each endpoint of replicaOf must have the form https://HOST:PORT or http://HOST:PORT: put credentials in the Secret that secretName names"
+                      rule: "self.all(e, e.matches(r'^https?://(([a-zA-Z0-9]([-a-zA-Z0-9]*[a-zA-Z0-9])?[.])*[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?[.]?|((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])|\\[[0-9a-fA-F:.]+\\])(:[0-9]{1,5})?/?$'))"
+                  secretName:
+                    description: "Name of a Secret in the same namespace with the credentials for the primary. It may contain username and password (a user with the role root), ca.crt (the CA to trust), and tls.crt and tls.key (a client certificate)"
+                    maxLength: 253
+                    type: string
+                    x-kubernetes-validations:
+                    - messageExpression: '''secretName '' + self + '' is not the name of a Secret in the same namespace'''
+                      rule: "self.matches('^([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?$')"
+                required:
+                - endpoints
+                type: object
               replicas:
                 default: 3
                 description: "Number of voting members, 1 to 9. The value 0 hibernates the cluster: its pods are deleted, and its volumes and membership are kept"
@@ -1012,6 +1040,9 @@ spec:
             - fieldPath: .acknowledgeUnsafe
               messageExpression: "'safetyMode ' + self.safetyMode + ' loses acknowledged writes by design: set acknowledgeUnsafe: true to run it, or use safetyMode: safe'"
               rule: self.safetyMode == 'safe' || self.acknowledgeUnsafe
+            - fieldPath: .replicaOf
+              messageExpression: "'replicaOf cannot be used with safetyMode ' + self.safetyMode + ': a standby needs safetyMode: safe'"
+              rule: self.safetyMode == 'safe' || !has(self.replicaOf)
           status:
             properties:
               clusterId:
@@ -1139,6 +1170,28 @@ spec:
               selector:
                 description: Label selector of the pods
                 type: string
+              standby:
+                description: "Role and delay of a cluster that is a standby, was one, or has had one"
+                properties:
+                  delayRevisions:
+                    description: "How far a standby is behind its primary, in revisions, or -1 if that is unknown. A delay of less than a second counts as 0"
+                    type: integer
+                  delaySeconds:
+                    description: "How far a standby is behind its primary, in whole seconds, or -1 if that is unknown. Updated at most every 10 seconds"
+                    type: integer
+                  epoch:
+                    description: Increases with each promotion
+                    type: integer
+                  promotedAtRevision:
+                    description: A promoted cluster has every write of the former primary up to this revision
+                    type: integer
+                  role:
+                    description: "One of primary, standby, promoting and fenced. Only a primary accepts writes"
+                    type: string
+                  updatedAt:
+                    description: "When the reported delay, or the message of the Replicating condition, last changed"
+                    type: string
+                type: object
               storageSize:
                 description: Size that every member's volume has reached. spec.storageSize cannot be set below this value
                 maxLength: 32

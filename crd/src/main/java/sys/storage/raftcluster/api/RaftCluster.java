@@ -63,6 +63,11 @@ import java.io.Serial;
     jsonPath = ".status.failureTolerance",
     type = AdditionalPrinterColumn.Type.INTEGER,
     priority = 1)
+@AdditionalPrinterColumn(
+    name = "Role",
+    jsonPath = ".status.standby.role",
+    type = AdditionalPrinterColumn.Type.STRING,
+    priority = 1)
 @ValidationRule(
     value = "self.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')",
     messageExpression =

@@ -31,6 +31,12 @@ import sys.storage.raft.client.settings.SettingLimits;
     messageExpression =
         "'safetyMode ' + self.safetyMode + ' loses acknowledged writes by design: set"
             + " acknowledgeUnsafe: true to run it, or use safetyMode: safe'")
+@ValidationRule(
+    value = "self.safetyMode == 'safe' || !has(self.replicaOf)",
+    fieldPath = ".replicaOf",
+    messageExpression =
+        "'replicaOf cannot be used with safetyMode ' + self.safetyMode + ': a standby needs"
+            + " safetyMode: safe'")
 public record RaftClusterSpec(
     @JsonPropertyDescription(
             "Number of voting members, 1 to 9. The value 0 hibernates the cluster: its pods are"
@@ -218,7 +224,12 @@ public record RaftClusterSpec(
         @ValidationRule(
             value = "self >= 0 && self <= 32",
             messageExpression = "'readReplicas %d is outside 0..32'.format([self])")
-        int readReplicas) {
+        int readReplicas,
+    @JsonPropertyDescription(
+            "Makes the cluster a read-only standby that copies another cluster, the primary."
+                + " Remove the field to promote the standby")
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = ReplicaOfSpec.class)
+        ReplicaOfSpec replicaOf) {
 
   /** Variables of a node's container that only the operator sets. */
   public static final String RESERVED_NAMES =
@@ -256,9 +267,10 @@ public record RaftClusterSpec(
     tls = tls == null ? TlsSpec.NONE : tls;
     backup = backup == null ? BackupSpec.NONE : backup;
     restoreFrom = restoreFrom == null ? RestoreSpec.NONE : restoreFrom;
+    replicaOf = replicaOf == null ? ReplicaOfSpec.NONE : replicaOf;
   }
 
-  /** A specification without TLS, backups and read replicas. */
+  /** A specification without TLS, backups, read replicas and a primary. */
   public RaftClusterSpec(
       int replicas,
       String image,
@@ -312,7 +324,8 @@ public record RaftClusterSpec(
         TlsSpec.NONE,
         BackupSpec.NONE,
         RestoreSpec.NONE,
-        0);
+        0,
+        ReplicaOfSpec.NONE);
   }
 
   /** The same order in every process: what is built from it is compared as text. */

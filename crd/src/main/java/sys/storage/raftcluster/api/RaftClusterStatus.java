@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -45,6 +46,10 @@ public record RaftClusterStatus(
         List<MemberStatus> members,
     @JsonPropertyDescription("Safety violations that the members detected in an unsafe mode")
         List<String> violations,
+    @JsonPropertyDescription(
+            "Role and delay of a cluster that is a standby, was one, or has had one")
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = StandbyState.class)
+        StandbyState standby,
     @JsonPropertyDescription("Current conditions of the cluster. docs/conditions.md lists them all")
         List<Condition> conditions) {
 
@@ -78,6 +83,7 @@ public record RaftClusterStatus(
           "",
           List.of(),
           List.of(),
+          StandbyState.NONE,
           List.of());
 
   public RaftClusterStatus {
@@ -92,6 +98,7 @@ public record RaftClusterStatus(
     storageSize = storageSize == null ? "" : storageSize;
     members = members == null ? List.of() : List.copyOf(members);
     violations = violations == null ? List.of() : List.copyOf(violations);
+    standby = standby == null ? StandbyState.NONE : standby;
     conditions = conditions == null ? List.of() : List.copyOf(conditions);
   }
 
@@ -115,6 +122,7 @@ public record RaftClusterStatus(
         storageSize,
         others,
         violations,
+        standby,
         conditions);
   }
 
@@ -138,6 +146,7 @@ public record RaftClusterStatus(
         storageSize,
         members,
         violations,
+        standby,
         others);
   }
 }

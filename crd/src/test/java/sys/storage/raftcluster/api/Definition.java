@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import sys.storage.raft.client.admin.PrimaryAccess;
 
 /** Generates the custom resource definitions from the Java model. */
 final class Definition {
@@ -43,6 +44,7 @@ final class Definition {
           "Joint",
           "Tolerates",
           "Read",
+          "Role",
           "Location");
 
   /** With the definition, all RaftClusters are deleted: what installs it may not clear it away. */
@@ -95,6 +97,12 @@ final class Definition {
     JSONSchemaProps root = version.getSchema().getOpenAPIV3Schema();
     // The inner defaults take effect only where the object itself is there.
     field(root, "spec", "reconfig").setDefault(JsonNodeFactory.instance.objectNode());
+    // No annotation limits the items of a list. The API server needs the limit to bound the cost
+    // of the rule that checks them.
+    field(root, "spec", "replicaOf", "endpoints")
+        .getItems()
+        .getSchema()
+        .setMaxLength((long) PrimaryAccess.MAX_ENDPOINT_LENGTH);
     keyed(field(root, "spec", "env"), "name");
     keyed(field(root, "status", "members"), "nodeID", "incarnation");
   }

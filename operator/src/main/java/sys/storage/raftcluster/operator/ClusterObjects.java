@@ -26,6 +26,7 @@ import sys.storage.raftcluster.operator.observe.CreationFailures;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.Memory;
 import sys.storage.raftcluster.operator.observe.PodEvents;
+import sys.storage.raftcluster.operator.observe.PrimarySecret;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -59,6 +60,7 @@ record ClusterObjects(
     memory
         .certificates()
         .saw(cluster.getMetadata().getUid(), TlsObjects.read(context.getClient(), cluster));
+    readPrimaryAccess();
     Collection<Pod> pods = listed(Pod.class);
     return KubernetesObjects.of(
         cluster,
@@ -68,6 +70,19 @@ record ClusterObjects(
         events(pieces, pods),
         memory,
         clock.instant());
+  }
+
+  private void readPrimaryAccess() {
+    Optional<Secret> secret =
+        Optional.of(cluster.getSpec().replicaOf().secretName())
+            .filter(name -> !name.isEmpty())
+            .flatMap(name -> get(Secret.class, name));
+    memory
+        .primaries()
+        .saw(
+            cluster.getMetadata().getUid(),
+            cluster.getMetadata().getGeneration(),
+            PrimarySecret.access(cluster, secret));
   }
 
   /** What the cluster is made of apart from pods and claims, as the API server has it now. */

@@ -171,7 +171,20 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
           remember(cluster, piece, objects.workload().wrong().get(piece), passed.outcome());
       case Action.KeepCertificates(TlsSecret secret, TlsStage _) ->
           remember(cluster, secret, objects.workload().tls().wrong().get(secret), passed.outcome());
+      case Action.StandbyCall call -> remember(cluster, call, passed.outcome());
       case Action _ -> {}
+    }
+  }
+
+  private void remember(RaftCluster cluster, Action.StandbyCall call, Outcome outcome) {
+    String uid = cluster.getMetadata().getUid();
+    switch (outcome) {
+      case Outcome.Done _ -> memory.primaries().succeeded(uid, call.key());
+      case Outcome.TryAgain(String why) ->
+          memory.primaries().failed(uid, call.key(), why, false, clock.instant());
+      case Outcome.Failed(String _, String why) ->
+          memory.primaries().failed(uid, call.key(), why, true, clock.instant());
+      case Outcome.Pending _ -> {}
     }
   }
 

@@ -91,6 +91,9 @@ public final class Reconciliation {
     if (status.phase() != Phase.READY && status.phase() != Phase.HIBERNATED) {
       return Optional.empty(); // It would be looked at twice.
     }
+    if (Records.isNotReplicating(status) && cluster.getSpec().replicaOf().asked()) {
+      return Optional.empty(); // The user may be correcting the Secret, which is not watched.
+    }
     Circumstances found = decide(cluster, objects);
     return Optional.of(found)
         .filter(it -> isRest(it.action()))

@@ -45,6 +45,7 @@ final class SpecReader {
         spec.retainStorage(),
         spec.restoreFrom().asked(),
         requests(cluster),
-        spec.readReplicas());
+        spec.readReplicas(),
+        spec.replicaOf().asked());
   }
 }

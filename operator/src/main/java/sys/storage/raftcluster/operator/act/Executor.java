@@ -14,6 +14,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.client.admin.StandbyApi;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.Nodes;
@@ -131,6 +132,7 @@ public final class Executor {
                   .commitNew(
                       new AdminRequest.CommitNew(
                           leader.clusterId(), epoch.getAsLong(), leader.configurationIndex())));
+      case Action.StandbyCall call -> standby(read, call);
       case Action.UnsafePeers(Action.Addressee node, var voters, boolean _) ->
           outcome(
               api(read, node)
@@ -158,6 +160,24 @@ public final class Executor {
                           members(removed),
                           0)));
     };
+  }
+
+  private Outcome standby(Workload read, Action.StandbyCall call) {
+    if (!(api(read, call.node()) instanceof StandbyApi member)) {
+      throw new IllegalStateException("the admin client does not implement StandbyApi");
+    }
+    return outcome(
+        switch (call) {
+          case Action.SetPrimaryAccess(var node, var access) ->
+              member.setPrimaryAccess(
+                  new AdminRequest.SetPrimaryAccess(node.clusterId(), epoch.getAsLong(), access));
+          case Action.Follow(var leader, long version) ->
+              member.follow(
+                  new AdminRequest.Follow(leader.clusterId(), epoch.getAsLong(), version));
+          case Action.Promote(var leader, long version) ->
+              member.promote(
+                  new AdminRequest.Promote(leader.clusterId(), epoch.getAsLong(), version));
+        });
   }
 
   private Outcome addLearner(Workload read, Action.Addressee leader, MemberId member) {

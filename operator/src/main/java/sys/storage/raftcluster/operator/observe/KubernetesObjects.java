@@ -194,7 +194,8 @@ public record KubernetesObjects(
         unlabelled,
         former,
         memory.secrets().all(uid),
-        tls);
+        tls,
+        memory.primaries().last(uid, now));
   }
 
   /** Not remembered: how long a former secret is good depends on the time. */

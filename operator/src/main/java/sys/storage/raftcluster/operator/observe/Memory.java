@@ -5,10 +5,16 @@ public record Memory(
     Repairs repairs,
     ComparisonCache comparisons,
     KnownSecrets secrets,
-    KnownCertificates certificates) {
+    KnownCertificates certificates,
+    KnownPrimaries primaries) {
 
   public Memory() {
-    this(new Repairs(), new ComparisonCache(), new KnownSecrets(), new KnownCertificates());
+    this(
+        new Repairs(),
+        new ComparisonCache(),
+        new KnownSecrets(),
+        new KnownCertificates(),
+        new KnownPrimaries());
   }
 
   /** Forgets a cluster that is gone. */
@@ -17,5 +23,6 @@ public record Memory(
     comparisons.forget(cluster);
     secrets.forget(cluster);
     certificates.forget(cluster);
+    primaries.forget(cluster);
   }
 }

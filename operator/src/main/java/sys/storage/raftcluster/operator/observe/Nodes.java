@@ -8,6 +8,8 @@ import sys.storage.raft.client.admin.AdminSecrets;
 public interface Nodes {
 
   /**
+   * Returns the node's admin API. For a standby cluster, it must also implement {@code StandbyApi}.
+   *
    * @param address IP address of the node's pod
    */
   AdminApi at(String address);

@@ -25,6 +25,9 @@ public final class Records {
   /** Type of the condition that says whether a change is being made. */
   public static final String PROGRESSING = "Progressing";
 
+  /** Type of the condition that says whether a standby copies its primary. */
+  public static final String REPLICATING = "Replicating";
+
   private Records() {}
 
   public static Recorded of(RaftClusterStatus status) {
@@ -45,6 +48,12 @@ public final class Records {
         .findFirst()
         .map(Condition::getLastTransitionTime)
         .flatMap(since -> time("lastTransitionTime of Progressing", since));
+  }
+
+  /** Whether the status says that the cluster does not copy a primary, although it should. */
+  public static boolean isNotReplicating(RaftClusterStatus status) {
+    return status.conditions().stream()
+        .anyMatch(it -> REPLICATING.equals(it.getType()) && "False".equals(it.getStatus()));
   }
 
   private static Set<String> members(RaftClusterStatus status) {

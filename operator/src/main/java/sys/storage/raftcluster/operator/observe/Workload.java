@@ -26,6 +26,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *     that go with it
  * @param adminSecrets what opens the admin API of the members
  * @param tls how far the members are between plain text and TLS
+ * @param primary how a standby reaches its primary
  */
 public record Workload(
     Optional<Integer> replicas,
@@ -38,7 +39,8 @@ public record Workload(
     Map<String, String> unlabelled,
     SortedSet<String> former,
     AdminSecrets adminSecrets,
-    ObservedTls tls) {
+    ObservedTls tls,
+    ObservedPrimary primary) {
 
   public Workload {
     versions = Map.copyOf(versions);
@@ -49,7 +51,7 @@ public record Workload(
     former = Collections.unmodifiableSortedSet(new TreeSet<>(former));
   }
 
-  /** What is known of a cluster whose members speak plain text. */
+  /** What is known of a cluster that is no standby, and whose members speak plain text. */
   public Workload(
       Optional<Integer> replicas,
       Optional<Integer> maxUnavailable,
@@ -72,7 +74,8 @@ public record Workload(
         unlabelled,
         former,
         adminSecrets,
-        ObservedTls.PLAIN);
+        ObservedTls.PLAIN,
+        ObservedPrimary.NONE);
   }
 
   /** Which version of an object was read; empty when there was none. */

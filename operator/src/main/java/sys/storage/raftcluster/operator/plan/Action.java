@@ -3,8 +3,10 @@ package sys.storage.raftcluster.operator.plan;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.UUID;
+import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.ReconfigStep;
+import sys.storage.raftcluster.operator.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -203,6 +205,39 @@ public sealed interface Action {
       return Optional.of(ReconfigStep.LEAVE_JOINT);
     }
   }
+
+  // ---- One call that makes a cluster a standby or a primary ------------------------------------
+
+  /** A call of {@link StandbyRole}. */
+  sealed interface StandbyCall extends Action {
+
+    Addressee node();
+
+    /** The name under which failures are remembered: see {@link ObservedPrimary#failing}. */
+    default String key() {
+      return ObservedPrimary.ROLE;
+    }
+  }
+
+  /**
+   * @param access empty to delete the access that the member has stored
+   */
+  record SetPrimaryAccess(Addressee node, Optional<PrimaryAccess> access) implements StandbyCall {
+    @Override
+    public String key() {
+      return node.pod();
+    }
+  }
+
+  /**
+   * @param roleVersion the role is changed only if it still has this version
+   */
+  record Follow(Addressee node, long roleVersion) implements StandbyCall {}
+
+  /**
+   * @param roleVersion the role is changed only if it still has this version
+   */
+  record Promote(Addressee node, long roleVersion) implements StandbyCall {}
 
   // ---- What an unsafe mode does in place of the steps above -----------------------------------
 

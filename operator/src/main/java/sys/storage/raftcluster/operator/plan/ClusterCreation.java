@@ -87,9 +87,12 @@ final class ClusterCreation {
         var first =
             new Action.Addressee(
                 name, pod.address().orElse(""), seen.recorded().clusterId().orElseThrow(), 0);
-        yield desired.restores()
-            ? new Action.Restore(first, blank.member().id())
-            : new Action.Bootstrap(first, blank.member().id());
+        yield StandbyRole.beforeBootstrap(desired, seen, pod, first, blank)
+            .orElseGet(
+                () ->
+                    desired.restores()
+                        ? new Action.Restore(first, blank.member().id())
+                        : new Action.Bootstrap(first, blank.member().id()));
       }
       case Seen.Value<NodeStatus> _ when pod.terminating() ->
           waiting(name, "its claim was deleted");

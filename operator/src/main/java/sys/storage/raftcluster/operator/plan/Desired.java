@@ -15,6 +15,7 @@ import sys.storage.raftcluster.operator.workload.Names;
  * @param restores whether the cluster is created from a backup
  * @param requests the requests that were made through annotations
  * @param readReplicas desired members that never vote
+ * @param standby whether the cluster is to copy a primary
  */
 public record Desired(
     Names names,
@@ -27,9 +28,10 @@ public record Desired(
     boolean retainStorage,
     boolean restores,
     AnnotationRequests requests,
-    int readReplicas) {
+    int readReplicas,
+    boolean standby) {
 
-  /** The desired state of a cluster without read replicas. */
+  /** The desired state of a cluster that is no standby and has no read replicas. */
   public Desired(
       Names names,
       int replicas,
@@ -52,6 +54,7 @@ public record Desired(
         retainStorage,
         restores,
         requests,
-        0);
+        0,
+        false);
   }
 }

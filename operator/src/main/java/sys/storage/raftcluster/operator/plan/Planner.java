@@ -20,6 +20,8 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *       an owner.
  *   <li>Objects of a former resource with this name still exist: wait.
  *   <li>A foreign object has a name that the cluster needs: wait.
+ *   <li>The cluster is to become a standby or a primary, or a member has the wrong access to the
+ *       primary: {@link StandbyRole}.
  *   <li>A certificate is missing or about to expire, or the members are ready for the next TLS
  *       stage: write the Secret ({@link TlsMaintenance}).
  *   <li>An object is missing or was altered: apply it.
@@ -42,6 +44,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>Objects are surplus or outdated: {@link Housekeeping}.
  *   <li>A member's pod is terminating: wait.
  *   <li>The members are not yet ready for TLS, or for plain text: wait.
+ *   <li>A standby has no copy of the data yet, or is being promoted: wait.
  * </ol>
  *
  * <p>If the operator is killed at any point, its successor resumes from what it observes.
@@ -63,6 +66,7 @@ public final class Planner {
     }
     return formerObjects(seen)
         .or(() -> namesTaken(seen))
+        .or(() -> StandbyRole.next(desired, seen))
         .or(() -> TlsMaintenance.next(seen))
         .or(() -> objects(desired, seen))
         .or(() -> unlabelledPods(seen))
@@ -118,6 +122,7 @@ public final class Planner {
             .or(() -> change)
             .or(() -> endingPod(situation))
             .or(() -> TlsMaintenance.awaited(situation.seen()))
+            .or(() -> StandbyRole.awaited(situation.desired(), situation.seen()))
             .orElseGet(Action.Settled::new);
     return ordered.map(hold -> inPlaceOf(rest, hold)).orElse(rest);
   }

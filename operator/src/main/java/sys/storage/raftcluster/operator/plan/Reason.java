@@ -27,7 +27,12 @@ public enum Reason {
   REPLACEMENT_DEFERRED("ReplacementDeferred"),
   RESTART_DEFERRED("RestartDeferred"),
   CERTIFICATE_REFUSED("CertificateRefused"),
-  WAITING_FOR_CERTIFICATES("WaitingForCertificates");
+  WAITING_FOR_CERTIFICATES("WaitingForCertificates"),
+  ACCESS_UNUSABLE("AccessUnusable"),
+  UPGRADE_NEEDED("UpgradeNeeded"),
+  STANDBY_CALL_FAILS("StandbyCallFails"),
+  WAITING_FOR_PRIMARY("WaitingForPrimary"),
+  PROMOTING("Promoting");
 
   private final String text;
 
@@ -71,7 +76,10 @@ public enum Reason {
           HIBERNATION_REFUSED,
           REPLACEMENT_REFUSED,
           RECOVERY_REFUSED,
-          CERTIFICATE_REFUSED ->
+          CERTIFICATE_REFUSED,
+          ACCESS_UNUSABLE,
+          UPGRADE_NEEDED,
+          STANDBY_CALL_FAILS ->
           true;
       case PAUSED,
           WAITING_FOR_PODS,
@@ -83,7 +91,9 @@ public enum Reason {
           REPLACEMENT_DEFERRED,
           HIBERNATED,
           RESTART_DEFERRED,
-          WAITING_FOR_CERTIFICATES ->
+          WAITING_FOR_CERTIFICATES,
+          WAITING_FOR_PRIMARY,
+          PROMOTING ->
           false;
     };
   }

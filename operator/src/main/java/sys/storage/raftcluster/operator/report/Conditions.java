@@ -57,6 +57,9 @@ final class Conditions {
                 .map(trouble -> new Verdict(false, trouble.reason(), trouble.text()))
                 .map(verdict -> condition(it, VOLUMES_GROWN, verdict))
                 .stream(),
+            Replication.of(it).condition().stream(),
+            Switchover.promoted(it).stream(),
+            Switchover.diverged(it).stream(),
             // Another controller's: it stays as it is.
             it.before().conditions().stream()
                 .filter(_ -> it.cluster().getSpec().backup().destination().asked())
@@ -271,7 +274,11 @@ final class Conditions {
     };
   }
 
-  private static Condition condition(Circumstances it, String type, Verdict verdict) {
+  static Optional<Condition> find(RaftClusterStatus status, String type) {
+    return status.conditions().stream().filter(it -> it.getType().equals(type)).findFirst();
+  }
+
+  static Condition condition(Circumstances it, String type, Verdict verdict) {
     String status = verdict.holds() ? "True" : "False";
     String since =
         it.before().conditions().stream()

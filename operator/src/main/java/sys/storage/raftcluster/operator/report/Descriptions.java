@@ -41,6 +41,9 @@ public final class Descriptions {
       case Action.EnterJoint _ -> "EnterJoint";
       case Action.CommitNew _ -> "CommitNew";
       case Action.LeaveJoint _ -> "LeaveJoint";
+      case Action.SetPrimaryAccess _ -> "SetPrimaryAccess";
+      case Action.Follow _ -> "Follow";
+      case Action.Promote _ -> "Promote";
       case Action.UnsafePeers _ -> "UnsafePeers";
       case Action.UnsafeConfiguration _ -> "UnsafeConfiguration";
     };
@@ -102,6 +105,12 @@ public final class Descriptions {
       case Action.UnsafeConfiguration(var _, var voters, boolean _) ->
           "UNSAFE: change the voters to %s in one entry, without a joint configuration"
               .formatted(names(voters));
+      case Action.SetPrimaryAccess(Action.Addressee node, var access) ->
+          access.isPresent()
+              ? "give %s the access to the primary".formatted(node.pod())
+              : "delete the access to the former primary from %s".formatted(node.pod());
+      case Action.Follow _ -> "make the cluster a standby of the primary in spec.replicaOf";
+      case Action.Promote _ -> "promote the standby, because spec.replicaOf was removed";
       case Action.CommitNew _ ->
           "leave the joint configuration, so that only the new voters decide";
       case Action.LeaveJoint(var _, var _, var waitingFor) ->

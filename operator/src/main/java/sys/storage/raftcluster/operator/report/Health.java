@@ -36,7 +36,7 @@ final class Health {
   private Health() {}
 
   static Optional<Trouble> troubles(Circumstances it) {
-    return impairment(it).or(() -> growthRefused(it));
+    return impairment(it).or(() -> growthRefused(it)).or(() -> Replication.trouble(it));
   }
 
   /** What keeps the members from their work, or may soon. Volumes that do not grow do not. */
@@ -62,10 +62,14 @@ final class Health {
         .map(refusal -> new Trouble(refusal.reason(), refusal.text()));
   }
 
-  /** An object that cannot be written is told with the others of its kind. */
+  /**
+   * An object that cannot be written is told with the others of its kind. A standby call that fails
+   * does not impair the members: see {@link Replication#trouble}.
+   */
   private static Optional<Trouble> failed(Circumstances it) {
     return it.outcome() instanceof Outcome.Failed(String reason, String why)
             && !reason.equals(Records.GROWTH_REFUSED)
+            && !(it.action() instanceof Action.StandbyCall)
             && refusedNow(it).isEmpty()
         ? Optional.of(new Trouble(reason, why))
         : Optional.empty();
@@ -152,9 +156,13 @@ final class Health {
         : Optional.empty();
   }
 
-  /** Whether it was told before that the object of this pass cannot be written. */
+  /**
+   * Whether it was told before that the object of this pass cannot be written, or that its standby
+   * call fails.
+   */
   static boolean isRefusedAgain(Circumstances it) {
-    return refusedNow(it).isPresent() && wasRefused(it);
+    return (refusedNow(it).isPresent() && wasRefused(it))
+        || (Replication.repeatedFailure(it).isPresent() && !(it.outcome() instanceof Outcome.Done));
   }
 
   /** Whether the status says that an object cannot be written. */

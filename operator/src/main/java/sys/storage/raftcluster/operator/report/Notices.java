@@ -28,8 +28,9 @@ public final class Notices {
 
   /** Whether people know that this write was refused before: it is tried again without a word. */
   public static boolean isKnown(Circumstances it) {
-    return (it.action() instanceof Action.Apply || it.action() instanceof Action.KeepCertificates)
-        && Health.wasRefused(it);
+    return ((it.action() instanceof Action.Apply || it.action() instanceof Action.KeepCertificates)
+            && Health.wasRefused(it))
+        || Replication.repeatedFailure(it).isPresent();
   }
 
   /** What the transition from the status before to the one after is worth telling. */
@@ -40,6 +41,10 @@ public final class Notices {
     trouble(it.before(), after).ifPresent(notices::add);
     unsafe(it.before(), after).ifPresent(notices::add);
     violations(it.before(), after).forEach(notices::add);
+    // A fenced cluster is also a new trouble, with the same text.
+    StandbyNotices.of(it.before(), after)
+        .filter(notice -> !notices.contains(notice))
+        .forEach(notices::add);
     return notices;
   }
 
@@ -131,6 +136,7 @@ public final class Notices {
           Action.TransferLeader _,
           Action.EnterJoint _,
           Action.CommitNew _,
+          Action.StandbyCall _,
           Action.UnsafePeers _,
           Action.UnsafeConfiguration _ ->
           Optional.empty();

@@ -66,6 +66,7 @@ public final class StatusReport {
         Volumes.size(it),
         situation.map(s -> members(it, s)).orElse(before.members()),
         violations(it),
+        Replication.of(it).state(),
         Conditions.of(it, phase));
   }
 

@@ -8,7 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** A short text that is the same exactly for the same wanted object. */
-final class Digest {
+public final class Digest {
 
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
   private static final int BYTES = 8;
@@ -16,10 +16,14 @@ final class Digest {
   private Digest() {}
 
   static String of(KubernetesResource object) {
+    return of(JSON.asJson(object));
+  }
+
+  /** Returns the start of the text's SHA-256 hash, in hexadecimal. */
+  public static String of(String text) {
     try {
       byte[] hash =
-          MessageDigest.getInstance("SHA-256")
-              .digest(JSON.asJson(object).getBytes(StandardCharsets.UTF_8));
+          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(hash, 0, BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);

@@ -200,7 +200,12 @@ class KubernetesObjectsTest {
         List.of(),
         List.of(),
         List.of(),
-        new Memory(repairs, new ComparisonCache(), new KnownSecrets(), new KnownCertificates()),
+        new Memory(
+            repairs,
+            new ComparisonCache(),
+            new KnownSecrets(),
+            new KnownCertificates(),
+            new KnownPrimaries()),
         NOW);
   }
 

@@ -76,7 +76,8 @@ class ReadReplicasTest {
             asked.retainStorage(),
             asked.restores(),
             asked.requests(),
-            wanted),
+            wanted,
+            false),
         new Observation(
             seen.recorded(),
             seen.workload(),

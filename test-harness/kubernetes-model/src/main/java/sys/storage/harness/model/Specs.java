@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.api.ReconfigSpec;
+import sys.storage.raftcluster.api.ReplicaOfSpec;
 import sys.storage.raftcluster.api.SafetyMode;
 
 /** Specifications for tests. */
@@ -29,7 +30,16 @@ public final class Specs {
 
   /** The same with members that never vote. */
   public static RaftClusterSpec replicas(int replicas, SafetyMode mode, int readReplicas) {
-    RaftClusterSpec spec = replicas(replicas, mode);
+    return with(replicas(replicas, mode), readReplicas, ReplicaOfSpec.NONE);
+  }
+
+  /** A standby of the primary at this endpoint, without limits on the pace. */
+  public static RaftClusterSpec standby(int replicas, String endpoint) {
+    return with(replicas(replicas), 0, new ReplicaOfSpec(List.of(endpoint), ""));
+  }
+
+  private static RaftClusterSpec with(
+      RaftClusterSpec spec, int readReplicas, ReplicaOfSpec replicaOf) {
     return new RaftClusterSpec(
         spec.replicas(),
         spec.image(),
@@ -58,7 +68,8 @@ public final class Specs {
         spec.tls(),
         spec.backup(),
         spec.restoreFrom(),
-        readReplicas);
+        readReplicas,
+        replicaOf);
   }
 
   /** In safe mode, without limits on the pace. */

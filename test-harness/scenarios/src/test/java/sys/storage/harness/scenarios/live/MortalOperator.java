@@ -23,6 +23,7 @@ import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.client.admin.StandbyApi;
 import sys.storage.raftcluster.operator.AdminNodes;
 import sys.storage.raftcluster.operator.KubeClients;
 import sys.storage.raftcluster.operator.OperatorOptions;
@@ -108,7 +109,7 @@ final class MortalOperator implements AutoCloseable {
     return (AdminApi)
         Proxy.newProxyInstance(
             AdminApi.class.getClassLoader(),
-            new Class<?>[] {AdminApi.class},
+            new Class<?>[] {AdminApi.class, StandbyApi.class},
             (_, method, arguments) -> call(node, method, arguments));
   }
 

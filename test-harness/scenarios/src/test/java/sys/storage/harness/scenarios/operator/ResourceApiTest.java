@@ -74,6 +74,18 @@ final class ResourceApiTest {
             "env: [{name: RAFT_LOG_LEVEL, value: loud}]", "RAFT_LOG_LEVEL in env is not one of"),
         Arguments.of(
             "env: [{name: RAFT_LOG_FORMAT, value: xml}]", "RAFT_LOG_FORMAT in env is not one of"),
+        Arguments.of("replicaOf: {}", "spec.replicaOf.endpoints"),
+        Arguments.of("replicaOf: {endpoints: []}", "spec.replicaOf.endpoints"),
+        Arguments.of("replicaOf: {endpoints: ['eu:8080']}", "must have the form"),
+        Arguments.of("replicaOf: {endpoints: ['http://eu:8080/kv']}", "must have the form"),
+        Arguments.of("replicaOf: {endpoints: ['http://root:pw@eu:8080']}", "must have the form"),
+        Arguments.of("replicaOf: {endpoints: ['http://10.0.0.256']}", "must have the form"),
+        Arguments.of(
+            "replicaOf: {endpoints: ['http://eu'], secretName: a/b}",
+            "is not the name of a Secret"),
+        Arguments.of(
+            "{replicaOf: {endpoints: ['http://eu']}, safetyMode: unsafe-no-joint, acknowledgeUnsafe: true}",
+            "replicaOf cannot be used with safetyMode unsafe-no-joint"),
         Arguments.of("tls: {}", "tls needs exactly one of secretName"),
         Arguments.of("tls: {secretName: a, selfSigned: true}", "tls needs exactly one of"),
         Arguments.of(
@@ -85,6 +97,8 @@ final class ResourceApiTest {
     return onEach(
         Arguments.of("replicas: 0"),
         Arguments.of("replicas: 9"),
+        Arguments.of("replicaOf: {endpoints: ['https://eu-1.example:8080/'], secretName: eu}"),
+        Arguments.of("replicaOf: {endpoints: ['http://127.1.0.2:8080', 'http://[fd00::1]:8080']}"),
         Arguments.of("tls: {selfSigned: true}"),
         Arguments.of("tls: {secretName: mine, clientCertificates: true}"),
         Arguments.of("electionTimeoutMs: 100"),

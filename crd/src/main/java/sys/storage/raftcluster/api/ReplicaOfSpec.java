@@ -1,0 +1,60 @@
+package sys.storage.raftcluster.api;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import java.util.List;
+import sys.storage.raft.client.admin.PrimaryAccess;
+
+/** The primary cluster that a standby copies. */
+public record ReplicaOfSpec(
+    @JsonPropertyDescription(
+            "URLs of the primary's client port, for example https://eu.example:8080")
+        @Required
+        @Size(min = 1, max = PrimaryAccess.MAX_ENDPOINTS)
+        @ValidationRule(
+            value =
+                "self.all(e, e.matches(r'^https?://("
+                    + ReplicaOfSpec.HOST
+                    + ")(:[0-9]{1,5})?/?$'))",
+            // The message omits the value, because a wrong URL may contain a password.
+            message =
+                "each endpoint of replicaOf must have the form https://HOST:PORT or"
+                    + " http://HOST:PORT: put credentials in the Secret that secretName names")
+        List<String> endpoints,
+    @JsonPropertyDescription(
+            "Name of a Secret in the same namespace with the credentials for the primary. It may"
+                + " contain username and password (a user with the role root), ca.crt (the CA to"
+                + " trust), and tls.crt and tls.key (a client certificate)")
+        @Size(max = 253)
+        @ValidationRule(
+            value = "self.matches('^([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?$')",
+            messageExpression =
+                "'secretName ' + self + ' is not the name of a Secret in the same namespace'")
+        String secretName) {
+
+  /** The field is absent: the cluster is not a standby. */
+  public static final ReplicaOfSpec NONE = new ReplicaOfSpec();
+
+  /** The hosts that {@link java.net.URI} accepts: a name, an IPv4 address or an IPv6 address. */
+  private static final String HOST =
+      "([a-zA-Z0-9]([-a-zA-Z0-9]*[a-zA-Z0-9])?[.])*[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?[.]?"
+          + "|((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])"
+          + "|\\[[0-9a-fA-F:.]+\\]";
+
+  public ReplicaOfSpec {
+    endpoints = endpoints == null ? List.of() : List.copyOf(endpoints);
+    secretName = secretName == null ? "" : secretName;
+  }
+
+  /** The value that is not serialized. */
+  public ReplicaOfSpec() {
+    this(List.of(), "");
+  }
+
+  /** Whether the field is present. */
+  public boolean asked() {
+    return !endpoints.isEmpty();
+  }
+}

@@ -1,0 +1,41 @@
+package sys.storage.raftcluster.api;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+
+/** The role of a cluster that is a standby, was one, or has had one. */
+public record StandbyState(
+    @JsonPropertyDescription(
+            "One of primary, standby, promoting and fenced. Only a primary accepts writes")
+        String role,
+    @JsonPropertyDescription("Increases with each promotion") long epoch,
+    @JsonPropertyDescription(
+            "How far a standby is behind its primary, in whole seconds, or -1 if that is unknown."
+                + " Updated at most every 10 seconds")
+        long delaySeconds,
+    @JsonPropertyDescription(
+            "How far a standby is behind its primary, in revisions, or -1 if that is unknown. A"
+                + " delay of less than a second counts as 0")
+        long delayRevisions,
+    @JsonPropertyDescription(
+            "When the reported delay, or the message of the Replicating condition, last changed")
+        String updatedAt,
+    @JsonPropertyDescription(
+            "A promoted cluster has every write of the former primary up to this revision")
+        long promotedAtRevision) {
+
+  /** The value of a delay that is not known. */
+  public static final long UNKNOWN = -1;
+
+  /** The field is absent. */
+  public static final StandbyState NONE = new StandbyState();
+
+  public StandbyState {
+    role = role == null ? "" : role;
+    updatedAt = updatedAt == null ? "" : updatedAt;
+  }
+
+  /** The value that is not serialized. */
+  public StandbyState() {
+    this("", 0, 0, 0, "", 0);
+  }
+}

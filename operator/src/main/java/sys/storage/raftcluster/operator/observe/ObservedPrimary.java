@@ -1,0 +1,31 @@
+package sys.storage.raftcluster.operator.observe;
+
+import java.util.Map;
+import sys.storage.raft.client.admin.PrimaryAccess;
+
+/**
+ * What the operator knows about the primary in {@code spec.replicaOf}.
+ *
+ * @param access how members reach the primary, or why that is not known
+ * @param failing the standby calls that keep failing, by the name of the pod that was to store or
+ *     delete the access, or by {@link #ROLE}
+ */
+public record ObservedPrimary(Seen<PrimaryAccess> access, Map<String, Failure> failing) {
+
+  /** The key of the calls that change the cluster's role. No pod can have this name. */
+  public static final String ROLE = "(role)";
+
+  /** The state of a cluster without {@code spec.replicaOf}. */
+  public static final ObservedPrimary NONE =
+      new ObservedPrimary(new Seen.Unreachable<>("spec.replicaOf is not set"), Map.of());
+
+  /**
+   * @param why the error of the latest attempt
+   * @param postponed whether the next attempt has to wait, so that other work can proceed
+   */
+  public record Failure(String why, boolean postponed) {}
+
+  public ObservedPrimary {
+    failing = Map.copyOf(failing);
+  }
+}

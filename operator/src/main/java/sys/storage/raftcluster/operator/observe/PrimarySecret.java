@@ -1,0 +1,105 @@
+package sys.storage.raftcluster.operator.observe;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Optional;
+import sys.storage.raft.client.Login;
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.api.ReplicaOfSpec;
+import sys.storage.raftcluster.operator.workload.Digest;
+import sys.storage.raftcluster.operator.workload.SecretTexts;
+
+/** Builds the access to a primary from {@code spec.replicaOf} and the Secret that it names. */
+public final class PrimarySecret {
+
+  private PrimarySecret() {}
+
+  /**
+   * Returns the access, or why there is none. The explanation never quotes the Secret.
+   *
+   * @param secret the Secret that the spec names, if it exists
+   */
+  public static Seen<PrimaryAccess> access(RaftCluster cluster, Optional<Secret> secret) {
+    ReplicaOfSpec spec = cluster.getSpec().replicaOf();
+    if (!spec.asked()) {
+      return ObservedPrimary.NONE.access();
+    }
+    if (!spec.secretName().isEmpty() && secret.isEmpty()) {
+      return unusable(spec, "does not exist: create it in the namespace of the RaftCluster");
+    }
+    Optional<String> defect = secret.flatMap(PrimarySecret::defect);
+    if (defect.isPresent()) {
+      return unusable(spec, defect.get());
+    }
+    try {
+      return new Seen.Value<>(
+          new PrimaryAccess(
+              version(cluster, secret),
+              spec.endpoints(),
+              secret.flatMap(PrimarySecret::login),
+              secret.flatMap(it -> text(it, "ca.crt")),
+              secret.flatMap(it -> text(it, "tls.crt")),
+              secret.flatMap(it -> text(it, "tls.key"))));
+    } catch (IllegalArgumentException e) {
+      // The API server's rule is less strict about IPv6 addresses.
+      return new Seen.Unreachable<>(
+          "each of spec.replicaOf.endpoints must have the form https://HOST:PORT or"
+              + " http://HOST:PORT");
+    }
+  }
+
+  private static Seen<PrimaryAccess> unusable(ReplicaOfSpec spec, String defect) {
+    return new Seen.Unreachable<>(
+        "the Secret %s in spec.replicaOf %s".formatted(spec.secretName(), defect));
+  }
+
+  private static Optional<String> defect(Secret secret) {
+    Optional<String> user = line(secret, "username");
+    boolean certified = text(secret, "tls.crt").isPresent();
+    if (user.isPresent() != line(secret, "password").isPresent()) {
+      return Optional.of("has only one of username and password: add the other");
+    }
+    if (user.filter(name -> name.contains(":")).isPresent()) {
+      return Optional.of("has a username with a colon: use a name without one");
+    }
+    if (certified != text(secret, "tls.key").isPresent()) {
+      return Optional.of("has only one of tls.crt and tls.key: add the other");
+    }
+    return user.isEmpty() && !certified && text(secret, "ca.crt").isEmpty()
+        ? Optional.of(
+            "has no credentials: add username and password, ca.crt, or tls.crt and tls.key")
+        : Optional.empty();
+  }
+
+  private static Optional<Login> login(Secret secret) {
+    return line(secret, "username")
+        .flatMap(user -> line(secret, "password").map(password -> new Login(user, password)));
+  }
+
+  /** A value that comes from a file or from {@code echo} usually ends with a newline. */
+  private static Optional<String> line(Secret secret, String key) {
+    return SecretTexts.read(secret, key)
+        .map(text -> text.replaceFirst("\\r?\\n\\z", ""))
+        .filter(text -> !text.isEmpty());
+  }
+
+  private static Optional<String> text(Secret secret, String key) {
+    return SecretTexts.read(secret, key).filter(text -> !text.isBlank());
+  }
+
+  /**
+   * Members publish the version, so it does not depend on the credentials. It depends on the
+   * cluster ID because a stored access is bound to that ID, which a recovery changes.
+   */
+  private static String version(RaftCluster cluster, Optional<Secret> secret) {
+    return Digest.of(
+        String.join(
+            " ",
+            cluster.getStatus() == null ? "" : cluster.getStatus().clusterId(),
+            String.join(",", cluster.getSpec().replicaOf().endpoints()),
+            secret
+                .map(Secret::getMetadata)
+                .map(it -> it.getUid() + "/" + it.getResourceVersion())
+                .orElse("")));
+  }
+}

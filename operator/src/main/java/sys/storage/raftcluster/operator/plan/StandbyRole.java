@@ -1,0 +1,259 @@
+package sys.storage.raftcluster.operator.plan;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.Seen;
+
+/**
+ * Makes a cluster a standby while it has {@code spec.replicaOf}, and promotes it when the field is
+ * removed. In a running cluster, a step that cannot be taken is skipped and only reported. It must
+ * not block other work, because the remedy may be a rolling update.
+ */
+public final class StandbyRole {
+
+  /** The feature level that introduced standby clusters. */
+  private static final int FEATURE_LEVEL = 7;
+
+  private StandbyRole() {}
+
+  /** The next call to a running cluster; empty if none is needed or possible. */
+  static Optional<Action> next(Desired desired, Observation seen) {
+    return needed(desired, seen).stream()
+        .filter(call -> !isPostponed(seen, call))
+        .findFirst()
+        .map(Action.class::cast);
+  }
+
+  /**
+   * The step that must precede the bootstrap. A first member that has the access never accepts a
+   * write, so a new standby waits until that member has it.
+   */
+  static Optional<Action> beforeBootstrap(
+      Desired desired,
+      Observation seen,
+      ObservedPod pod,
+      Action.Addressee first,
+      NodeStatus blank) {
+    if (!desired.standby()) {
+      // The field was removed before the bootstrap. An empty cluster must not take over.
+      return accessVersion(blank).map(_ -> new Action.SetPrimaryAccess(first, Optional.empty()));
+    }
+    if (!knowsStandbys(blank) && pod.outdated()) {
+      return Optional.of(Pods.restart(seen, pod, "its release does not support standby clusters"));
+    }
+    Optional<Action.Hold> lacking = noAccess(seen).or(() -> tooOld(Stream.of(blank)));
+    if (lacking.isPresent()) {
+      return Optional.of(lacking.get());
+    }
+    var call = new Action.SetPrimaryAccess(first, access(seen));
+    if (hasAccess(seen, blank)) {
+      return Optional.empty();
+    }
+    return Optional.of(isPostponed(seen, call) ? failure(seen, call).orElseThrow() : call);
+  }
+
+  /**
+   * Waits for a change of role that the members complete themselves, to report its end promptly.
+   */
+  static Optional<Action> awaited(Desired desired, Observation seen) {
+    StandbyStatus status = leader(seen).map(StandbyRole::status).orElse(StandbyStatus.ORDINARY);
+    if (!desired.standby()) {
+      return status.role().equals(StandbyStatus.PROMOTING)
+          ? Optional.of(
+              Action.Hold.atRest(Reason.PROMOTING, "the cluster is taking over from its primary"))
+          : Optional.empty();
+    }
+    boolean decided =
+        status
+            .copying()
+            .filter(
+                it ->
+                    it.delayMillis().isPresent()
+                        || it.state().equals(StandbyStatus.Copying.REFUSED))
+            .isPresent();
+    return decided || obstacle(desired, seen).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            Action.Hold.atRest(
+                Reason.WAITING_FOR_PRIMARY,
+                "the cluster has not caught up with its primary yet: see the Replicating"
+                    + " condition"));
+  }
+
+  /** Returns what keeps the operator from a step, if a person has to remove the cause. */
+  public static Optional<Action.Hold> obstacle(Desired desired, Observation seen) {
+    Stream<NodeStatus> all =
+        Stream.concat(
+            seen.answering(),
+            seen.readReplicas().stream().flatMap(it -> it.node().asOptional().stream()));
+    Optional<Action.Hold> lacking =
+        desired.standby() ? noAccess(seen).or(() -> tooOld(all)) : Optional.empty();
+    return lacking.or(
+        () ->
+            needed(desired, seen).stream()
+                .flatMap(call -> failure(seen, call).stream())
+                .findFirst());
+  }
+
+  /** Returns the report of a call that keeps failing. */
+  public static Optional<Action.Hold> failure(Observation seen, Action.StandbyCall call) {
+    String task =
+        switch (call) {
+          case Action.SetPrimaryAccess(var node, var access) ->
+              "%s does not %s the access to the primary"
+                  .formatted(node.pod(), access.isPresent() ? "accept" : "delete");
+          case Action.Follow _ -> "the leader does not make the cluster a standby";
+          case Action.Promote _ -> "the leader does not start the promotion";
+        };
+    return failing(seen, call)
+        .map(it -> Action.Hold.atRest(Reason.STANDBY_CALL_FAILS, task + ": " + it.why()));
+  }
+
+  /** Returns the leader, unless it belongs to another cluster than the recorded one. */
+  public static Optional<NodeStatus> leader(Observation seen) {
+    return seen.leader()
+        .asOptional()
+        .filter(it -> it.clusterId().isPresent())
+        .filter(it -> it.clusterId().equals(seen.recorded().clusterId()));
+  }
+
+  /** Whether the member has stored the access that the spec and the Secret describe now. */
+  public static boolean hasAccess(Observation seen, NodeStatus node) {
+    return access(seen).map(PrimaryAccess::version).equals(accessVersion(node))
+        && accessVersion(node).isPresent();
+  }
+
+  private static List<Action.StandbyCall> needed(Desired desired, Observation seen) {
+    return leader(seen)
+        .map(leader -> desired.standby() ? toFollow(desired, seen, leader) : toLead(seen, leader))
+        .orElse(List.of());
+  }
+
+  private static List<Action.StandbyCall> toFollow(
+      Desired desired, Observation seen, NodeStatus leader) {
+    if (access(seen).isEmpty()) {
+      return List.of();
+    }
+    var calls = new ArrayList<Action.StandbyCall>();
+    members(seen, leader)
+        .filter(node -> mayLead(desired, leader, node))
+        .filter(node -> knowsStandbys(node) && !hasAccess(seen, node))
+        .map(node -> new Action.SetPrimaryAccess(addressee(seen, leader, node), access(seen)))
+        .forEach(calls::add);
+    boolean possible =
+        hasAccess(seen, leader)
+            && leader.featureLevel().filter(it -> it.present() >= FEATURE_LEVEL).isPresent();
+    if (possible && !status(leader).role().equals(StandbyStatus.STANDBY)) {
+      calls.add(new Action.Follow(addressee(seen, leader, leader), status(leader).roleVersion()));
+    }
+    return calls;
+  }
+
+  private static List<Action.StandbyCall> toLead(Observation seen, NodeStatus leader) {
+    StandbyStatus status = status(leader);
+    if (mayBePromoted(status)) {
+      return List.of(new Action.Promote(addressee(seen, leader, leader), status.roleVersion()));
+    }
+    if (needsAccess(status)) {
+      return List.of();
+    }
+    return members(seen, leader)
+        .filter(node -> accessVersion(node).isPresent())
+        .<Action.StandbyCall>map(
+            node -> new Action.SetPrimaryAccess(addressee(seen, leader, node), Optional.empty()))
+        .toList();
+  }
+
+  /** A fenced cluster has no replicaOf either. Promoting it would create a second primary. */
+  private static boolean mayBePromoted(StandbyStatus status) {
+    return status.role().equals(StandbyStatus.STANDBY);
+  }
+
+  private static boolean needsAccess(StandbyStatus status) {
+    return status.role().equals(StandbyStatus.PRIMARY)
+        ? isFencingPending(status)
+        : !status.role().equals(StandbyStatus.FENCED);
+  }
+
+  /** Members keep calling the former primary until it confirms that it accepts no more writes. */
+  private static boolean isFencingPending(StandbyStatus status) {
+    return status.promotion().filter(promotion -> !promotion.formerFenced()).isPresent();
+  }
+
+  /** The answering nodes that belong to the leader's cluster or may join it, the leader first. */
+  private static Stream<NodeStatus> members(Observation seen, NodeStatus leader) {
+    return seen.answering()
+        .filter(
+            node ->
+                node.state().equals(NodeStatus.BLANK)
+                    || (node.state().equals(NodeStatus.ACTIVE)
+                        && node.clusterId().equals(leader.clusterId())))
+        .sorted(Comparator.comparing(node -> !node.member().equals(leader.member())));
+  }
+
+  private static boolean mayLead(Desired desired, NodeStatus leader, NodeStatus node) {
+    return leader.configuration().configuration().isVoter(node.member().id())
+        || desired.names().ordinal(node.member().name()).stream()
+            .anyMatch(ordinal -> ordinal < desired.replicas());
+  }
+
+  private static Action.Addressee addressee(Observation seen, NodeStatus leader, NodeStatus node) {
+    return new Action.Addressee(
+        node.member().name(),
+        seen.podOf(node.member().id()).flatMap(ObservedPod::address).orElse(""),
+        leader.clusterId().orElseThrow(),
+        leader.configuration().index());
+  }
+
+  private static Optional<Action.Hold> noAccess(Observation seen) {
+    return seen.workload().primary().access() instanceof Seen.Unreachable<PrimaryAccess>(String why)
+        ? Optional.of(Action.Hold.atRest(Reason.ACCESS_UNUSABLE, why))
+        : Optional.empty();
+  }
+
+  /** Names no member, so that the message stays the same during the upgrade. */
+  private static Optional<Action.Hold> tooOld(Stream<NodeStatus> nodes) {
+    return nodes.allMatch(StandbyRole::knowsStandbys)
+        ? Optional.empty()
+        : Optional.of(
+            Action.Hold.atRest(
+                Reason.UPGRADE_NEEDED,
+                ("a member runs a release that does not support standby clusters: set spec.image"
+                        + " to a release with feature level %d or higher")
+                    .formatted(FEATURE_LEVEL)));
+  }
+
+  private static boolean knowsStandbys(NodeStatus node) {
+    return node.featureLevel().filter(level -> level.highest() >= FEATURE_LEVEL).isPresent();
+  }
+
+  private static boolean isPostponed(Observation seen, Action.StandbyCall call) {
+    return failing(seen, call).filter(ObservedPrimary.Failure::postponed).isPresent();
+  }
+
+  private static Optional<ObservedPrimary.Failure> failing(
+      Observation seen, Action.StandbyCall call) {
+    return Optional.ofNullable(seen.workload().primary().failing().get(call.key()));
+  }
+
+  private static Optional<PrimaryAccess> access(Observation seen) {
+    return seen.workload().primary().access().asOptional();
+  }
+
+  private static Optional<String> accessVersion(NodeStatus node) {
+    return node.standby().flatMap(StandbyStatus::accessVersion);
+  }
+
+  private static StandbyStatus status(NodeStatus node) {
+    return node.standby().orElse(StandbyStatus.ORDINARY);
+  }
+}
