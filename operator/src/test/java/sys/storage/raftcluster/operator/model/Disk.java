@@ -25,6 +25,9 @@ final class Disk {
   /** Passes until a learner has caught up. */
   int lag;
 
+  /** The version of the stored access to a primary. */
+  Optional<String> access = Optional.empty();
+
   Configuration own = Configuration.EMPTY;
   long ownIndex;
 

@@ -11,7 +11,10 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.observe.PodProblem;
+import sys.storage.raftcluster.operator.observe.PrimarySecret;
 import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.observe.Workload;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -86,7 +89,10 @@ final class Informers {
         Map.of(),
         Map.of(),
         Collections.emptySortedSet(),
-        AdminSecrets.NONE);
+        AdminSecrets.NONE,
+        ObservedTls.PLAIN,
+        new ObservedPrimary(
+            PrimarySecret.access(world.resource.read(), Optional.empty()), Map.of()));
   }
 
   SortedMap<Integer, ObservedPod> pods() {

@@ -66,6 +66,10 @@ public final class Members {
         && world.isSpare(world.claim(ordinal));
   }
 
+  public StandbyModel standby() {
+    return world.standby;
+  }
+
   /** Names of the voters, in order. */
   public List<String> voters() {
     return world.raft.configuration.voters().stream().map(MemberId::name).toList();

@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.util.Optional;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminApi;
+import sys.storage.raft.client.admin.StandbyApi;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 
 /**
@@ -139,6 +140,10 @@ public final class MishapSource {
             throw e.getCause();
           }
         };
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    Class<?>[] types =
+        target instanceof StandbyApi
+            ? new Class<?>[] {type, StandbyApi.class}
+            : new Class<?>[] {type};
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, handler));
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
@@ -12,11 +13,12 @@ import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyApi;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
 /** The admin API of one pod of the model. */
-final class ModelNode implements AdminApi {
+final class ModelNode implements AdminApi, StandbyApi {
 
   private final World world;
   private final RaftModel raft;
@@ -104,11 +106,12 @@ final class ModelNode implements AdminApi {
         peers,
         "safe",
         List.copyOf(disk.violations),
-        Optional.empty(),
+        Optional.of(new NodeStatus.FeatureLevel(7, 7)),
         Optional.empty(),
         Optional.ofNullable(world.tls.get(ordinal))
             .map(mode -> new NodeStatus.Tls(mode, "2027-01-01T00:00:00Z")),
-        Optional.empty());
+        Optional.empty(),
+        world.standby.status(disk));
   }
 
   @Override
@@ -287,6 +290,31 @@ final class ModelNode implements AdminApi {
         () -> raft.skipJoint(voters));
   }
 
+  @Override
+  public Answer<AdminResult.Standby> setPrimaryAccess(AdminRequest.SetPrimaryAccess request) {
+    return isFenced(request.operatorEpoch())
+        ? refused(Problem.STALE_OPERATOR)
+        : world.standby.store(raft.disk(world.claim(ordinal).member), request.access());
+  }
+
+  @Override
+  public Answer<AdminResult.Standby> follow(AdminRequest.Follow request) {
+    Disk disk = raft.disk(world.claim(ordinal).member);
+    return changeRole(request.operatorEpoch(), () -> world.standby.follow(disk, request));
+  }
+
+  @Override
+  public Answer<AdminResult.Standby> promote(AdminRequest.Promote request) {
+    return changeRole(request.operatorEpoch(), () -> world.standby.promote(request));
+  }
+
+  private <T> Answer<T> changeRole(long epoch, Supplier<Answer<T>> change) {
+    if (notLeading()) {
+      return refused(Problem.NOT_LEADER);
+    }
+    return isFenced(epoch) ? refused(Problem.STALE_OPERATOR) : change.get();
+  }
+
   private Answer<AdminResult.Changed> change(
       UUID cluster, long epoch, long expectedIndex, boolean already, Runnable change) {
     if (notLeading()) {
@@ -337,7 +365,7 @@ final class ModelNode implements AdminApi {
             ConfigurationView.of(raft.index, raft.committed, raft.configuration)));
   }
 
-  private static <T> Answer<T> refused(String type) {
+  static <T> Answer<T> refused(String type) {
     return new Answer.Refused<>(
         new Problem(type, type, 409, type, Optional.empty(), Optional.empty()));
   }

@@ -29,6 +29,7 @@ public final class World {
   final SortedMap<Integer, FakePod> pods = new TreeMap<>();
   final SortedMap<Integer, FakeClaim> claims = new TreeMap<>();
   final StoredResource resource;
+  public final StandbyModel standby = new StandbyModel();
   final FakePieces pieces = new FakePieces();
   final Informers informers = new Informers(this);
   final SafetyRules rules = new SafetyRules(this);

@@ -23,6 +23,21 @@ final class PlannerMutants {
     return new Change("sys.storage.raftcluster.operator." + target, List.of(edits));
   }
 
+  /** The mutants that only a change of role can reveal. */
+  static List<Mutant> ofStandbys() {
+    return List.of(
+        mutant(
+            "a fenced cluster is promoted",
+            "It has no replicaOf either, and would become a second primary.",
+            killedBy("FencedStaysFenced"),
+            in("plan.StandbyRole", new CallReplaced("mayBePromoted", "equals", "isOrIsFenced"))),
+        mutant(
+            "the access is deleted while fencing is pending",
+            "No member could tell the former primary to stop accepting writes.",
+            killedBy("AccessStaysUntilFenced"),
+            in("plan.StandbyRole", new Returns("isFencingPending", false))));
+  }
+
   static List<Mutant> all() {
     return List.of(
         mutant(

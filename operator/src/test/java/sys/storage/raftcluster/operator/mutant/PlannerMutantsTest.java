@@ -25,14 +25,29 @@ class PlannerMutantsTest {
   @ParameterizedTest
   @MethodSource("mutants")
   void breaksTheRuleThatItIsAbout(Mutant mutant) {
-    LongFunction<Map<String, String>> world =
-        MutantWorld.of(mutant, PlannerSeed.class, Replacements.class);
+    kill(mutant, PlannerSeed.class, new PlannerSeed());
+  }
+
+  static Stream<Mutant> standbyMutants() {
+    return PlannerMutants.ofStandbys().stream();
+  }
+
+  @Tag("mutants")
+  @ParameterizedTest
+  @MethodSource("standbyMutants")
+  void breaksTheStandbyRuleThatItIsAbout(Mutant mutant) {
+    kill(mutant, StandbySeed.class, new StandbySeed());
+  }
+
+  private static <T extends LongFunction<Map<String, String>>> void kill(
+      Mutant mutant, Class<T> type, T intact) {
+    LongFunction<Map<String, String>> world = MutantWorld.of(mutant, type, Replacements.class);
     for (long seed = 1; seed <= SEQUENCES; seed++) {
       Map<String, String> seen = world.apply(seed);
       String killer = seen.getOrDefault(PlannerSeed.KILLER, "");
       if (!killer.isEmpty()) {
         assertThat(mutant.killers()).as(seen.get(PlannerSeed.TEXT)).contains(killer);
-        assertThat(new PlannerSeed().apply(seed)).as("where nothing is broken").isEmpty();
+        assertThat(intact.apply(seed)).as("where nothing is broken").isEmpty();
         System.out.printf("| %s | `%s` | %,d |%n", mutant.name(), killer, seed);
         return;
       }

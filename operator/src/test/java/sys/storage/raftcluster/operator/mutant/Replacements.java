@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.mutant;
 
 import java.util.Collection;
 import java.util.Optional;
+import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
@@ -23,6 +24,10 @@ public final class Replacements {
   /** By pods in place of voters. */
   public static int halfOfThePods(Configuration configuration) {
     return (configuration.members().size() - 1) / 2;
+  }
+
+  public static boolean isOrIsFenced(String role, Object other) {
+    return role.equals(other) || role.equals(StandbyStatus.FENCED);
   }
 
   public static Object yes(Optional<?> answer, Object otherwise) {

@@ -1,0 +1,115 @@
+package sys.storage.raftcluster.operator.model;
+
+import java.util.Optional;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raft.client.admin.StandbyStatus.Promotion;
+
+/** The cluster's role as a standby or a primary, and the rules for the calls that change it. */
+public final class StandbyModel {
+
+  /** The member of this name rejects every access. */
+  public String rejecting = "";
+
+  /** The access that a member has accepted last. */
+  public Optional<PrimaryAccess> lastAccess = Optional.empty();
+
+  private String role = StandbyStatus.PRIMARY;
+  private long roleVersion;
+  private long epoch;
+  private Optional<Promotion> promotion = Optional.empty();
+
+  public String role() {
+    return role;
+  }
+
+  /** A promotion ends, or a former primary that is reachable again is fenced. */
+  public void proceed(boolean primaryAnswers) {
+    if (role.equals(StandbyStatus.PROMOTING)) {
+      become(StandbyStatus.PRIMARY);
+      epoch++;
+      promotion = Optional.of(new Promotion(100, primaryAnswers, primaryAnswers));
+    } else if (primaryAnswers) {
+      promotion = promotion.map(it -> new Promotion(it.revision(), it.lossless(), true));
+    }
+  }
+
+  /** Another cluster takes over, if this one is a primary. */
+  void fence() {
+    if (role.equals(StandbyStatus.PRIMARY)) {
+      become(StandbyStatus.FENCED);
+    }
+  }
+
+  Optional<StandbyStatus> status(Disk disk) {
+    Optional<Copying> copying =
+        Optional.of(new Copying(Copying.FOLLOWING, "following", Optional.of(20L), 1))
+            .filter(_ -> copies());
+    StandbyStatus status =
+        disk.blank
+            ? new StandbyStatus(
+                StandbyStatus.PRIMARY,
+                0,
+                0,
+                disk.access,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
+            : new StandbyStatus(
+                role, roleVersion, epoch, disk.access, copying, promotion, Optional.empty());
+    return Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY));
+  }
+
+  Answer<AdminResult.Standby> store(Disk disk, Optional<PrimaryAccess> access) {
+    if (disk.id.name().equals(rejecting)) {
+      return ModelNode.refused(Problem.BAD_REQUEST);
+    }
+    boolean needed = copies() || promotion.filter(it -> !it.formerFenced()).isPresent();
+    if (access.isEmpty() && needed) {
+      throw new Broken("AccessStaysUntilFenced", disk + " loses its access in the role " + role);
+    }
+    disk.access = access.map(PrimaryAccess::version);
+    lastAccess = access;
+    return done();
+  }
+
+  Answer<AdminResult.Standby> follow(Disk leader, AdminRequest.Follow request) {
+    if (leader.access.isEmpty() || request.expectedRoleVersion() != roleVersion) {
+      return ModelNode.refused(Problem.NOT_YET);
+    }
+    become(StandbyStatus.STANDBY);
+    return done();
+  }
+
+  Answer<AdminResult.Standby> promote(AdminRequest.Promote request) {
+    if (request.expectedRoleVersion() != roleVersion) {
+      return ModelNode.refused(Problem.NOT_YET);
+    }
+    if (role.equals(StandbyStatus.FENCED)) {
+      throw new Broken("FencedStaysFenced", "a fenced cluster is to be promoted");
+    }
+    if (role.equals(StandbyStatus.STANDBY)) {
+      become(StandbyStatus.PROMOTING);
+    }
+    return done();
+  }
+
+  boolean copies() {
+    return role.equals(StandbyStatus.STANDBY) || role.equals(StandbyStatus.PROMOTING);
+  }
+
+  private void become(String next) {
+    role = next;
+    roleVersion++;
+    promotion = Optional.empty();
+  }
+
+  private static Answer<AdminResult.Standby> done() {
+    return new Answer.Ok<>(new AdminResult.Standby(false, StandbyStatus.ORDINARY));
+  }
+}

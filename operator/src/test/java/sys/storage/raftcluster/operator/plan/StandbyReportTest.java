@@ -1,0 +1,210 @@
+package sys.storage.raftcluster.operator.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.raft.client.admin.StandbyStatus.Copying.FOLLOWING;
+import static sys.storage.raft.client.admin.StandbyStatus.FENCED;
+import static sys.storage.raft.client.admin.StandbyStatus.PROMOTING;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sys.storage.harness.model.Specs;
+import sys.storage.harness.model.StoredResource;
+import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.api.StandbyState;
+import sys.storage.raftcluster.operator.report.Circumstances;
+import sys.storage.raftcluster.operator.report.Notices;
+import sys.storage.raftcluster.operator.report.StatusReport;
+
+/** The status and the events of a cluster that changes its role. */
+class StandbyReportTest {
+
+  private final StoredResource resource = new StoredResource(Specs.replicas(3));
+  private final List<String> events = new ArrayList<>();
+  private Instant now = Scene.NOW;
+
+  private RaftClusterStatus report(StandbyScene scene) {
+    var it =
+        new Circumstances(
+            resource.read(),
+            scene.desired(),
+            scene.observation(),
+            scene.plan(),
+            new Outcome.Pending(),
+            new UUID(1, 1),
+            now);
+    RaftClusterStatus status = StatusReport.of(it);
+    Notices.of(it, status)
+        .forEach(notice -> events.add(notice.severity().text() + " " + notice.reason()));
+    resource.report(status);
+    return status;
+  }
+
+  /** Returns "STATUS REASON: MESSAGE", or an empty text if the condition is absent. */
+  private String condition(String type, StandbyScene scene) {
+    return report(scene).conditions().stream()
+        .filter(it -> it.getType().equals(type))
+        .map(it -> "%s %s: %s".formatted(it.getStatus(), it.getReason(), it.getMessage()))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static StandbyScene following(long millis) {
+    return new StandbyScene().copying(FOLLOWING, millis);
+  }
+
+  private static StandbyScene promoted(boolean lossless) {
+    return new StandbyScene().promoted(lossless, lossless).withoutReplicaOf();
+  }
+
+  @Test
+  void anOrdinaryClusterReportsNothingAboutStandbys() {
+    RaftClusterStatus status = report(new StandbyScene().withoutReplicaOf());
+    assertThat(status.standby()).isEqualTo(StandbyState.NONE);
+    assertThat(status.conditions())
+        .extracting(Condition::getType)
+        .doesNotContain("Replicating", "Promoted", "Diverged");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "following, True Following", "loading, False Loading",
+    "disconnected, False Disconnected", "refused, False Refused"
+  })
+  void replicatingQuotesTheLeader(String state, String verdict) {
+    assertThat(condition("Replicating", new StandbyScene().copying(state, 5)))
+        .isEqualTo(verdict + ": " + state + " 5");
+  }
+
+  @Test
+  void followingWithAnOutdatedAccessIsNotReplicating() {
+    assertThat(condition("Replicating", following(5).stores("v1", 0))).startsWith("False Starting");
+  }
+
+  @Test
+  void aMissingSecretIsReported() {
+    assertThat(condition("Replicating", following(5).withoutSecret()))
+        .isEqualTo("False AccessUnusable: the Secret does not exist");
+  }
+
+  @Test
+  void anOlderReleaseIsReported() {
+    assertThat(condition("Replicating", new StandbyScene().level(6, 6)))
+        .startsWith("False UpgradeNeeded");
+  }
+
+  @Test
+  void aDelayBelowOneSecondCountsAsNone() {
+    assertThat(report(following(999)).standby())
+        .isEqualTo(new StandbyState("standby", 2, 0, 0, now.toString(), 0));
+  }
+
+  @Test
+  void theDelayIsRefreshedEveryTenSeconds() {
+    RaftClusterStatus first = report(following(1_000));
+    now = now.plusSeconds(9);
+    assertThat(report(following(10_000))).isEqualTo(first);
+    now = now.plusSeconds(1);
+    assertThat(report(following(11_000)).standby())
+        .isEqualTo(new StandbyState("standby", 2, 11, 9, now.toString(), 0));
+  }
+
+  @Test
+  void anUnchangedDelayCausesNoWrite() {
+    RaftClusterStatus first = report(following(5));
+    now = now.plusSeconds(60);
+    assertThat(report(following(5))).isEqualTo(first);
+  }
+
+  @Test
+  void aLostConnectionIsReportedAtOnce() {
+    report(following(5));
+    assertThat(condition("Replicating", new StandbyScene().copying("disconnected", 5)))
+        .startsWith("False Disconnected");
+  }
+
+  @Test
+  void theDelayIsUnknownWithoutALeader() {
+    report(following(5));
+    assertThat(report(new StandbyScene(new Scene().leaderless())).standby())
+        .isEqualTo(new StandbyState("standby", 2, -1, -1, now.toString(), 0));
+  }
+
+  @Test
+  void promotedIsFalseDuringThePromotion() {
+    assertThat(condition("Promoted", new StandbyScene().role(PROMOTING).withoutReplicaOf()))
+        .startsWith("False Promoting");
+  }
+
+  @Test
+  void aLosslessPromotionSaysThatNoWriteWasLost() {
+    assertThat(condition("Promoted", promoted(true)))
+        .startsWith("True Lossless")
+        .contains("epoch 2", "revision 50", "no write was lost", "is fenced");
+  }
+
+  @Test
+  void aForcedPromotionSaysWhatIsMissing() {
+    assertThat(condition("Promoted", promoted(false)))
+        .startsWith("True Forced")
+        .contains("revision 50", "are missing", "not fenced yet");
+  }
+
+  @Test
+  void promotedDisappearsAsSoonAsReplicaOfIsSetAgain() {
+    report(promoted(true));
+    assertThat(condition("Promoted", new StandbyScene().promoted(true, true))).isEmpty();
+  }
+
+  @Test
+  void promotedIsNotConfirmedForANewGenerationWithoutALeader() {
+    report(promoted(true));
+    resource.specify(Specs.replicas(3));
+    assertThat(report(new StandbyScene(new Scene().leaderless()).withoutReplicaOf()).conditions())
+        .filteredOn(it -> it.getType().equals("Promoted"))
+        .extracting(Condition::getObservedGeneration)
+        .containsExactly(1L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Replicating, False", "Degraded, True"})
+  void aFencedClusterSaysWhatToPatch(String type, String status) {
+    assertThat(condition(type, new StandbyScene().role(FENCED).withoutReplicaOf()))
+        .startsWith(status + " Fenced")
+        .contains("refuses writes", "kubectl patch raftcluster demo -n default");
+  }
+
+  @Test
+  void divergedSaysHowToFetchTheWrites() {
+    assertThat(condition("Diverged", following(5).diverged(40, 44)))
+        .startsWith("True WritesDiscarded")
+        .contains("after revision 40 up to revision 44", "pod/demo-0", "/admin/diverged");
+  }
+
+  @Test
+  void eachChangeOfRoleIsOneEvent() {
+    for (StandbyScene scene :
+        List.of(
+            following(5),
+            promoted(false),
+            new StandbyScene().role(FENCED).withoutReplicaOf(),
+            following(5).diverged(40, 44),
+            promoted(true).diverged(40, 44))) {
+      report(scene);
+      report(scene);
+    }
+    assertThat(events)
+        .containsExactly(
+            "Normal BecameStandby",
+            "Warning Promoted",
+            "Warning Fenced",
+            "Normal BecameStandby",
+            "Warning Diverged",
+            "Normal Promoted");
+  }
+}

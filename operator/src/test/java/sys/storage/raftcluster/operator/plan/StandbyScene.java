@@ -1,0 +1,175 @@
+package sys.storage.raftcluster.operator.plan;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.observe.Seen;
+import sys.storage.raftcluster.operator.observe.Workload;
+
+/** A {@link Scene} with a role. Starts as an ordinary cluster whose spec has just got replicaOf. */
+final class StandbyScene {
+
+  static final PrimaryAccess ACCESS = PrimaryAccess.of("v2", List.of("http://primary:8080"));
+
+  private final Scene scene;
+  private final Map<String, String> stored = new HashMap<>();
+  private final Map<String, ObservedPrimary.Failure> failing = new HashMap<>();
+  private Seen<PrimaryAccess> access = new Seen.Value<>(ACCESS);
+  private NodeStatus.FeatureLevel level = new NodeStatus.FeatureLevel(7, 7);
+  private boolean asked = true;
+  private String role = StandbyStatus.PRIMARY;
+  private long roleVersion;
+  private Optional<StandbyStatus.Copying> copying = Optional.empty();
+  private Optional<StandbyStatus.Promotion> promotion = Optional.empty();
+  private Optional<StandbyStatus.Diverged> diverged = Optional.empty();
+
+  StandbyScene(Scene scene) {
+    this.scene = scene;
+  }
+
+  StandbyScene() {
+    this(new Scene());
+  }
+
+  StandbyScene withoutReplicaOf() {
+    asked = false;
+    access = ObservedPrimary.NONE.access();
+    return this;
+  }
+
+  StandbyScene withoutSecret() {
+    access = new Seen.Unreachable<>("the Secret does not exist");
+    return this;
+  }
+
+  StandbyScene stores(String version, int... ordinals) {
+    for (int ordinal : ordinals) {
+      stored.put(Wishes.NAMES.pod(ordinal), version);
+    }
+    return this;
+  }
+
+  StandbyScene allStore() {
+    return stores(ACCESS.version(), 0, 1, 2);
+  }
+
+  StandbyScene fails(String call, boolean postponed) {
+    failing.put(call, new ObservedPrimary.Failure("it says no", postponed));
+    return this;
+  }
+
+  StandbyScene level(int present, int highest) {
+    level = new NodeStatus.FeatureLevel(present, highest);
+    return this;
+  }
+
+  StandbyScene role(String other) {
+    role = other;
+    roleVersion = 4;
+    return this;
+  }
+
+  StandbyScene copying(String state, long millis) {
+    copying =
+        Optional.of(new StandbyStatus.Copying(state, state + " " + millis, Optional.of(millis), 9));
+    return role(StandbyStatus.STANDBY).allStore();
+  }
+
+  StandbyScene promoted(boolean lossless, boolean formerFenced) {
+    promotion = Optional.of(new StandbyStatus.Promotion(50, lossless, formerFenced));
+    return role(StandbyStatus.PRIMARY);
+  }
+
+  StandbyScene diverged(long after, long last) {
+    diverged = Optional.of(new StandbyStatus.Diverged(after, last));
+    return this;
+  }
+
+  Action plan() {
+    return Planner.plan(desired(), observation(), Scene.NOW);
+  }
+
+  Desired desired() {
+    Desired it = scene.desired();
+    return new Desired(
+        it.names(),
+        it.replicas(),
+        it.safetyMode(),
+        it.maxParallel(),
+        it.startInterval(),
+        it.storageBytes(),
+        it.paused(),
+        it.retainStorage(),
+        it.restores(),
+        it.requests(),
+        0,
+        asked);
+  }
+
+  Observation observation() {
+    Observation seen = scene.observation();
+    Workload it = seen.workload();
+    var nodes = new TreeMap<>(seen.nodes());
+    nodes.replaceAll((_, node) -> withRole(node));
+    return new Observation(
+        seen.recorded(),
+        new Workload(
+            it.replicas(),
+            it.maxUnavailable(),
+            it.notCreated(),
+            it.versions(),
+            it.wrong(),
+            it.givenUp(),
+            it.taken(),
+            it.unlabelled(),
+            it.former(),
+            it.adminSecrets(),
+            it.tls(),
+            new ObservedPrimary(access, failing)),
+        seen.pods(),
+        seen.claims(),
+        nodes,
+        withRole(seen.leader()));
+  }
+
+  private Seen<NodeStatus> withRole(Seen<NodeStatus> node) {
+    if (!(node instanceof Seen.Value<NodeStatus>(NodeStatus it))) {
+      return node;
+    }
+    Optional<String> version = Optional.ofNullable(stored.get(it.member().name()));
+    return new Seen.Value<>(
+        new NodeStatus(
+                it.member(),
+                it.state(),
+                it.clusterId(),
+                it.role(),
+                it.term(),
+                it.leader(),
+                it.configuration(),
+                it.operatorEpoch(),
+                it.commitIndex(),
+                it.appliedIndex(),
+                it.durableIndex(),
+                it.lastIndex(),
+                it.lastTerm(),
+                it.snapshotIndex(),
+                it.revision(),
+                it.peers(),
+                it.mode(),
+                it.violations(),
+                Optional.of(level),
+                it.full(),
+                it.tls(),
+                it.copy())
+            .with(
+                new StandbyStatus(
+                    role, roleVersion, roleVersion / 2, version, copying, promotion, diverged)));
+  }
+}
