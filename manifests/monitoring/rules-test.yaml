@@ -115,3 +115,23 @@ tests:
           - {labels: '{alertname="RaftBackupNotVerified"}', value: 1}
           - {labels: '{alertname="RaftBackupOverdue"}', value: 1}
           - {labels: '{alertname="RaftDrillOverdue"}', value: 1}
+  - name: standbys lag or have no copy, and a former primary is fenced
+    interval: 1m
+    input_series:
+      - {series: 'raft_standby_role{namespace="n", raftcluster="fine", pod="fine-0", role="standby"}', values: '1x10'}
+      - {series: 'raft_standby_delay_seconds{namespace="n", raftcluster="fine", pod="fine-0"}', values: '0.1x10'}
+      - {series: 'raft_standby_role{namespace="n", raftcluster="late", pod="late-0", role="standby"}', values: '1x10'}
+      - {series: 'raft_standby_delay_seconds{namespace="n", raftcluster="late", pod="late-0"}', values: '120x10'}
+      - {series: 'raft_standby_role{namespace="n", raftcluster="empty", pod="empty-0", role="standby"}', values: '1x10'}
+      - {series: 'raft_standby_delay_seconds{namespace="n", raftcluster="empty", pod="empty-0"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
+      - {series: 'raft_standby_delay_seconds{namespace="n", raftcluster="fine", pod="fine-1"}', values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'}
+      - {series: 'raft_standby_role{namespace="n", raftcluster="fine", pod="fine-0", role="fenced"}', values: '0x10'}
+      - {series: 'raft_standby_role{namespace="n", raftcluster="former", pod="former-0", role="standby"}', values: '0x10'}
+      - {series: 'raft_standby_role{namespace="n", raftcluster="former", pod="former-0", role="fenced"}', values: '1x10'}
+    promql_expr_test:
+      - expr: count by (alertname, raftcluster) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="RaftStandbyLags", raftcluster="late"}', value: 1}
+          - {labels: '{alertname="RaftStandbyLags", raftcluster="empty"}', value: 1}
+          - {labels: '{alertname="RaftFenced", raftcluster="former"}', value: 1}

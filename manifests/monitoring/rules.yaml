@@ -130,3 +130,22 @@ spec:
             summary: "The restore drill of {{ $labels.namespace }}/{{ $labels.raftcluster }} is overdue by {{ $value | humanizeDuration }}"
             runbook: docs/troubleshooting.md#raftdrilloverdue
             runbook_url: docs/troubleshooting.md#raftdrilloverdue
+        - alert: RaftStandbyLags
+          # "unless" also catches a standby whose delay is unknown (NaN).
+          expr: >-
+            max by (namespace, raftcluster) (raft_standby_role{role="standby"}) == 1
+            unless on (namespace, raftcluster) raft_standby_delay_seconds <= 60
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "The standby {{ $labels.namespace }}/{{ $labels.raftcluster }} is more than a minute behind its primary, or its delay is unknown"
+            runbook: docs/troubleshooting.md#raftstandbylags
+            runbook_url: docs/troubleshooting.md#raftstandbylags
+        - alert: RaftFenced
+          expr: max by (namespace, raftcluster) (raft_standby_role{role="fenced"}) == 1
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} refuses writes and copies nothing, because a standby has taken over"
+            runbook: docs/troubleshooting.md#raftfenced
+            runbook_url: docs/troubleshooting.md#raftfenced
