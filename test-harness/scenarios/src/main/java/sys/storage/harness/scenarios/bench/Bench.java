@@ -1,8 +1,10 @@
 package sys.storage.harness.scenarios.bench;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import sys.storage.harness.scenarios.bench.BenchOptions.Part;
@@ -29,6 +31,7 @@ public final class Bench {
   private final BenchOptions options;
   private final Optional<NewClusters> newClusters;
   private final Optional<Rivals> rivals;
+  private final OwnClusters ownClusters;
 
   /**
    * @param projectRoot of the programs and of the revision that stands in the files
@@ -40,6 +43,7 @@ public final class Bench {
     this.terminal = terminal;
     this.options = options;
     this.projectRoot = projectRoot;
+    this.ownClusters = new OwnClusters(laboratory, options.resource());
     Path stores = laboratory.home().directory().resolve("compare");
     this.newClusters =
         options.parts().contains(Part.ORDINARY)
@@ -71,10 +75,22 @@ public final class Bench {
       begin(Part.COMPARE);
       new Comparison(rivals.get(), terminal, results).run(options);
     }
-    List<Part> parts =
-        options.parts().stream()
-            .filter(part -> part != Part.COMPARE && part != Part.ORDINARY)
-            .toList();
+    List<Part> parts = new ArrayList<>(options.parts());
+    parts.removeAll(List.of(Part.COMPARE, Part.ORDINARY));
+    if (!parts.isEmpty()) {
+      laboratory.start(_ -> {});
+    }
+    // These two come first, because the cluster of the other parts would compete for the CPU.
+    if (parts.removeAll(List.of(Part.REPLICAS))) {
+      begin(Part.REPLICAS);
+      new Replicas(laboratory, terminal, results, options).run(ownClusters);
+      ownClusters.deleteAll();
+    }
+    if (parts.removeAll(List.of(Part.STANDBY))) {
+      begin(Part.STANDBY);
+      new Standby(terminal, results, options).run(ownClusters);
+      ownClusters.deleteAll();
+    }
     if (!parts.isEmpty()) {
       measureCluster(parts, results);
     }
@@ -89,7 +105,6 @@ public final class Bench {
 
   private void measureCluster(List<Part> parts, Results results)
       throws IOException, InterruptedException {
-    laboratory.start(_ -> {});
     var cluster = new Cluster(laboratory.kubernetes(), NAMESPACE, NAME);
     cluster.create(laboratory.text(options.resource()));
     cluster.awaitReady(3, READY_WITHIN);
@@ -106,7 +121,8 @@ public final class Bench {
               new Snapshots(laboratory, cluster, members, terminal, results).run(options);
           case BACKUP -> new Backups(laboratory, members, terminal, results).run(options);
           case SCALE -> new Scale(cluster, members, terminal, results, options).run();
-          case ORDINARY, COMPARE -> throw new IllegalArgumentException("needs no cluster");
+          case ORDINARY, COMPARE, REPLICAS, STANDBY ->
+              throw new IllegalArgumentException(part + " does not use this cluster");
         }
       }
     }
@@ -116,6 +132,15 @@ public final class Bench {
   public void stop() {
     newClusters.ifPresent(NewClusters::close);
     rivals.ifPresent(Rivals::close);
-    laboratory.stop();
+    try {
+      // The local test cluster ends as a whole, and keeps the logs of a failed run.
+      if (laboratory.ground() == Laboratory.Ground.CURRENT) {
+        ownClusters.deleteAll();
+      }
+    } catch (StepFailed | KubernetesClientException e) {
+      terminal.line("the benchmark's clusters may still exist: " + e.getMessage());
+    } finally {
+      laboratory.stop();
+    }
   }
 }

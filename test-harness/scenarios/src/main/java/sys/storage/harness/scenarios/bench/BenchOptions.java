@@ -1,6 +1,7 @@
 package sys.storage.harness.scenarios.bench;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -12,9 +13,18 @@ import java.util.Locale;
  * @param runs how often each thing is measured
  * @param states what the cluster holds when snapshots are measured, from small to large
  * @param directory where the results go
+ * @param delay the round trip between a primary and its standby
+ * @param switches how often the primary's role goes to the standby and back
  */
 public record BenchOptions(
-    Path resource, List<Part> parts, boolean quick, int runs, List<State> states, Path directory) {
+    Path resource,
+    List<Part> parts,
+    boolean quick,
+    int runs,
+    List<State> states,
+    Path directory,
+    Duration delay,
+    int switches) {
 
   /** What can be measured alone. */
   public enum Part {
@@ -25,6 +35,8 @@ public record BenchOptions(
     SNAPSHOT,
     BACKUP,
     SCALE,
+    REPLICAS,
+    STANDBY,
     COMPARE;
 
     /** The word for it on the command line, such as {@code steady-state}. */

@@ -2,6 +2,7 @@ package sys.storage.harness.scenarios.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -33,6 +34,13 @@ import sys.storage.harness.scenarios.terminal.Terminal;
       "'scale' measures with values of up to 1 MiB, up to 5,000 connections and up to nine"
           + " members.",
       "'backup' measures write latency with and without a backup in progress.",
+      "'replicas' measures what four read replicas and 10,000 watches cost the voters. It then"
+          + " checks that reads at the replicas stay linearizable under faults.",
+      "'standby' measures what a standby cluster costs its primary. It then checks planned"
+          + " switches, and the loss and return of the primary.",
+      "'replicas' and 'standby' run once, whatever --runs says. With --cluster=current, this"
+          + " machine must reach the pod addresses. For 'standby', the pods must also reach this"
+          + " machine.",
       "'ordinary' compares with etcd on new clusters under light load, which is what users see"
           + " first. 'compare' compares peak write and read throughput with etcd. Both need etcd"
           + " (or ETCD_BIN); 'compare' also needs h2load.",
@@ -50,8 +58,8 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "PART",
       arity = "0..*",
       description =
-          "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except scale and backup. By"
-              + " default, ordinary and compare run only if their programs are installed and"
+          "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except scale, backup,"
+              + " replicas and standby. By default, ordinary and compare run only if their programs are installed and"
               + " --quick is not set.")
   private List<Part> parts = List.of();
 
@@ -85,6 +93,24 @@ final class BenchCommand implements Callable<Integer> {
   private int valueBytes;
 
   @Option(
+      names = "--delay",
+      paramLabel = "DURATION",
+      defaultValue = "100ms",
+      converter = FaultOptions.DurationConverter.class,
+      description =
+          "Round-trip delay between the clusters of the standby benchmark, 1ms to 1s (default:"
+              + " ${DEFAULT-VALUE}).")
+  private Duration delay = Duration.ZERO;
+
+  @Option(
+      names = "--switches",
+      paramLabel = "N",
+      description =
+          "Number of planned switches to the standby and back in the standby benchmark (default:"
+              + " 10, or 2 with --quick).")
+  private Optional<Integer> switches = Optional.empty();
+
+  @Option(
       names = "--output",
       paramLabel = "DIR",
       description = "Directory for the results (default: bench-results).")
@@ -103,6 +129,8 @@ final class BenchCommand implements Callable<Integer> {
     within("--runs", runs.orElse(1), 1_000);
     keys.forEach(count -> within("--keys", count, MOST_KEYS));
     within("--value-bytes", valueBytes, 1 << 20);
+    within("--switches", switches.orElse(1), 100);
+    within("--delay in ms", (int) delay.toMillis(), 1_000);
     var terminal = Terminal.standardOutput();
     try (Laboratory laboratory = place.laboratory(".lab-bench");
         DirectoryLock _ = laboratory.home().lock()) {
@@ -123,7 +151,14 @@ final class BenchCommand implements Callable<Integer> {
     Path directory = output.orElse(Place.root().resolve("bench-results"));
     var options =
         new BenchOptions(
-            resource, wanted(terminal), quick, runs.orElse(quick ? 1 : 3), states(), directory);
+            resource,
+            wanted(terminal),
+            quick,
+            runs.orElse(quick ? 1 : 3),
+            states(),
+            directory,
+            delay,
+            switches.orElse(quick ? 2 : 10));
     var bench = new Bench(laboratory, Place.root(), terminal, options);
     try (Interruption _ = Interruption.during(terminal, bench::stop)) {
       bench.run();
@@ -160,6 +195,7 @@ final class BenchCommand implements Callable<Integer> {
     }
     return Stream.of(Part.values())
         .filter(part -> part != Part.SCALE && part != Part.BACKUP)
+        .filter(part -> part != Part.REPLICAS && part != Part.STANDBY)
         .filter(part -> compares || (part != Part.ORDINARY && part != Part.COMPARE))
         .toList();
   }
