@@ -72,6 +72,9 @@ public final class NodeMetrics {
     Gauge.builder("process.resident.memory.bytes", ProcessMemory::residentBytes)
         .description("Resident memory size in bytes")
         .register(registry);
+    FunctionCounter.builder("process.cpu.seconds", node, _ -> cpuSeconds())
+        .description("CPU time that the process has used")
+        .register(registry);
     logWrite =
         Timer.builder("raft.log.write")
             .description("Duration of one log write, including its fsync")
@@ -105,6 +108,14 @@ public final class NodeMetrics {
         .description(
             "The log archive has all writes before this time; 0 if the archiver has never read from this member")
         .register(registry);
+  }
+
+  private static double cpuSeconds() {
+    return ProcessHandle.current()
+        .info()
+        .totalCpuDuration()
+        .map(used -> used.toNanos() / 1e9)
+        .orElse(Double.NaN);
   }
 
   private Counter counter(String name, String description) {
