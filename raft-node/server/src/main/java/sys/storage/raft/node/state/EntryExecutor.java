@@ -143,11 +143,14 @@ final class EntryExecutor implements AutoCloseable {
     if (!lossless) {
       data.skipRevisions(takeOver.wallNanos());
     }
+    // Another successor has the next number, and only a higher one can fence it (rule 28).
+    long number =
+        lineage.epochs().number() + (!lossless && lineage.successor().isPresent() ? 2 : 1);
     long version = lineage.standing().version() + 1;
     long clock = lineage.position().map(Position::clockMillis).orElse(clockAt(entry));
     var next =
         new Epoch(
-            lineage.epochs().number() + 1,
+            number,
             takeOver.epoch(),
             lossless,
             revision,
