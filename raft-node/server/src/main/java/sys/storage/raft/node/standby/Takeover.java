@@ -2,6 +2,7 @@ package sys.storage.raft.node.standby;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.node.state.lineage.Epochs;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -20,7 +21,9 @@ final class Takeover {
   private final long roleVersion;
   private final long begunNanos;
   private long progressNanos;
-  private boolean handedOver;
+
+  /** The primary may start another epoch during the promotion, and must then be asked again. */
+  private Optional<UUID> endedEpoch = Optional.empty();
 
   Takeover(OwnCluster cluster, long roleVersion) {
     this.cluster = cluster;
@@ -57,14 +60,15 @@ final class Takeover {
    */
   void copied(Primary primary, Epochs epochs, boolean advanced, boolean caughtUp)
       throws IOException, InterruptedException {
-    if (handedOver) {
+    if (endedEpoch.equals(Optional.of(epochs.id()))) {
       // The log of an ended epoch may still grow, but only a backlog is a reason to wait.
       progressNanos = advanced && !caughtUp ? cluster.nanos() : progressNanos;
     } else if (caughtUp || cluster.nanos() - begunNanos > CATCH_UP_NANOS) {
-      handedOver =
-          primary.handOver(
-              new StandbyCommand.HandOver(cluster.id(), epochs.origin(), epochs.number() + 1));
-      progressNanos = handedOver ? cluster.nanos() : progressNanos;
+      var request = new StandbyCommand.HandOver(cluster.id(), epochs.origin(), epochs.number() + 1);
+      if (primary.handOver(request)) {
+        endedEpoch = Optional.of(epochs.id());
+        progressNanos = cluster.nanos();
+      }
     }
   }
 }
