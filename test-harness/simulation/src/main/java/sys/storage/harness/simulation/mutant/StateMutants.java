@@ -32,7 +32,7 @@ final class StateMutants {
             "each cluster that is made of a backup leaves out the same revisions",
             "Two that are made of one backup, one after the other, give out the same ones.",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.Rules", new CallGives("ofNewCluster", "max", 1L))),
+            server("state.Rules", new CallGives("usedRevisionsAt", "max", 1L))),
         mutant(
             "a restored cluster skips revisions beyond the clock",
             "A second restore of the same backup, minutes later, begins at the same revision.",
