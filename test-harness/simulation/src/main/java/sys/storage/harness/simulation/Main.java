@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 import sys.storage.harness.simulation.branches.BranchCoverage;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.shrink.Budget;
+import sys.storage.harness.simulation.standby.StandbyRun;
 import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
 
@@ -32,6 +33,8 @@ public final class Main implements Callable<Integer> {
   private static final int SEEDS_PER_STATE_RUN = 10;
 
   private static final int SEEDS_PER_WATCH_RUN = 3;
+
+  private static final int SEEDS_PER_STANDBY_RUN = 5;
 
   @Option(names = "--seeds", description = "number of seeds (default: ${DEFAULT-VALUE})")
   private long seeds = 100;
@@ -120,6 +123,9 @@ public final class Main implements Callable<Integer> {
         }
         if (seed % SEEDS_PER_WATCH_RUN == 0) {
           new WatchRun(seed).run();
+        }
+        if (seed % SEEDS_PER_STANDBY_RUN == 0) {
+          summary.add(new StandbyRun(seed).run());
         }
         RunReport report = new SeedRun(seed).run();
         summary.add(report);

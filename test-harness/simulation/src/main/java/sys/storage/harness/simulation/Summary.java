@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import sys.storage.harness.simulation.coverage.Rare;
 
@@ -35,6 +36,10 @@ final class Summary {
     addAll(faults, report.faults());
     addAll(sometimes, report.sometimes());
     addAll(evaluations, report.evaluations());
+  }
+
+  synchronized void add(Set<Rare> situations) {
+    situations.forEach(situation -> sometimes.merge(situation.name(), 1L, Long::sum));
   }
 
   synchronized void add(SimulationFailure failure) {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import sys.storage.harness.simulation.standby.StandbyRun;
 import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
 
@@ -21,6 +22,7 @@ final class SeedsTest {
   private static final int FRESH_SEEDS = 10;
   private static final int STATES = 20;
   private static final int WATCHES = 30;
+  private static final int STANDBYS = 20;
 
   @Test
   void membersThatAreSetDifferentlyExecuteTheSame() {
@@ -34,6 +36,13 @@ final class SeedsTest {
     var seeds = new SplittableRandom(System.nanoTime());
     LongStream.concat(LongStream.rangeClosed(1, WATCHES), seeds.longs(WATCHES))
         .forEach(seed -> new WatchRun(seed).run());
+  }
+
+  @Test
+  void standbysFollowAndTakeOverSafely() {
+    var seeds = new SplittableRandom(System.nanoTime());
+    LongStream.concat(LongStream.rangeClosed(1, STANDBYS), seeds.longs(STANDBYS))
+        .forEach(seed -> assertThat(new StandbyRun(seed).run()).isNotNull());
   }
 
   @TestFactory

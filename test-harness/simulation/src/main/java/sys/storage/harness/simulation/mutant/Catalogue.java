@@ -38,6 +38,7 @@ public final class Catalogue {
             LeaseMutants.all(),
             StateMutants.all(),
             WatchMutants.all(),
+            StandbyMutants.all(),
             OperatorMutants.all())
         .flatMap(List::stream);
   }

@@ -6,6 +6,7 @@ import sys.storage.harness.simulation.RunReport;
 import sys.storage.harness.simulation.SeedRun;
 import sys.storage.harness.simulation.SimulationFailure;
 import sys.storage.harness.simulation.invariant.Violation;
+import sys.storage.harness.simulation.standby.StandbyRun;
 import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
 
@@ -28,6 +29,7 @@ public final class MutantSeed implements LongFunction<Map<String, String>> {
     try {
       new StateRun(seed).run();
       new WatchRun(seed).run();
+      var unused = new StandbyRun(seed).run();
     } catch (Violation violation) {
       return Map.of(KILLER, violation.invariant(), TEXT, String.valueOf(violation.getMessage()));
     }

@@ -31,6 +31,11 @@ import sys.storage.raft.core.quorum.Quorum;
 import sys.storage.raft.core.replication.Progress;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.standby.LogSource;
+import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.lineage.Standing;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
 import sys.storage.raftcluster.operator.observe.Observation;
@@ -198,6 +203,30 @@ public final class Replacements {
   /** An answer does not say that more of its revision follows. */
   public static WatchResponse.Builder asWhole(WatchResponse.Builder answer, boolean fragment) {
     return answer;
+  }
+
+  // Standby clusters.
+
+  public static Optional<List<Entry>> readToTheEnd(
+      LogSource.Log log, long first, long last, int maxBytes) {
+    return log.read(first, Long.MAX_VALUE, maxBytes);
+  }
+
+  public static boolean isOfEpoch(StandbyCommand.Copy copy, Lineage lineage) {
+    return !lineage.ownsEpoch() && copy.epoch().equals(lineage.epochs().id());
+  }
+
+  public static Standing handOverAgain(
+      Standing standing, StandbyCommand.HandOver handOver, Epochs epochs) {
+    return handOver.ends(epochs) ? standing.withoutEpoch().after(handOver, epochs) : standing;
+  }
+
+  public static boolean acceptsWritesIfFenced(Standing standing) {
+    return !standing.role().copies();
+  }
+
+  public static boolean isAnyEpoch(Optional<UUID> ended, Object current) {
+    return ended.isPresent();
   }
 
   // The operator.

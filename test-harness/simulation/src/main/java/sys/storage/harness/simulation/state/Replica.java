@@ -11,19 +11,27 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.StandbyStorage;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.state.StateOptions;
 
 /** The state machine of one member, and how its process is set. */
 public final class Replica implements AutoCloseable {
 
+  private final StandbyStorage storage;
   private StateOptions settings;
   private KeyValueState state;
 
   /** A process that begins without data. */
   public Replica(StateOptions settings) {
+    this(settings, StandbyStorage.inMemory(_ -> {}));
+  }
+
+  /** A process that begins without data, and whose storage outlives its restarts. */
+  public Replica(StateOptions settings, StandbyStorage storage) {
+    this.storage = storage;
     this.settings = settings;
-    this.state = new KeyValueState(settings);
+    this.state = new KeyValueState(settings, storage);
   }
 
   /** What a snapshot file holds. */
@@ -59,7 +67,7 @@ public final class Replica implements AutoCloseable {
   public void restore(Backup from, StateOptions changed) {
     state.close();
     settings = changed;
-    state = new KeyValueState(changed);
+    state = new KeyValueState(changed, storage);
     receive(from);
   }
 

@@ -69,6 +69,13 @@ final class MutantsTest {
     }
   }
 
+  @Test
+  void aStandbyThatCopiesUncommittedEntriesIsNoticed() {
+    MutantOutcome fate =
+        new MutantRun(mutant("a standby is sent entries that are not committed")).run(10);
+    assertThat(fate.killer()).contains("StandbysHaveCommittedStates");
+  }
+
   private static Mutant mutant(String name) {
     return Catalogue.all().stream().filter(it -> it.name().equals(name)).findFirst().orElseThrow();
   }

@@ -1,0 +1,151 @@
+package sys.storage.harness.simulation.standby;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.UUID;
+import sys.storage.harness.simulation.state.Replica;
+import sys.storage.raft.node.standby.Fencing;
+import sys.storage.raft.node.standby.LogSource;
+import sys.storage.raft.node.standby.Primary;
+import sys.storage.raft.node.standby.SourcePage;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
+/** The calls of one step to another region. Any member there answers, as behind a Service. */
+final class Link implements Primary {
+
+  private static final int MAX_PARTS = 4;
+
+  private final World world;
+  private final int from;
+  private final int to;
+  private boolean askedToHandOver;
+  private boolean foundNothingNew;
+
+  Link(World world, int from, int to) {
+    this.world = world;
+    this.from = from;
+    this.to = to;
+  }
+
+  boolean askedToHandOver() {
+    return askedToHandOver;
+  }
+
+  /** Whether the primary has answered that the standby has its whole log. */
+  boolean foundNothingNew() {
+    return foundNothingNew;
+  }
+
+  @FunctionalInterface
+  private interface Call<T> {
+    T answer(Cluster cluster, Member member) throws IOException, InterruptedException;
+  }
+
+  private <T> T call(Call<T> call) throws IOException, InterruptedException {
+    World.Fate fate = world.connects(from, to) ? world.fate() : World.Fate.LOST;
+    if (fate == World.Fate.LATE || fate == World.Fate.DUPLICATED) {
+      world.later(() -> deliverLate(call));
+    }
+    if (fate == World.Fate.LOST || fate == World.Fate.LATE) {
+      throw new IOException("the call has timed out");
+    }
+    world.meanwhile();
+    T answer = deliver(call);
+    world.meanwhile();
+    if (fate == World.Fate.ANSWER_LOST) {
+      throw new IOException("the answer is lost");
+    }
+    return answer;
+  }
+
+  private <T> T deliver(Call<T> call) throws IOException, InterruptedException {
+    Cluster cluster = world.regions().get(to);
+    return call.answer(cluster, cluster.anyMember());
+  }
+
+  private void deliverLate(Call<?> call) {
+    try {
+      var unused = deliver(call);
+    } catch (IOException _) {
+      // The caller no longer waits for the answer.
+    } catch (InterruptedException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  /** Returns false if the member cannot reach its leader, and answers from the state it has. */
+  private boolean confirm(Member member) {
+    if (world.fails()) {
+      return false;
+    }
+    member.catchUp();
+    return true;
+  }
+
+  @Override
+  public SourcePage read(UUID epoch, long after) throws IOException, InterruptedException {
+    SourcePage page = call((cluster, member) -> page(cluster, member, epoch, after));
+    foundNothingNew = page.kind() == SourcePage.Kind.ENTRIES && page.entries().isEmpty();
+    return page;
+  }
+
+  private SourcePage page(Cluster cluster, Member member, UUID epoch, long after)
+      throws IOException {
+    boolean confirmed = confirm(member);
+    Lineage lineage = member.state().lineage();
+    if (lineage.standing().acceptsWrites() && lineage.standbyTerm() < cluster.term()) {
+      member.execute(new StandbyCommand.StandbySeen(world.newId()));
+    }
+    return LogSource.read(
+        member.state(), (first, last, _) -> member.readLog(first, last), epoch, after, confirmed);
+  }
+
+  @Override
+  public Snapshot snapshot() throws IOException, InterruptedException {
+    return call(
+        (_, member) -> {
+          var unused = confirm(member);
+          Replica.Backup taken = member.takeSnapshot();
+          return new Snapshot(
+              taken.metadata().index(),
+              taken.metadata().logTimeMillis(),
+              member.state().memoryBytes(),
+              taken.body().length,
+              new Parts(taken.body()));
+        });
+  }
+
+  @Override
+  public boolean handOver(StandbyCommand.HandOver request)
+      throws IOException, InterruptedException {
+    askedToHandOver = true;
+    return call(
+        (cluster, member) -> {
+          boolean stopped = Fencing.handOver(member, request);
+          if (stopped) {
+            cluster.judge().handedOver(request, member.state().lineage());
+          }
+          return stopped;
+        });
+  }
+
+  /** Gives fewer bytes than were asked for, so that even a small snapshot has several parts. */
+  private final class Parts extends ByteArrayInputStream {
+
+    private final int partBytes;
+
+    Parts(byte[] body) {
+      super(body);
+      this.partBytes = body.length / (1 + world.draws().below(MAX_PARTS)) + 1;
+    }
+
+    @Override
+    public byte[] readNBytes(int length) throws IOException {
+      if (!world.connects(from, to)) {
+        throw new IOException("the connection is broken");
+      }
+      return super.readNBytes(Math.min(length, partBytes));
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package sys.storage.harness.simulation.standby;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import sys.storage.harness.simulation.choice.Draws;
+import sys.storage.harness.simulation.coverage.Rare;
+import sys.storage.harness.simulation.invariant.Violation;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.Rules;
+
+/**
+ * Two or three clusters copy each other's logs, switch roles and are restored, while calls and
+ * proposals fail. The invariants:
+ *
+ * <ul>
+ *   <li>StandbysHaveCommittedStates: a standby has the state that the epoch's owner committed at
+ *       the standby's position (rule 26).
+ *   <li>OnePrimaryPerEpoch: only one cluster accepts writes in an epoch (rule 27).
+ *   <li>OneSuccessorPerEpoch: only one cluster continues an epoch without a gap (rule 27).
+ *   <li>RevisionsAreUsedOnce: no two writes to a store have the same revision (rule 22).
+ *   <li>RevisionsNeverDecrease: a cluster's revision never decreases.
+ *   <li>NoWriteAfterHandOver: only a primary whose epoch has not ended executes writes (rule 28).
+ *   <li>SuccessorsCanBeFenced: a cluster that is promoted in place of a known successor can end
+ *       that successor's epoch (rule 28).
+ *   <li>PromotionsHaveWhatTheyClaim: a promoted cluster has every write up to the revision that it
+ *       reports. If it reports no loss, it has every write of the previous epoch.
+ *   <li>PrimariesAreAskedFirst: a promotion that has caught up asks the primary to hand over.
+ *   <li>DiscardedWritesAreKept: a cluster records the writes that it discards (rule 29).
+ *   <li>RetriesApplyOnce: a cluster that has a session's write does not execute it again.
+ *   <li>MembersAgree: an entry has the same reply, state and lineage on all members of a cluster.
+ *   <li>StandbysConverge: without faults, a promotion ends, and each standby reaches the primary's
+ *       state or refuses it for a documented reason.
+ *   <li>PlannedSwitchesAreLossless: without faults, a promotion loses nothing.
+ *   <li>NothingThrows: no step ends with an unchecked exception.
+ * </ul>
+ */
+public final class StandbyRun {
+
+  private static final int STEPS = 900;
+  private static final int MAX_STEP_MILLIS = 120;
+
+  /** Long enough for a promotion to give up on the primary. */
+  private static final int MAX_PAUSE_MILLIS = 12_000;
+
+  private final World world;
+  private final Draws draws;
+  private final Clients clients;
+  private final Switches switches;
+  private final Map<UUID, EpochRecord> epochs = new HashMap<>();
+  private final List<Cluster.Backup> backups = new ArrayList<>();
+
+  public StandbyRun(long seed) {
+    this.world = new World(seed, this::event);
+    this.draws = world.draws();
+    this.clients = new Clients(draws);
+    this.switches = new Switches(world);
+  }
+
+  /**
+   * Returns the rare situations that occurred.
+   *
+   * @throws Violation when an invariant does not hold
+   */
+  public Set<Rare> run() {
+    try {
+      begin();
+      for (int i = 0; i < STEPS; i++) {
+        step();
+      }
+      new Settling(world, switches, clients).run();
+      return world.met();
+    } catch (Violation violation) {
+      throw violation;
+    } catch (RuntimeException failure) {
+      Violation violation = world.violation("NothingThrows", failure.toString());
+      violation.initCause(failure);
+      throw violation;
+    } finally {
+      world.regions().forEach(Cluster::close);
+    }
+  }
+
+  private void begin() {
+    int regions = draws.chance(0.7) ? 3 : 2;
+    for (int region = 0; region < regions; region++) {
+      world.regions().add(new Cluster(world, region, epochs, Optional.empty()));
+    }
+    if (draws.chance(0.1)) {
+      // With data of its own, this cluster is unrelated to the others.
+      clients.send(world.regions().getLast());
+    }
+    switches.followByAll(world.regions().getFirst());
+    world.beginFaults();
+  }
+
+  /** Restarts and restores free a state machine, so they cannot happen inside one of its calls. */
+  private void step() {
+    Cluster cluster = draws.pick(world.regions());
+    int what = draws.below(1_000);
+    if (what < 20) {
+      cluster.anyMember().restart();
+    } else if (what < 25) {
+      backups.add(cluster.backup());
+    } else if (what < 27) {
+      replace(cluster);
+    } else {
+      event();
+    }
+  }
+
+  /**
+   * A recovery uses the data of a surviving member. A backup may be of a cluster that still runs.
+   */
+  private void replace(Cluster old) {
+    Cluster.Backup from =
+        backups.isEmpty() || draws.chance(0.5) ? old.backup() : draws.pick(backups);
+    world.pass(draws.between(1, MAX_PAUSE_MILLIS));
+    var restored = new Cluster(world, old.region(), epochs, Optional.of(from));
+    restored.setPrimaryRegion(old.primaryRegion());
+    world.regions().set(old.region(), restored);
+    old.close();
+    world.meet(
+        restored.lineage().standing().acceptsWrites()
+            ? Rare.STANDBY_PRIMARY_RESTORED
+            : Rare.STANDBY_RESTORED);
+  }
+
+  private void event() {
+    world.pass(draws.between(1, MAX_STEP_MILLIS));
+    Cluster cluster = draws.pick(world.regions());
+    Member member = cluster.anyMember();
+    int what = draws.below(200);
+    if (what < 80) {
+      if (!world.fails()) {
+        cluster.leader().catchUp();
+      }
+      cluster.leader().work();
+    } else if (what < 95) {
+      member.work();
+    } else if (what < 145) {
+      write(cluster);
+    } else if (what < 155) {
+      cluster.commit();
+    } else if (what < 170) {
+      member.advanceTo(draws.between(member.state().appliedIndex(), cluster.commitIndex()));
+    } else if (what < 176) {
+      world.deliverOne();
+    } else if (what < 181) {
+      switches.any();
+    } else {
+      disturb(cluster, member);
+    }
+  }
+
+  /** Most clients find a primary. */
+  private void write(Cluster chosen) {
+    Cluster cluster = chosen;
+    for (int tries = 0; tries < 2 && !cluster.lineage().standing().acceptsWrites(); tries++) {
+      cluster = draws.pick(world.regions());
+    }
+    clients.send(cluster);
+    if (draws.chance(0.6)) {
+      cluster.commit();
+    }
+  }
+
+  private void disturb(Cluster cluster, Member member) {
+    switch (draws.below(19)) {
+      case 0, 1, 2, 3 -> cluster.elect();
+      case 4, 5, 6 -> member.compactLog();
+      case 7, 8, 9, 10, 11 -> {
+        member.catchUp();
+        var unused = member.takeSnapshot();
+      }
+      case 12, 13 ->
+          cluster.append(new Rules(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings()));
+      case 14 -> world.isolate(cluster.region());
+      case 15 -> world.pass(draws.between(1, MAX_PAUSE_MILLIS));
+      default -> world.heal();
+    }
+  }
+}
