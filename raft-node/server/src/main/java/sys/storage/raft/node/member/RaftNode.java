@@ -81,7 +81,10 @@ public final class RaftNode implements AutoCloseable {
         directory,
         options.storage(),
         around.lanes().background(),
-        Rules.ofNewCluster(options.state(), around.lanes().wallNanos()).encode());
+        uncommitted ->
+            Rules.ofNewCluster(options.state(), around.lanes().wallNanos())
+                .after(uncommitted)
+                .encode());
     Optional<UUID> clusterId = directory.clusterId();
     Optional<String> home = directory.copiedFrom();
     if (clusterId.isPresent() && home.isPresent()) {

@@ -83,7 +83,8 @@ final class EntryExecutor implements AutoCloseable {
   private void apply(Rules rules, Entry entry) {
     boolean newCluster = rules.usedRevisions() > 0;
     if (lineage.standing().acceptsWrites()) {
-      long revision = data.keyspace().revision();
+      // A standby may have other writes in place of the uncommitted ones (rule 29).
+      long revision = Math.max(0, data.keyspace().revision() - rules.uncommitted());
       data.apply(rules);
       if (newCluster && !lineage.epochs().isEmpty()) {
         branch(new UUID(rules.usedRevisions(), entry.index()), revision, entry);

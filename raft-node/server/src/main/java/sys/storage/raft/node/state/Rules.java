@@ -8,14 +8,15 @@ import java.nio.ByteBuffer;
  * leader writes its own settings into the log.
  *
  * <p>The binary form is the level (1); from {@link #LEVEL} on also historyRevisions, historyBytes
- * and usedRevisions (8 each).
+ * and usedRevisions (8 each); then uncommitted (8), unless it is 0.
  *
  * @param level the feature level, from 1
  * @param history how much of it is kept
  * @param usedRevisions up to here another cluster may have given out revisions for other contents:
  *     the state goes on after them, with its past compacted; 0 when there is no such cluster
+ * @param uncommitted how many of the preceding entries that other cluster may never have committed
  */
-public record Rules(int level, StateOptions history, long usedRevisions) {
+public record Rules(int level, StateOptions history, long usedRevisions, long uncommitted) {
 
   /** From this feature level on the log says how much history is kept. */
   public static final int LEVEL = 5;
@@ -32,6 +33,11 @@ public record Rules(int level, StateOptions history, long usedRevisions) {
   private static final int BYTES = 1 + 3 * Long.BYTES;
   private static final int NANOS_PER_REVISION = 1_000;
 
+  /** Rules that follow committed entries only. */
+  public Rules(int level, StateOptions history, long usedRevisions) {
+    this(level, history, usedRevisions, 0);
+  }
+
   /** Rules that hold for a cluster that goes on. */
   public Rules(int level, StateOptions history) {
     this(level, history, 0);
@@ -47,6 +53,11 @@ public record Rules(int level, StateOptions history, long usedRevisions) {
    */
   public static Rules ofNewCluster(StateOptions history, long wallNanos) {
     return new Rules(KeyValueState.HIGHEST_FEATURE_LEVEL, history, usedRevisionsAt(wallNanos));
+  }
+
+  /** Returns these rules for a log that ends with entries which may be uncommitted. */
+  public Rules after(long entries) {
+    return new Rules(level, history, usedRevisions, entries);
   }
 
   static long usedRevisionsAt(long wallNanos) {
@@ -73,20 +84,25 @@ public record Rules(int level, StateOptions history, long usedRevisions) {
     if (level < LEVEL) {
       return new byte[] {(byte) level};
     }
-    return ByteBuffer.allocate(BYTES)
-        .put((byte) level)
-        .putLong(history.historyRevisions())
-        .putLong(history.historyBytes())
-        .putLong(usedRevisions)
-        .array();
+    ByteBuffer out =
+        ByteBuffer.allocate(uncommitted == 0 ? BYTES : BYTES + Long.BYTES)
+            .put((byte) level)
+            .putLong(history.historyRevisions())
+            .putLong(history.historyBytes())
+            .putLong(usedRevisions);
+    return (uncommitted == 0 ? out : out.putLong(uncommitted)).array();
   }
 
   /** Reads the payload of an entry; one that has a level alone leaves the defaults. */
-  public static Rules decode(ByteBuffer payload) {
+  static Rules decode(ByteBuffer payload) {
     ByteBuffer in = payload.slice();
     int level = Byte.toUnsignedInt(in.get());
     return in.remaining() < BYTES - 1
         ? new Rules(level, StateOptions.DEFAULTS)
-        : new Rules(level, new StateOptions(in.getLong(), in.getLong()), in.getLong());
+        : new Rules(
+            level,
+            new StateOptions(in.getLong(), in.getLong()),
+            in.getLong(),
+            in.hasRemaining() ? in.getLong() : 0);
   }
 }

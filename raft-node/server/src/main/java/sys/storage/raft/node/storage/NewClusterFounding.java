@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.LongFunction;
 import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.ConfigurationEntry;
@@ -35,14 +36,18 @@ public final class NewClusterFounding {
   private final DataDirectory directory;
   private final StorageOptions options;
   private final Executor background;
-  private final byte[] rules;
+  private final LongFunction<byte[]> rules;
 
   /**
    * @param background prepares log segments ahead of need
-   * @param rules payload of the entry that says by which rules the new cluster goes on
+   * @param rules encodes the rules of the new cluster, given how many entries at the end of the log
+   *     may be uncommitted
    */
   NewClusterFounding(
-      DataDirectory directory, StorageOptions options, Executor background, byte[] rules) {
+      DataDirectory directory,
+      StorageOptions options,
+      Executor background,
+      LongFunction<byte[]> rules) {
     this.directory = directory;
     this.options = options;
     this.background = background;
@@ -53,13 +58,17 @@ public final class NewClusterFounding {
    * Does what was decided, if anything was.
    *
    * @param background prepares log segments ahead of need
-   * @param rules payload of the entry that says by which rules the new cluster goes on
+   * @param rules encodes the rules of the new cluster, given how many entries at the end of the log
+   *     may be uncommitted
    * @throws CorruptionException when the directory belongs to neither of the two clusters, or is
    *     damaged
    * @throws IOException when it cannot be written; the next start tries again
    */
   public static void carryOut(
-      DataDirectory directory, StorageOptions options, Executor background, byte[] rules)
+      DataDirectory directory,
+      StorageOptions options,
+      Executor background,
+      LongFunction<byte[]> rules)
       throws IOException {
     new NewClusterFounding(directory, options, background, rules).carryOut();
   }
@@ -111,6 +120,7 @@ public final class NewClusterFounding {
     long lastTerm = last.map(Entry::term).orElse(snapshot.term());
     long logTimeMillis = last.map(Entry::logTimeMillis).orElse(snapshot.logTimeMillis());
     long term = Math.max(before.term(), lastTerm) + 1;
+    long uncommitted = Math.max(0, lastIndex - Math.max(before.commit(), snapshot.index()));
     storage.write(
         List.of(
             new PersistBatch(
@@ -119,7 +129,11 @@ public final class NewClusterFounding {
                 OptionalLong.empty(),
                 List.of(
                     Entry.create(
-                        lastIndex + 1, term, logTimeMillis, Entry.Kind.FEATURE_LEVEL, rules),
+                        lastIndex + 1,
+                        term,
+                        logTimeMillis,
+                        Entry.Kind.FEATURE_LEVEL,
+                        rules.apply(uncommitted)),
                     Entry.create(
                         lastIndex + 2, term, logTimeMillis, Entry.Kind.CONFIGURATION, alone)),
                 Optional.of(new HardState(term, Optional.of(self), before.commit())),

@@ -20,6 +20,8 @@ import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.lineage.StandbyCodec;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /** Feeds a state machine as the apply thread does. */
 final class StateDriver implements AutoCloseable {
@@ -63,6 +65,12 @@ final class StateDriver implements AutoCloseable {
     var unused =
         state.apply(
             List.of(Entry.create(index, 1, index, Entry.Kind.FEATURE_LEVEL, rules.encode())));
+  }
+
+  void apply(StandbyCommand command) {
+    long index = state.appliedIndex() + 1;
+    var entry = Entry.create(index, 1, index, Entry.Kind.COMMAND, StandbyCodec.encode(command));
+    var unused = state.apply(List.of(entry));
   }
 
   static Operation put(String key, String value) {

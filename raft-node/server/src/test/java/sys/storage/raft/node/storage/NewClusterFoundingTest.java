@@ -102,7 +102,7 @@ class NewClusterFoundingTest {
 
   private static void carryOut(MemoryDisk disk) throws IOException {
     try (DataDirectory directory = open(disk)) {
-      new NewClusterFounding(directory, OPTIONS, Runnable::run, RULES).carryOut();
+      new NewClusterFounding(directory, OPTIONS, Runnable::run, _ -> RULES).carryOut();
     }
   }
 

@@ -6,7 +6,7 @@ import sys.storage.raft.core.log.Entry;
 
 /**
  * A command that a cluster proposes as a standby, or for its standbys. Each command states its
- * precondition, and has no effect if it is late or duplicated.
+ * precondition, and has no effect once that no longer holds.
  */
 public sealed interface StandbyCommand {
 

@@ -1,0 +1,30 @@
+package sys.storage.raft.node.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.raft.node.state.StateDriver.put;
+
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
+class RecoveredEpochTest {
+
+  /** The lost members may have committed other writes there, which a standby has copied. */
+  @Test
+  void theUncommittedWritesOfASurvivorAreNotCommonToItAndAStandby() {
+    try (var driver = StateDriver.keepingAll()) {
+      driver.goOnBy(new Rules(Lineage.LEVEL, StateOptions.DEFAULTS));
+      driver.apply(new StandbyCommand.StandbySeen(new UUID(0, 1)));
+      Epochs ofStandby = driver.state.lineage().epochs();
+      for (int i = 0; i < 5; i++) {
+        var unused = driver.apply(put("k", "v" + i));
+      }
+
+      driver.goOnBy(Rules.ofNewCluster(StateOptions.DEFAULTS, 1L << 61).after(2));
+
+      assertThat(ofStandby.lastCommonRevision(driver.state.lineage().epochs(), 5)).isEqualTo(3);
+    }
+  }
+}
