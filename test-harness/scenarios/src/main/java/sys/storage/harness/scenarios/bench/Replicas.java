@@ -20,7 +20,7 @@ final class Replicas {
   static final int COUNT = 4;
 
   private static final Demand BUSY = Demand.writes(64);
-  private static final Demand MODERATE = BUSY.due(500);
+  private static final Demand MODERATE = BUSY.due(200);
   private static final Duration SETTLE = Duration.ofSeconds(2);
   private static final Duration WATCHES_WITHIN = Duration.ofSeconds(30);
 
@@ -74,10 +74,11 @@ final class Replicas {
       if (Double.isNaN(cpu.seconds())) {
         terminal.line("  CPU time is unknown: the members do not export " + VoterCpu.METRIC);
       }
-      warmUp(client, length.multipliedBy(3));
+      // The JVM needs over a minute. A cold baseline would hide the cost of the replicas.
+      warmUp(client, length.multipliedBy(10));
       measureBoth("no replicas", client, cpu);
       scale(site, COUNT);
-      warmUp(client, length.multipliedBy(2));
+      warmUp(client, length.multipliedBy(4));
       measureBoth(COUNT + " replicas", client, cpu);
       measureWatches(site, client, cpu);
       scale(site, 0);

@@ -19,7 +19,7 @@ import sys.storage.raft.client.kv.KvClient;
 final class Standby {
 
   private static final Demand BUSY = Demand.writes(64);
-  private static final Demand MODERATE = BUSY.due(500);
+  private static final Demand MODERATE = BUSY.due(200);
   private static final Duration SETTLE = Duration.ofSeconds(2);
   private static final long SAMPLE_MILLIS = 500;
   private static final int WRITES_BETWEEN_SWITCHES = 100;
@@ -50,12 +50,16 @@ final class Standby {
     try (Site first = clusters.create("bench-east", _ -> {});
         Region east = Region.of(first, options.delay())) {
       first.cluster().awaitReady(Site.VOTERS, Bench.READY_WITHIN);
-      measure(first, Optional.empty());
+      // The JVM needs over a minute. A cold baseline would hide the cost of the standby.
+      measure("no standby", first, Optional.empty(), length.multipliedBy(10));
       terminal.progress("  starting the standby …");
       try (Site second = clusters.create("bench-west", east::nameAsPrimary);
           Region west = Region.of(second, options.delay())) {
         west.awaitReplicating();
-        measure(first, Optional.of(west));
+        measure("standby", first, Optional.of(west), length.multipliedBy(3));
+        east.link().cut();
+        measure("link cut", first, Optional.empty(), SETTLE);
+        east.link().restore();
         switchBackAndForth(east, west);
         summary.put("loss of the primary", new PrimaryLoss(east, west, terminal).run());
         save();
@@ -63,12 +67,11 @@ final class Standby {
     }
   }
 
-  private void measure(Site primary, Optional<Region> standby)
+  private void measure(String name, Site primary, Optional<Region> standby, Duration warmUp)
       throws IOException, InterruptedException {
-    String name = standby.isPresent() ? "standby" : "no standby";
     try (KvClient client = primary.client()) {
       terminal.progress("  warming up …");
-      PacedLoad.run(client, BUSY, Duration.ZERO, length.multipliedBy(standby.isPresent() ? 2 : 3));
+      PacedLoad.run(client, BUSY, Duration.ZERO, warmUp);
       for (Demand demand : List.of(MODERATE, BUSY)) {
         terminal.progress("  %s: %s …".formatted(name, demand.text()));
         // A backlog from the previous load would count as the delay under this one.
