@@ -81,7 +81,7 @@ public final class Copier implements AutoCloseable {
     try {
       if (takeover.isPresent() && (primary.isEmpty() || takeover.get().isDue(lineage))) {
         close();
-        takeover.get().complete();
+        takeover.get().complete(primary.isPresent());
         return Duration.ZERO;
       }
       if (primary.isEmpty()) {
@@ -134,7 +134,7 @@ public final class Copier implements AutoCloseable {
         && lineage.ownsEpoch()
         && lineage.successor().isEmpty()) {
       // The cluster has copied nothing since it was the primary, so there is nothing to wait for.
-      takeover.get().complete();
+      takeover.get().complete(true);
     }
     return waitAs(Copying.REFUSED, why);
   }

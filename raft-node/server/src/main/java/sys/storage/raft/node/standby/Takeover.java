@@ -42,10 +42,10 @@ final class Takeover {
         || cluster.nanos() - progressNanos > PATIENCE_NANOS;
   }
 
-  void complete() throws IOException, InterruptedException {
+  void complete(boolean hasAccess) throws IOException, InterruptedException {
     cluster.execute(
         new StandbyCommand.TakeOver(
-            roleVersion, cluster.id(), cluster.newId(), cluster.wallNanos()));
+            roleVersion, cluster.id(), cluster.newId(), cluster.wallNanos(), hasAccess));
   }
 
   void loadedPart() {

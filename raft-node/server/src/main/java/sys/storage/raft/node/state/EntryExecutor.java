@@ -79,6 +79,10 @@ final class EntryExecutor implements AutoCloseable {
     return entry.logTimeMillis() + lineage.epochs().clockOffsetMillis();
   }
 
+  private long copiedClockAt(Entry entry) {
+    return lineage.position().map(Position::clockMillis).orElse(clockAt(entry));
+  }
+
   /** A standby takes its rules from the primary's log, or the two would compact differently. */
   private void apply(Rules rules, Entry entry) {
     boolean newCluster = rules.usedRevisions() > 0;
@@ -89,9 +93,9 @@ final class EntryExecutor implements AutoCloseable {
       if (newCluster && !lineage.epochs().isEmpty()) {
         branch(new UUID(rules.usedRevisions(), entry.index()), revision, entry);
       }
-    } else if (newCluster && lineage.ownsEpoch()) {
-      // The recovered log may differ from the log that standbys have copied.
-      var lost = new Position(Position.UNKNOWN, Standing.primary(0), clockAt(entry), 0);
+    } else if (newCluster) {
+      // A recovered log may differ from the one that was copied, so a snapshot has to follow.
+      var lost = new Position(Position.UNKNOWN, Standing.primary(0), copiedClockAt(entry), 0);
       lineage = lineage.copying(lineage.epochs(), lost);
     }
   }
@@ -148,7 +152,7 @@ final class EntryExecutor implements AutoCloseable {
     long number =
         lineage.epochs().number() + (!lossless && lineage.successor().isPresent() ? 2 : 1);
     long version = lineage.standing().version() + 1;
-    long clock = lineage.position().map(Position::clockMillis).orElse(clockAt(entry));
+    long clock = copiedClockAt(entry);
     var next =
         new Epoch(
             number,
@@ -159,9 +163,12 @@ final class EntryExecutor implements AutoCloseable {
             version,
             clock,
             clock - entry.logTimeMillis());
-    return lineage
-        .owning(lineage.epochs().then(next), version)
-        .with(new Promotion(revision, lossless, lossless));
+    Lineage primary = lineage.owning(lineage.epochs().then(next), version);
+    // A cluster that was restored from a standby's backup must never fence the real primary.
+    boolean restored =
+        !takeOver.hasAccess()
+            && lineage.position().filter(it -> it.index() == Position.UNKNOWN).isPresent();
+    return restored ? primary : primary.with(new Promotion(revision, lossless, lossless));
   }
 
   private Lineage formerFenced(UUID epoch) {

@@ -5,6 +5,8 @@ import static sys.storage.raft.node.state.StateDriver.put;
 
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.node.state.lineage.Epochs;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
@@ -25,6 +27,24 @@ class RecoveredEpochTest {
       driver.goOnBy(Rules.ofNewCluster(StateOptions.DEFAULTS, 1L << 61).after(2));
 
       assertThat(ofStandby.lastCommonRevision(driver.state.lineage().epochs(), 5)).isEqualTo(3);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRecoveredStandbyFencesOnlyAPrimaryThatItWasToldAbout(boolean hasAccess) {
+    try (var driver = StateDriver.keepingAll()) {
+      driver.goOnBy(new Rules(Lineage.LEVEL, StateOptions.DEFAULTS));
+      driver.apply(new StandbyCommand.StandbySeen(new UUID(0, 1)));
+      driver.apply(new StandbyCommand.Follow(0));
+      driver.goOnBy(Rules.ofNewCluster(StateOptions.DEFAULTS, 1L << 61));
+
+      driver.apply(new StandbyCommand.Promote(1));
+      driver.apply(
+          new StandbyCommand.TakeOver(2, new UUID(0, 2), new UUID(0, 3), 1L << 61, hasAccess));
+
+      assertThat(driver.state.lineage().standing().acceptsWrites()).isTrue();
+      assertThat(driver.state.lineage().mustFenceFormer()).isEqualTo(hasAccess);
     }
   }
 }

@@ -97,12 +97,18 @@ public final class StandbyCodec {
         out.writeByte(PROMOTE);
         out.writeLong(roleVersion);
       }
-      case TakeOver(long roleVersion, UUID cluster, UUID epoch, long wallNanos) -> {
+      case TakeOver(
+              long roleVersion,
+              UUID cluster,
+              UUID epoch,
+              long wallNanos,
+              boolean hasAccess) -> {
         out.writeByte(TAKE_OVER);
         out.writeLong(roleVersion);
         Uuids.write(cluster, out);
         Uuids.write(epoch, out);
         out.writeLong(wallNanos);
+        out.writeBoolean(hasAccess);
       }
       case HandOver(UUID successor, UUID origin, long number) -> {
         out.writeByte(HAND_OVER);
@@ -157,7 +163,9 @@ public final class StandbyCodec {
     return switch (kind) {
       case FOLLOW -> new Follow(in.readLong());
       case PROMOTE -> new Promote(in.readLong());
-      case TAKE_OVER -> new TakeOver(in.readLong(), Uuids.read(in), Uuids.read(in), in.readLong());
+      case TAKE_OVER ->
+          new TakeOver(
+              in.readLong(), Uuids.read(in), Uuids.read(in), in.readLong(), in.readBoolean());
       case HAND_OVER -> new HandOver(Uuids.read(in), Uuids.read(in), in.readLong());
       case FORMER_FENCED -> new FormerFenced(Uuids.read(in));
       case STANDBY_SEEN -> new StandbySeen(Uuids.read(in));

@@ -31,8 +31,9 @@ public sealed interface StandbyCommand {
    * @param cluster the id of this cluster
    * @param epoch a new id for the epoch
    * @param wallNanos since 1970; see rule 22 for the revisions that are skipped
+   * @param hasAccess whether the leader knows how to reach a primary
    */
-  record TakeOver(long roleVersion, UUID cluster, UUID epoch, long wallNanos)
+  record TakeOver(long roleVersion, UUID cluster, UUID epoch, long wallNanos, boolean hasAccess)
       implements StandbyCommand {}
 
   /**
