@@ -88,7 +88,7 @@ public final class Bench {
     }
     if (parts.removeAll(List.of(Part.STANDBY))) {
       begin(Part.STANDBY);
-      new Standby(terminal, results, options).run(ownClusters);
+      new Standby(laboratory.processes(), terminal, results, options).run(ownClusters);
       ownClusters.deleteAll();
     }
     if (!parts.isEmpty()) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sys.storage.harness.scenarios.cluster.Await;
+import sys.storage.harness.scenarios.cluster.PodProcesses;
 import sys.storage.harness.scenarios.cluster.StepFailed;
 import sys.storage.harness.scenarios.terminal.Terminal;
 import sys.storage.raft.client.admin.StandbyStatus;
@@ -21,9 +22,13 @@ final class Standby {
   private static final Demand BUSY = Demand.writes(64);
   private static final Demand MODERATE = BUSY.due(200);
   private static final Duration SETTLE = Duration.ofSeconds(2);
-  private static final long SAMPLE_MILLIS = 500;
+
+  /** Each sample asks Kubernetes and all members, which costs CPU time beside the load. */
+  private static final long SAMPLE_MILLIS = 4_000;
+
   private static final int WRITES_BETWEEN_SWITCHES = 100;
 
+  private final PodProcesses processes;
   private final Terminal terminal;
   private final Results results;
   private final BenchOptions options;
@@ -34,9 +39,10 @@ final class Standby {
   /**
    * @param delaysMillis what the standby reported meanwhile; empty without a standby
    */
-  private record Phase(String name, Rate rate, List<Long> delaysMillis) {}
+  private record Phase(String name, Rate rate, double cpuMicrosPerWrite, List<Long> delaysMillis) {}
 
-  Standby(Terminal terminal, Results results, BenchOptions options) {
+  Standby(PodProcesses processes, Terminal terminal, Results results, BenchOptions options) {
+    this.processes = processes;
     this.terminal = terminal;
     this.results = results;
     this.options = options;
@@ -56,10 +62,14 @@ final class Standby {
       try (Site second = clusters.create("bench-west", east::nameAsPrimary);
           Region west = Region.of(second, options.delay())) {
         west.awaitReplicating();
-        measure("standby", first, Optional.of(west), length.multipliedBy(3));
-        east.link().cut();
-        measure("link cut", first, Optional.empty(), SETTLE);
-        east.link().restore();
+        // The speed of a shared machine drifts, so the two cases alternate.
+        for (int run = 0; run < options.runs(); run++) {
+          measure("standby", first, Optional.of(west), run == 0 ? length.multipliedBy(3) : SETTLE);
+          east.link().cut();
+          measure("link cut", first, Optional.empty(), SETTLE);
+          east.link().restore();
+          west.awaitReplicating();
+        }
         switchBackAndForth(east, west);
         summary.put("loss of the primary", new PrimaryLoss(east, west, terminal).run());
         save();
@@ -69,7 +79,8 @@ final class Standby {
 
   private void measure(String name, Site primary, Optional<Region> standby, Duration warmUp)
       throws IOException, InterruptedException {
-    try (KvClient client = primary.client()) {
+    try (KvClient client = primary.client();
+        var cpu = new VoterCpu(primary, processes)) {
       terminal.progress("  warming up …");
       PacedLoad.run(client, BUSY, Duration.ZERO, warmUp);
       for (Demand demand : List.of(MODERATE, BUSY)) {
@@ -78,15 +89,20 @@ final class Standby {
         standby.ifPresent(Region::awaitReplicating);
         PacedLoad.run(client, demand, Duration.ZERO, SETTLE);
         var delays = new ArrayList<Long>();
+        double before = cpu.seconds();
+        long begunNanos = System.nanoTime();
         Rate rate = PacedLoad.during(client, demand, () -> sample(standby, delays));
-        phases.add(new Phase(name, rate, delays));
+        double writes = rate.perSecond() * (System.nanoTime() - begunNanos) / 1e9;
+        double cpuMicros = (cpu.seconds() - before) * 1e6 / writes;
+        phases.add(new Phase(name, rate, cpuMicros, delays));
         terminal.eraseProgress();
         terminal.line(
-            "  %-10s %-28s %s%s"
+            "  %-10s %-28s %s   CPU %,.0f µs/write%s"
                 .formatted(
                     name,
                     demand.text(),
                     rate.text(),
+                    cpuMicros,
                     delays.isEmpty()
                         ? ""
                         : "   delay " + Spread.of(delays, Long::doubleValue).text("ms")));
