@@ -82,7 +82,7 @@ record Region(TestCluster cluster) implements AutoCloseable {
   }
 
   StandbyStatus awaitStatus(Predicate<StandbyStatus> wanted) {
-    return await().atMost(LONGEST_STEP).until(this::status, wanted::test);
+    return await().atMost(LONGEST_STEP).until(this::status, wanted);
   }
 
   /** Waits until the standby reports a state with a message that contains the text. */

@@ -38,7 +38,11 @@ class StandbyTest {
   private static final PrimaryAccess NOWHERE =
       PrimaryAccess.of("nowhere", List.of("http://127.0.0.1:1"));
 
-  @TempDir private Path root;
+  private final Path root;
+
+  StandbyTest(@TempDir Path root) {
+    this.root = root;
+  }
 
   private Region region(String name, int voters) throws IOException {
     return Region.of(root.resolve(name), voters);
