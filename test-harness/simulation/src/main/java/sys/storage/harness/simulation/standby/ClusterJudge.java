@@ -125,7 +125,12 @@ final class ClusterJudge {
       world.meet(Rare.STANDBY_RESUMED_ITS_OWN_EPOCH);
       return;
     }
-    Promotion promotion = lineage.promotion().orElseThrow();
+    // A restored standby that knows no primary reports no promotion. Its data is checked anyway.
+    Promotion promotion =
+        lineage
+            .promotion()
+            .orElse(
+                new Promotion(lineage.epochs().latest().getLast().revisionBefore(), false, false));
     EpochRecord epoch = epochOf(former);
     Version acknowledged = epoch.last().version();
     require(
