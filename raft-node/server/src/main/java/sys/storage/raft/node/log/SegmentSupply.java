@@ -40,6 +40,11 @@ final class SegmentSupply {
 
   private static final long WAIT_FOR_ROOM_NANOS = 100_000_000;
 
+  /** Limited, because a volume without inodes also has free space and refuses new files. */
+  private static final int RETRIES_WITH_ROOM = 3;
+
+  private static final String NO_SPACE = "No space left on device";
+
   private static final Logger log = LoggerFactory.getLogger(SegmentSupply.class);
 
   private final Disk disk;
@@ -97,6 +102,7 @@ final class SegmentSupply {
    */
   private void fillWhenThereIsRoom(Path path, long bytes) throws IOException {
     boolean told = false;
+    int retries = RETRIES_WITH_ROOM;
     while (true) {
       try {
         zeroFill(path, bytes);
@@ -106,8 +112,16 @@ final class SegmentSupply {
         return;
       } catch (IOException failure) {
         disk.delete(path);
-        if (closed || disk.usableBytes(directory) >= bytes) {
+        if (closed) {
           throw failure;
+        }
+        if (disk.usableBytes(directory) >= bytes) {
+          // A snapshot that did not fit may have filled the volume, and been deleted since.
+          if (retries == 0 || !String.valueOf(failure.getMessage()).contains(NO_SPACE)) {
+            throw failure;
+          }
+          retries--;
+          continue;
         }
         if (!told) {
           log.error(
