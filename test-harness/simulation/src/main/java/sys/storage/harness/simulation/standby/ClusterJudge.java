@@ -125,7 +125,12 @@ final class ClusterJudge {
       world.meet(Rare.STANDBY_RESUMED_ITS_OWN_EPOCH);
       return;
     }
-    // A restored standby that knows no primary reports no promotion. Its data is checked anyway.
+    // Only a restored standby may report no promotion. Its data is checked anyway.
+    require(
+        lineage.promotion().isPresent()
+            || former.position().filter(it -> it.index() == Position.UNKNOWN).isPresent(),
+        "PromotionsHaveWhatTheyClaim",
+        () -> "reports no promotion, and so does not fence its primary");
     Promotion promotion =
         lineage
             .promotion()
