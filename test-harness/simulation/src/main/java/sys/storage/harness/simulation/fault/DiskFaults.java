@@ -95,11 +95,22 @@ final class DiskFaults {
     return new MachineStep.DiskIs(node, DiskState.HELD);
   }
 
-  /** Some disk is full, or that of a new learner while it is sent a snapshot. */
+  /** Fills the disk of any member, of a new learner, or of a member that receives a snapshot. */
   List<Step> fill() {
-    if (draws.chance(0.6)) {
-      return List.of(fill(scene.any()));
-    }
+    return switch (draws.below(4)) {
+      case 0, 1 -> List.of(fill(scene.any()));
+      case 2 -> fillLearners();
+      default -> fillDuringSnapshot();
+    };
+  }
+
+  /** A disk that is full any earlier fails a write to the log, and no snapshot is ever refused. */
+  private List<Step> fillDuringSnapshot() {
+    scene.at(Moment.SNAPSHOT_NEARLY_COMPLETE, 0, receiver -> List.of(fill(receiver.name())));
+    return List.of(scene.scale());
+  }
+
+  private List<Step> fillLearners() {
     scene.at(
         Moment.LEARNER_COMMITTED,
         draws.skewed(Scene.MILLI, 100 * Scene.MILLI),
