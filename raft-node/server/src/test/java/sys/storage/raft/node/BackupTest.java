@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -88,6 +89,26 @@ class BackupTest {
         assertThat(status(restored).revision()).isGreaterThan(revision + 1);
         send(0, restored, name); // Whoever was killed before it could tell begins again.
       }
+    }
+  }
+
+  @Test
+  void theRateLimitsHowFastTheMemberWritesItsSnapshot() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1)) {
+      TestNode member = cluster.leader();
+      for (String key : List.of("a", "b", "c", "d")) {
+        var answer = Http.put(member.api().resolve("/kv/" + key), "v".repeat(512 << 10));
+        assertThat(answer.statusCode()).isEqualTo(200);
+      }
+      long begin = System.nanoTime();
+
+      var offer = Http.postJson(member.adminUri().resolve("/admin/backup?rate=1"), "");
+
+      assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofSeconds(1));
+      assertThat(Json.MAPPER.readTree(offer.body()).path("sizeBytes").asLong())
+          .isGreaterThan(2 << 20);
+      assertThat(Http.postJson(member.adminUri().resolve("/admin/backup?rate=fast"), "").body())
+          .contains("rate 'fast' is not a non-negative integer");
     }
   }
 

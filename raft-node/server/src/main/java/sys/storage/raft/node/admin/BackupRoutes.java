@@ -20,6 +20,7 @@ import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.snapshot.HeldSnapshot;
+import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.state.SnapshotRevision;
 import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.store.Store;
@@ -32,6 +33,8 @@ public final class BackupRoutes {
 
   /** Longest part, of either way. */
   public static final int PART_BYTES = 1 << 20;
+
+  private static final String RATE = "rate";
 
   private final RaftNode node;
   private final Store store;
@@ -59,8 +62,9 @@ public final class BackupRoutes {
                 () ->
                     ProblemException.conflict(
                         Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
+    int rate = rate(ctx);
     try {
-      HeldSnapshot snapshot = NewestSnapshot.take(member, store);
+      HeldSnapshot snapshot = NewestSnapshot.take(member, store, rate);
       var offer =
           new SnapshotOffer(
               member.clusterId(),
@@ -74,6 +78,13 @@ public final class BackupRoutes {
     } catch (CompletionException e) {
       throw AdminCalls.problem(e);
     }
+  }
+
+  private static int rate(Context ctx) {
+    String text = ctx.queryParam(RATE);
+    return text == null
+        ? Pace.UNLIMITED
+        : Math.clamp(AdminCalls.number(RATE, text), 0, Integer.MAX_VALUE);
   }
 
   private void part(Context ctx) throws IOException {

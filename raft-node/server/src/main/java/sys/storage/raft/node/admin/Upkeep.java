@@ -19,6 +19,7 @@ import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.CopiedData;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.snapshot.Pace;
 
 /**
  * Status, snapshots, the choice of the leader, and the way out when a majority is lost for good.
@@ -110,7 +111,7 @@ public final class Upkeep {
         .thenCompose(
             core -> {
               access.checkEpoch(core, request.operatorEpoch());
-              return member.takeSnapshot();
+              return member.takeSnapshot(Pace.UNLIMITED);
             })
         .thenCompose(
             taken ->

@@ -19,6 +19,7 @@ import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.snapshot.HeldSnapshot;
+import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.HandedOver;
 import sys.storage.raft.node.standby.LogSource;
@@ -111,7 +112,7 @@ final class StandbyRoutes {
 
   private HeldSnapshot take(RaftMember member) throws InterruptedException {
     try {
-      return NewestSnapshot.take(member, cluster.store());
+      return NewestSnapshot.take(member, cluster.store(), Pace.UNLIMITED);
     } catch (CompletionException e) {
       throw ProblemException.diskFull("the snapshot could not be written: " + e.getCause());
     }

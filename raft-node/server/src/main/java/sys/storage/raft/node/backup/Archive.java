@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.backup.member.LogPage;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.Pace;
 
 /**
  * Writes the committed log of a cluster to a store, a few seconds behind the cluster. After a

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.backup.member.SnapshotOffer;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.snapshot.SavedSnapshot;
 
 /** Takes a backup from a member, a follower if there is one, and puts it into a store. */
@@ -57,7 +58,7 @@ final class Backup {
    */
   Manifest make(Order order, List<URI> members, Pace pace)
       throws IOException, InterruptedException {
-    Source source = source(members);
+    Source source = source(members, pace);
     String name = folder(order.cluster, source.offer.clusterId()) + "/" + order.name;
     Optional<Manifest> before = Manifest.read(store, Manifest.file(name));
     if (before.isPresent()) {
@@ -123,7 +124,7 @@ final class Backup {
   }
 
   /** Clients talk to the leader: it is asked last. */
-  private Source source(List<URI> members) throws IOException, InterruptedException {
+  private Source source(List<URI> members, Pace pace) throws IOException, InterruptedException {
     record Candidate(URI member, boolean leads) {}
     var candidates = new ArrayList<Candidate>();
     var problems = new ArrayList<String>();
@@ -139,12 +140,13 @@ final class Backup {
         problems.add(String.valueOf(e.getMessage()));
       }
     }
+    // A member of an earlier release ignores the rate.
+    String path = "/admin/backup?rate=" + pace.mebibytesPerSecond();
     candidates.sort(Comparator.comparing(Candidate::leads));
     for (Candidate candidate : candidates) {
       try {
         return new Source(
-            candidate.member,
-            calls.post(candidate.member, "/admin/backup", "", SnapshotOffer.class));
+            candidate.member, calls.post(candidate.member, path, "", SnapshotOffer.class));
       } catch (MemberCalls.Refused e) {
         problems.add(
             e.isUnknownCall()

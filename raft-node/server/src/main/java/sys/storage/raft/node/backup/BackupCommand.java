@@ -14,6 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.Pace;
 
 /** Takes one backup. */
 @Command(
@@ -91,7 +92,7 @@ final class BackupCommand implements Callable<Integer> {
       paramLabel = "MIB",
       defaultValue = "16",
       description =
-          "Maximum read rate in MiB per second, or 0 for no limit. Default: ${DEFAULT-VALUE}")
+          "Maximum rate in MiB per second at which the member writes its snapshot, and at which the snapshot is read. 0 means no limit. Default: ${DEFAULT-VALUE}")
   private int rate;
 
   /** Made by picocli, which sets the fields. */

@@ -11,6 +11,7 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.Pace;
 
 /**
  * Brings a backup to a blank node, which founds a new cluster with it. Ended anywhere, it can be

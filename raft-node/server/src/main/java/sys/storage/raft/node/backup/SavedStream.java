@@ -6,6 +6,7 @@ import java.io.InterruptedIOException;
 import java.net.URI;
 import java.security.MessageDigest;
 import sys.storage.raft.node.backup.member.SnapshotOffer;
+import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.snapshot.SavedSnapshot;
 
 /**

@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.Pace;
 
 /** Restores a backup to a node that runs and is blank. */
 @Command(
@@ -112,7 +113,7 @@ final class SendBackupCommand implements Callable<Integer> {
                   backup,
                   member,
                   new AdminRequest.Restore(clusterId, operatorEpoch, new Member(name, incarnation)),
-                  new Pace(0));
+                  new Pace(Pace.UNLIMITED));
       report.done(
           spec.commandLine().getOut(),
           Map.of("clusterId", clusterId),

@@ -9,6 +9,7 @@ import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.node.backup.member.NewestSnapshot;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.snapshot.HeldSnapshot;
+import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.snapshot.SavedSnapshot;
 import sys.storage.raft.node.store.Store;
 
@@ -31,7 +32,7 @@ final class SnapshotDownload implements BlockingCalls.Work {
 
   @Override
   public void run() throws InterruptedException {
-    try (HeldSnapshot snapshot = NewestSnapshot.take(member, store)) {
+    try (HeldSnapshot snapshot = NewestSnapshot.take(member, store, Pace.UNLIMITED)) {
       send(snapshot);
     } catch (IOException | CompletionException e) {
       throw EtcdErrors.of(e);

@@ -343,8 +343,8 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /** Saves a snapshot now: see {@link Snapshots#order}. */
-  public CompletableFuture<SnapshotMetadata> takeSnapshot() {
-    return snapshots.order();
+  public CompletableFuture<SnapshotMetadata> takeSnapshot(int mebibytesPerSecond) {
+    return snapshots.order(mebibytesPerSecond);
   }
 
   /** Opens the file of the newest snapshot. */

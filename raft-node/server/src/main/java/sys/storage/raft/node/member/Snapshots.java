@@ -1,5 +1,6 @@
 package sys.storage.raft.node.member;
 
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.snapshot.Pace;
+import sys.storage.raft.node.snapshot.PacedOutput;
+import sys.storage.raft.node.snapshot.SnapshotContent;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
 
@@ -33,6 +37,16 @@ final class Snapshots implements Work {
 
   private static final long SHORTEST_REST_NANOS = 1_000_000_000;
 
+  /**
+   * A rate limit ends after this time, or when the log has grown by this much. While a snapshot is
+   * written, neither the log nor the history of keys is compacted, and free space is not measured.
+   */
+  private static final long LONGEST_PACED_NANOS = 60_000_000_000L;
+
+  private static final long MOST_PACED_LOG_BYTES = 32 << 20;
+
+  private record Order(CompletableFuture<SnapshotMetadata> result, int mebibytesPerSecond) {}
+
   private final Lane lane;
   private final Lanes clock;
   private final NodeStorage storage;
@@ -44,11 +58,11 @@ final class Snapshots implements Work {
   private final MemberOptions options;
 
   /** Requests for a snapshot that has not been started yet. */
-  private List<CompletableFuture<SnapshotMetadata>> orders = new ArrayList<>();
+  private List<Order> orders = new ArrayList<>();
 
   private boolean stopped;
 
-  private List<CompletableFuture<SnapshotMetadata>> served = List.of();
+  private List<Order> served = List.of();
   private Optional<StateMachine.Capture> capture = Optional.empty();
   private long lookedNanos;
   private long lookedBytes;
@@ -84,11 +98,12 @@ final class Snapshots implements Work {
   /**
    * Saves what is applied now, unless the newest snapshot has it all.
    *
+   * @param mebibytesPerSecond or {@link Pace#UNLIMITED}; ignored once the snapshot is urgent
    * @return the newest snapshot afterwards; fails with an {@link IOException} when it could not be
    *     written
    */
-  CompletableFuture<SnapshotMetadata> order() {
-    var order = new CompletableFuture<SnapshotMetadata>();
+  CompletableFuture<SnapshotMetadata> order(int mebibytesPerSecond) {
+    var order = new Order(new CompletableFuture<>(), mebibytesPerSecond);
     synchronized (this) {
       if (stopped) {
         return CompletableFuture.failedFuture(goingDown());
@@ -96,13 +111,13 @@ final class Snapshots implements Work {
       orders.add(order);
     }
     lane.wake();
-    return order;
+    return order.result;
   }
 
   /** Begins no more work. */
   synchronized void stop() {
     stopped = true;
-    orders.forEach(order -> order.completeExceptionally(goingDown()));
+    orders.forEach(order -> order.result.completeExceptionally(goingDown()));
     orders.clear();
   }
 
@@ -157,14 +172,14 @@ final class Snapshots implements Work {
         save(capture.get());
       }
       SnapshotMetadata newest = storage.newestSnapshot();
-      served.forEach(order -> order.complete(newest));
+      served.forEach(order -> order.result.complete(newest));
     } catch (IOException e) {
       // The log still holds everything: the next attempt may find space again.
       if (!failed) {
         log.error("cannot write a snapshot, will retry: {}", e.toString());
       }
       failed = true;
-      served.forEach(order -> order.completeExceptionally(e));
+      served.forEach(order -> order.result.completeExceptionally(e));
     }
     served = List.of();
   }
@@ -173,7 +188,7 @@ final class Snapshots implements Work {
     capture = Optional.empty();
     try (captured) {
       captured.hash().ifPresent(hashes::keepOfSnapshot);
-      SnapshotMetadata saved = storage.save(captured.metadata(), captured);
+      SnapshotMetadata saved = storage.save(captured.metadata(), paced(captured));
       failed = false;
       mailbox.post(new Event.SnapshotSaved(saved));
       log.info(
@@ -184,5 +199,28 @@ final class Snapshots implements Work {
     } finally {
       endedNanos = clock.nanos();
     }
+  }
+
+  /** Limits the rate only for a single request, and only while the volume has space to spare. */
+  private SnapshotContent paced(SnapshotContent content) {
+    int rate = served.size() == 1 ? served.getFirst().mebibytesPerSecond : Pace.UNLIMITED;
+    if (rate == Pace.UNLIMITED || volume.isLogLong() || volume.isShortOfRoom()) {
+      return content;
+    }
+    long logLimit = storage.logBytes() + MOST_PACED_LOG_BYTES;
+    return body ->
+        content.writeTo(
+            new DataOutputStream(new PacedOutput(body, new Pace(rate), () -> isUrgent(logLimit))));
+  }
+
+  private boolean isUrgent(long logLimit) {
+    return isAwaited()
+        || clock.nanos() - begunNanos > LONGEST_PACED_NANOS
+        || storage.logBytes() > logLimit;
+  }
+
+  /** Whether a shutdown or another request waits for the current snapshot to end. */
+  private synchronized boolean isAwaited() {
+    return stopped || !orders.isEmpty();
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.Pace;
 
 /** Makes and checks backups in any store, for tests of other packages. */
 public record StoreBackups(BackupStore store) {

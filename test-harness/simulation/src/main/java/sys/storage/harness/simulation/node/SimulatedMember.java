@@ -10,6 +10,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.lease.Renewal;
 import sys.storage.raft.node.member.Proposal;
 import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.snapshot.Pace;
 
 /** A running member, as clients and scripts of a run see it. */
 public final class SimulatedMember {
@@ -80,6 +81,6 @@ public final class SimulatedMember {
 
   /** Saves a snapshot now, without waiting for the interval. */
   public void saveSnapshot() {
-    var unused = member.takeSnapshot();
+    var unused = member.takeSnapshot(Pace.UNLIMITED);
   }
 }

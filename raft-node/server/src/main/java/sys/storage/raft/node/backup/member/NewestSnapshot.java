@@ -8,6 +8,7 @@ import java.util.concurrent.TimeoutException;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.snapshot.HeldSnapshot;
+import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.store.Store;
 
 /** Takes the snapshot that a backup is made of. */
@@ -22,12 +23,14 @@ public final class NewestSnapshot {
    * Saves a snapshot that has every write that was acknowledged before this call. Where no leader
    * is left to tell, it has what this member knows: that may be all that there is.
    *
+   * @param mebibytesPerSecond limits the writing of the snapshot; or {@link Pace#UNLIMITED}
    * @return its file, to be closed
    * @throws CompletionException when it could not be written or read
    */
-  public static HeldSnapshot take(RaftMember member, Store store) throws InterruptedException {
+  public static HeldSnapshot take(RaftMember member, Store store, int mebibytesPerSecond)
+      throws InterruptedException {
     awaitNewest(store);
-    member.takeSnapshot().join();
+    member.takeSnapshot(mebibytesPerSecond).join();
     try {
       return member.holdSnapshot();
     } catch (IOException e) {

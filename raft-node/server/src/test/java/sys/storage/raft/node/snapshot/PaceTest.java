@@ -1,4 +1,4 @@
-package sys.storage.raft.node.backup;
+package sys.storage.raft.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
