@@ -34,6 +34,9 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  */
 public final class Recovery {
 
+  private static final String RETAINED =
+      "retainStorage is true, so delete the claims and pods of the other members yourself once the new cluster has a leader";
+
   private Recovery() {}
 
   /**
@@ -99,8 +102,12 @@ public final class Recovery {
           Annotations.FORCE_NEW_CLUSTER,
           Optional.of(request.boundTo(binding)),
           "RecoveryBegins",
-          "create a new cluster from %s; the claims of all other members are deleted afterwards"
-              .formatted(end(survivor)));
+          "create a new cluster from %s; %s"
+              .formatted(
+                  end(survivor),
+                  desired.retainStorage()
+                      ? RETAINED
+                      : "the claims of all other members are deleted afterwards"));
     }
     return new Action.ForceNewCluster(
         new Action.Addressee(
@@ -307,9 +314,17 @@ public final class Recovery {
                 Annotations.FORCE_NEW_CLUSTER,
                 Optional.empty(),
                 "Recovered",
-                ("no members or claims of Raft cluster %s remain; the new cluster %s continues"
-                        + " from the data of %s")
-                    .formatted(request.clusterId(), situation.clusterId(), request.member())));
+                recovered(situation, request)));
+  }
+
+  private static String recovered(Situation situation, RecoveryRequest request) {
+    return "the new cluster %s continues from the data of %s; %s"
+        .formatted(
+            situation.clusterId(),
+            request.member(),
+            situation.desired().retainStorage()
+                ? RETAINED
+                : "no members or claims of Raft cluster %s remain".formatted(request.clusterId()));
   }
 
   /**

@@ -5,6 +5,7 @@ import static sys.storage.raftcluster.operator.plan.Plans.holds;
 import static sys.storage.raftcluster.operator.plan.Scene.CLUSTER;
 import static sys.storage.raftcluster.operator.plan.SceneObjects.member;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -174,6 +175,20 @@ class RecoveryTest {
         oneIsLeft().retainsStorage().forces(REQUEST),
         Optional.of(REQUEST + "/" + new UUID(0, 1) + "/3.100/-"));
     annotates(recovered().retainsStorage().forces(BOUND), Optional.empty());
+  }
+
+  @Test
+  void theEventsAskTheUserToDeleteRetainedClaims() {
+    assertThat(
+            List.of(
+                oneIsLeft().retainsStorage().forces(REQUEST).plan(),
+                recovered().retainsStorage().forces(BOUND).plan()))
+        .map(action -> ((Action.Annotate) action).text())
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("delete the claims and pods of the other members yourself")
+                    .doesNotContain("remain", "are deleted"));
   }
 
   @Test
