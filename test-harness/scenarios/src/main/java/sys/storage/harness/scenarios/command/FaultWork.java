@@ -47,7 +47,7 @@ final class FaultWork {
               terminal.line(effect + "; press Ctrl-C to remove the fault");
               hold();
               heal(tools);
-              return "healed after " + options.ttl;
+              return "healed after %d s".formatted(options.ttl.toSeconds());
             }
             return "%s; bin/lab heal removes the fault, or it expires in %d s"
                 .formatted(effect, options.ttl.toSeconds());
@@ -83,7 +83,8 @@ final class FaultWork {
                     + " --namespace")
                 .formatted(options.name, options.namespace.value()));
       }
-      try (var members = new Members(cluster, laboratory.reach(), laboratory.processes())) {
+      try (var members =
+          new Members(cluster, laboratory.reach(), laboratory.processes(), Members.PATIENT)) {
         var tools =
             new Tools(
                 laboratory,
