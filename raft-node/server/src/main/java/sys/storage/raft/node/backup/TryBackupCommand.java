@@ -81,11 +81,13 @@ final class TryBackupCommand implements Callable<Integer> {
   }
 
   private static String text(Trial.Found found) {
+    String contents =
+        "revision %d with %d %s"
+            .formatted(found.revision(), found.keys(), found.keys() == 1 ? "key" : "keys");
     return found.compared()
-        ? "revision %d with %d keys, matching what was recorded when the backup was taken"
-            .formatted(found.revision(), found.keys())
-        : "revision %d with %d keys; the checksums are correct, and the backup has no other recorded data to compare"
-            .formatted(found.revision(), found.keys());
+        ? contents + ", matching what was recorded when the backup was taken"
+        : contents
+            + "; the checksums are correct, and the backup has no other recorded data to compare";
   }
 
   private int unusable(String text) {
