@@ -6,7 +6,7 @@ import java.util.PriorityQueue;
 import java.util.function.Supplier;
 import sys.storage.harness.simulation.script.Step;
 
-/** What was decided to go wrong later, and depends on how things are then. */
+/** Faults scheduled for later. Their steps depend on the cluster's state when they are due. */
 final class Agenda {
 
   private record Item(long atNanos, long number, Supplier<List<Step>> steps) {}
@@ -16,7 +16,9 @@ final class Agenda {
   private long number;
   private long reachedNanos;
 
-  /** Decisions are made for this time, which the world may not have come to yet. */
+  /**
+   * Sets the time for which faults are being chosen. The simulation may not have reached it yet.
+   */
   void reach(long nanos) {
     reachedNanos = nanos;
   }
@@ -30,17 +32,17 @@ final class Agenda {
     items.add(new Item(atNanos, number++, steps));
   }
 
-  /** When the next one is due; {@link Long#MAX_VALUE} where there is none. */
+  /** When the next item is due, or {@link Long#MAX_VALUE} if there is none. */
   long nextNanos() {
     return items.isEmpty() ? Long.MAX_VALUE : items.element().atNanos;
   }
 
-  /** When the last one that is known is due; the past where there is none. */
+  /** When the last scheduled item is due, or 0 (a time in the past) if there is none. */
   long lastNanos() {
     return items.stream().mapToLong(Item::atNanos).max().orElse(0);
   }
 
-  /** The steps of the next one. */
+  /** Removes the next item and computes its steps. */
   List<Step> next() {
     return items.remove().steps.get();
   }

@@ -13,7 +13,7 @@ import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.raft.core.CoreStatus;
 
-/** Disks that are slow, full or sick, and what becomes of what they hold. */
+/** Faults that make a disk slow, full or failing, or that lose or corrupt its data. */
 final class DiskFaults {
 
   private static final long LONGEST_DOWN_MILLIS = 1_500;
@@ -39,18 +39,18 @@ final class DiskFaults {
     return new MachineStep.Crash(victim, Survival.SOME, whileDown());
   }
 
-  /** Its process is killed, or its machine loses power. */
+  /** Kills the victim's process or cuts the power to its machine. */
   Step stop(String victim) {
     return draws.chance(0.5) ? kill(victim) : losePower(victim);
   }
 
-  /** At any time, or when much depends on what is not fsynced. */
+  /** Cuts a machine's power, either now or at a moment when important writes may not be fsynced. */
   List<Step> losePowerSomewhere() {
     return switch (draws.below(4)) {
       case 0, 1 -> List.of(losePower(scene.any()));
       case 2 -> {
         String victim = scene.any();
-        // Its disk is so slow that a large write is probably on its way.
+        // The slow disk makes it likely that a large write is in flight when the power fails.
         scene.after(
             draws.between(10, SLOWEST_SYNC_MILLIS) * Scene.MILLI, () -> List.of(losePower(victim)));
         yield List.of(slowDown(victim, SLOWEST_SYNC_MILLIS));
@@ -69,7 +69,10 @@ final class DiskFaults {
     return new MachineStep.DiskTakes(node, Duration.ofMillis(slowestMillis));
   }
 
-  /** Some disk is slow, or that of who is sent a snapshot, and hears nobody while it writes it. */
+  /**
+   * Slows down a random disk, or the disk of a member that is receiving a snapshot. That member is
+   * also isolated while it writes the last chunk.
+   */
   List<Step> slowDownSomewhere() {
     if (draws.chance(0.7)) {
       return List.of(slowDown(scene.any(), draws.between(1, SLOWEST_SYNC_MILLIS)));
@@ -80,7 +83,7 @@ final class DiskFaults {
         0,
         receiver -> {
           scene.at(Moment.SNAPSHOT_COMPLETE, 0, it -> List.of(new NetworkStep.Isolate(it.name())));
-          // Its own snapshot, if it has any to save, is overtaken by the one that it is sent.
+          // If the receiver has a snapshot of its own to save, the incoming one overtakes it.
           return List.of(
               slowDown(receiver.name(), slowest), new MachineStep.Snapshot(receiver.name()));
         });
@@ -104,7 +107,10 @@ final class DiskFaults {
     };
   }
 
-  /** A disk that is full any earlier fails a write to the log, and no snapshot is ever refused. */
+  /**
+   * Fills the receiver's disk just before the end of a snapshot. A disk that filled up earlier
+   * would fail a log write first, so no snapshot would ever be refused.
+   */
   private List<Step> fillDuringSnapshot() {
     scene.at(Moment.SNAPSHOT_NEARLY_COMPLETE, 0, receiver -> List.of(fill(receiver.name())));
     return List.of(scene.scale());
@@ -130,14 +136,14 @@ final class DiskFaults {
     return isAffordable(victim) ? List.of(new MachineStep.Wipe(victim)) : List.of();
   }
 
-  /** The bits flip while the process is down: its next start has to notice. */
+  /** Flips bits on the disk while the process is down. The next start must detect the damage. */
   List<Step> damage(String victim) {
     return isAffordable(victim) ? List.of(stop(victim), new MachineStep.Damage(victim)) : List.of();
   }
 
   /**
-   * A disk is lost only where the others hold everything, and will go on to be asked: more than
-   * that Raft does not promise.
+   * Whether the victim's disk may be lost. The other members must hold every committed entry and
+   * must stay in the cluster. Raft promises nothing otherwise.
    */
   private boolean isAffordable(String victim) {
     return scene.kubernetes().isWantedForLong()

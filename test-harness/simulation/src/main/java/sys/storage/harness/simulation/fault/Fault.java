@@ -1,6 +1,6 @@
 package sys.storage.harness.simulation.fault;
 
-/** Kinds of trouble. Each run has some of them. */
+/** The kinds of fault. Each run enables a subset of them. */
 public enum Fault {
   /** The power of a machine fails: what was not fsynced is lost, or torn. */
   POWER_LOSS,
@@ -8,68 +8,73 @@ public enum Fault {
   KILL,
   /** The leader's machine loses power. */
   LEADER_LOSS,
-  /** Everybody loses power at once. */
+  /** All machines lose power at once. */
   BLACKOUT,
-  /** A process stands still for a while. */
+  /** A process is paused for a while. */
   PAUSE,
   /** A machine is suspended: its monotonic clock stands still. */
   SUSPENSION,
-  /** A volume is lost where the others can do without it. */
+  /** A volume is lost, provided that the other members can do without it. */
   WIPE,
-  /** A backup of a disk is restored in another place, and started there. */
+  /** A backup of a disk is restored on another machine, and a process is started from it. */
   COPY,
-  /** Bits flip on a disk where the others can do without it. */
+  /** Bits flip on a disk, provided that the other members can do without it. */
   DISK_DAMAGE,
-  /** The leader falls at a step of a membership change, just before it or just after it. */
+  /** The leader crashes just before or just after a step of a membership change. */
   LEADER_FALLS_IN_CHANGE,
-  /** Another one is elected, and the leader does not notice while clients can still reach it. */
+  /** A new leader is elected. The old leader does not notice, and clients can still reach it. */
   LEADER_LEFT_BEHIND,
-  /** The leader is cut off, its successor falls, and it is back under a third. */
+  /** The leader is cut off and its successor crashes. It reconnects under a third leader. */
   LEADERS_IN_TURN,
-  /** Two members campaign at once, and who votes for one of them is killed. */
+  /** Two members campaign at once, and a member that votes for one of them is killed. */
   CONTESTED_ELECTION,
-  /** A learner is cut off until it needs a snapshot, and heard again in a joint configuration. */
+  /** A learner is cut off until it needs a snapshot. It reconnects in a joint configuration. */
   LEARNER_LEFT_BEHIND,
-  /** The leader leaves itself out, and nobody else can be elected before it is heard again. */
+  /**
+   * The leader removes itself from the voters, and no other member can be elected until the old
+   * leader reconnects.
+   */
   LEADER_LEFT_OUT,
-  /** The machines fall into two parts. */
+  /** The network splits the machines into two groups. */
   PARTITION,
   /** One machine is cut off. */
   ISOLATION,
   /** Nothing passes in one direction between two machines. */
   ONE_WAY_CUT,
-  /** Everything waits in one direction between two machines, or a few appends come very late. */
+  /** All messages in one direction between two machines are held, or a few appends arrive late. */
   CLOG,
-  /** The network loses, doubles and delays messages. */
+  /** The network loses, duplicates and delays messages. */
   BAD_NETWORK,
-  /** Some messages are damaged on their way, so that whoever gets them has to refuse them. */
+  /** Some messages are corrupted in transit, so the receiver must refuse them. */
   GARBLED_MESSAGES,
-  /** Some disk is slow, or that of a member which is sent a snapshot and then cut off. */
+  /**
+   * A random disk is slow, or the disk of a member that receives a snapshot and is then cut off.
+   */
   SLOW_DISK,
   /** Every fsync fails. */
   FAILING_DISK,
   FULL_DISK,
-  /** No fsync comes back. */
+  /** Every fsync hangs. */
   HANGING_DISK,
   /** The transport believes that a peer cannot be reached. */
   UNREACHABLE,
-  /** Somebody hands leadership over. */
+  /** An administrator asks for a leadership transfer. */
   TRANSFER,
   /** The operator is killed and started again. */
   OPERATOR_LOSS,
   /** A second operator acts beside the first for a while. */
   SECOND_OPERATOR,
-  /** Somebody changes the voters past the operator, without regard for who leads. */
+  /** An administrator bypasses the operator and changes the voters, regardless of the leader. */
   FOREIGN_CHANGE,
-  /** Somebody asks for what must be refused. */
+  /** An administrator sends requests that must be refused. */
   FOREIGN_NONSENSE,
-  /** The operator cannot reach a node, or the API server. */
+  /** The operator cannot reach a member or the API server. */
   OPERATOR_CUT,
-  /** Calls of the operator arrive late, some of them when it is dead. */
+  /** The operator's calls arrive late, some of them after the operator has been killed. */
   OPERATOR_LATE,
   /** The API server refuses calls, or carries them out and answers with an error. */
   API_TROUBLE,
-  /** The user wants another number of replicas. */
+  /** The user changes the number of replicas. */
   SCALE,
   /** The user changes the pods' template. */
   NEW_TEMPLATE,

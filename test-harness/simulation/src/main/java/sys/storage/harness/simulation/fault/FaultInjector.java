@@ -21,8 +21,8 @@ import sys.storage.harness.simulation.script.Traffic;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * Decides what goes wrong next, and when, as steps of a scenario: a random run is a scenario that
- * is drawn while it is played.
+ * Chooses the next fault and its time, and expresses it as scenario steps. A random run is thus a
+ * scenario that is generated while it is played.
  */
 public final class FaultInjector {
 
@@ -39,8 +39,8 @@ public final class FaultInjector {
   private long nextNanos = Long.MAX_VALUE;
 
   /**
-   * @param trap looks on from the beginning
-   * @param names what a scenario calls members; empty for those that never ran
+   * @param trap must observe the cluster from the start of the run
+   * @param names gives a member's name in a scenario; empty for a member that never ran
    */
   public FaultInjector(
       SimulatedCluster cluster,
@@ -59,25 +59,25 @@ public final class FaultInjector {
     this.draws = draws;
   }
 
-  /** From now on something may go wrong. */
+  /** Starts injecting faults. */
   public void begin() {
     if (!scene.options().faults().isEmpty()) {
       nextNanos = after(scene.cluster().timeline().nowNanos());
     }
   }
 
-  /** The time after that one, in whole milliseconds. */
+  /** A random time after {@code nanos} for the next fault, in whole milliseconds. */
   private long after(long nanos) {
     long longestMillis = 2 * scene.options().faultIntervalNanos() / Scene.MILLI;
     return (nanos / Scene.MILLI + draws.between(1, longestMillis)) * Scene.MILLI;
   }
 
-  /** When something goes wrong next, as far as is known. */
+  /** When the next fault that has been scheduled so far is due. */
   public long nextNanos() {
     return Math.min(nextNanos, scene.agenda().nextNanos());
   }
 
-  /** What goes wrong now that the time has come; nothing where it would change nothing. */
+  /** The steps of the fault that is now due. Empty if the fault would have no effect. */
   public List<Step> next() {
     scene.agenda().reach(nextNanos());
     List<Step> now;
@@ -85,7 +85,7 @@ public final class FaultInjector {
       now = scene.agenda().next();
     } else {
       now = draws.chance(0.3) ? harm.heal() : inject(draws.pick(faults()));
-      // Some of what was begun comes to its end before anything else goes wrong.
+      // Half of the time, the steps already scheduled finish before the next fault begins.
       boolean alone = draws.chance(0.5);
       nextNanos = after(alone ? Math.max(nextNanos, scene.agenda().lastNanos()) : nextNanos);
     }
@@ -153,7 +153,10 @@ public final class FaultInjector {
     return draws.chance(0.5) ? scene.leaderName().orElseGet(scene::any) : scene.any();
   }
 
-  /** Everything waits, or a few appends do, until the receiver has forgotten those entries. */
+  /**
+   * Holds all messages on one link, or holds a few appends for long enough that the receiver may
+   * have discarded those entries.
+   */
   private List<Step> clog() {
     if (draws.chance(0.5)) {
       return List.of(new NetworkStep.Clog(scene.any(), scene.any()));
@@ -176,7 +179,10 @@ public final class FaultInjector {
     return List.of(new MessageStep.Garble(count, new Traffic(kind, from, to)));
   }
 
-  /** Who comes is sent a snapshot, and who goes is told so. */
+  /**
+   * Corrupts snapshot messages and removal notices. These are rare, so the cluster is also scaled:
+   * a joining member is sent a snapshot, and a removed member is sent a notice.
+   */
   private List<Step> garbleWhatIsRare() {
     var count = OptionalInt.of((int) draws.between(1, 8));
     var garbled = new ArrayList<Step>();
@@ -191,7 +197,7 @@ public final class FaultInjector {
     return List.of(new OperatorStep.KillOperators(), new OperatorStep.StartOperator());
   }
 
-  /** The newest operator, and whom it cannot speak with. */
+  /** Picks a link to disrupt, from the newest operator to the API server or to a member. */
   private NetworkStep.Cut operatorsWay() {
     return new NetworkStep.Cut(
         scene.operators().newest().name(),
@@ -205,7 +211,10 @@ public final class FaultInjector {
         : List.of(there);
   }
 
-  /** What it asks for is carried out when it has given up, or when another one acts. */
+  /**
+   * Delays the operator's calls, so that they may take effect after it has timed out or after
+   * another operator has taken over.
+   */
   private List<Step> delayOperator() {
     NetworkStep.Cut way = operatorsWay();
     long lastsNanos = draws.between(20, 1_500) * Scene.MILLI;

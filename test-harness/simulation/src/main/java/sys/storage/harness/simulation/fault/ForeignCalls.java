@@ -21,7 +21,7 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.workload.Names;
 
-/** Somebody calls nodes past the operator and without its care: what is wrong must be refused. */
+/** Admin calls that bypass the operator and its precautions. Members must refuse unsafe ones. */
 final class ForeignCalls {
 
   private static final long OLDEST_EPOCH = 1;
@@ -35,7 +35,10 @@ final class ForeignCalls {
     this.draws = scene.draws();
   }
 
-  /** To the best voter, or to anybody, which may be the leader itself, a learner or a stranger. */
+  /**
+   * Asks the leader to transfer leadership to the best voter or to a random member. The random
+   * member may be the leader itself, a learner or a member outside the configuration.
+   */
   List<Step> transfer() {
     Optional<MemberName> target =
         draws.chance(0.5)
@@ -49,7 +52,7 @@ final class ForeignCalls {
     var asked = new ArrayList<Step>();
     scene.leaderName().ifPresent(leader -> asked.add(transfer(leader, target)));
     if (draws.chance(0.2)) {
-      asked.addAll(List.copyOf(asked)); // once more, while the first is not over
+      asked.addAll(List.copyOf(asked)); // Repeat while the first transfer is in progress.
     }
     return asked;
   }
@@ -58,7 +61,7 @@ final class ForeignCalls {
     return ask(leader, new Call.Transfer(target), OptionalLong.empty());
   }
 
-  /** At once, or when the operator has just added a learner, or at a leader that has just begun. */
+  /** Changes the voters now, just after the operator adds a learner, or just after an election. */
   List<Step> changeVoters() {
     boolean withLearners = draws.chance(0.6);
     return switch (draws.below(5)) {
@@ -78,7 +81,10 @@ final class ForeignCalls {
     return scene.leader().map(leader -> changeVoters(leader, withLearners)).orElse(List.of());
   }
 
-  /** It must refuse them all, also what needs nobody else. */
+  /**
+   * Asks a newly elected leader to change the voters. The leader must refuse every request, even
+   * one that makes it the only voter and so needs no other member.
+   */
   private List<Step> changeAtNewLeader(boolean withLearners) {
     return scene.leader().stream()
         .flatMap(
@@ -97,7 +103,7 @@ final class ForeignCalls {
         index(leader.status().configurationIndex()));
   }
 
-  /** Two steps at once, as two operators would ask for them that know nothing of each other. */
+  /** Requests two steps at once, as two operators would that are unaware of each other. */
   private List<Step> changeVoters(SimulatedMember leader, boolean withLearners) {
     CoreStatus status = leader.status();
     var voters = new ArrayList<MemberName>();
@@ -125,14 +131,17 @@ final class ForeignCalls {
     if (draws.chance(0.3)) {
       asked.add(transfer(node, Optional.empty()));
     }
-    // Some know the configuration of now, some an older one.
+    // Some calls expect the current configuration, and others expect an older one.
     long known = status.configurationIndex() - (draws.chance(0.3) ? draws.between(1, 3) : 0);
     asked.add(ask(node, new Call.EnterJoint(voters), index(known)));
     asked.add(ask(node, new Call.CommitNew(), index(known + 1)));
     return asked;
   }
 
-  /** A leader that leaves itself out finds the call behind the answers that end its leadership. */
+  /**
+   * Pauses a leader that is removing itself and sends it a call. The call is queued behind the
+   * responses that end its leadership.
+   */
   private List<Step> askWhoGoes(SimulatedMember leader) {
     if (leader.status().configuration().contains(leader.id())) {
       return List.of();
@@ -144,7 +153,7 @@ final class ForeignCalls {
     return List.of(new MachineStep.Pause(node, Optional.of(Duration.ofMillis(pause))));
   }
 
-  /** It must be refused while the configuration is joint. */
+  /** Asks to remove each learner. The leader must refuse while the configuration is joint. */
   private Stream<Step> removeLearners(SimulatedMember leader) {
     CoreStatus status = leader.status();
     OptionalLong known = index(status.configurationIndex());
@@ -152,7 +161,7 @@ final class ForeignCalls {
         .map(learner -> ask(leader.id().name(), new Call.RemoveLearner(learner), known));
   }
 
-  /** The learners that the operator adds next lag behind the log that is kept. */
+  /** Cuts off the next learners that the operator adds, so they fall behind the retained log. */
   List<Step> leaveLearnerBehind() {
     scene.at(
         Moment.LEARNER_COMMITTED,
@@ -180,9 +189,9 @@ final class ForeignCalls {
   }
 
   /**
-   * A leader leaves itself out, and nobody hears of it; one of an even number of voters is away.
-   * The others lack the vote of the old leader then, whose log is longer than theirs: only it can
-   * be elected (section 4.2.2, figure 4.6).
+   * Makes the leader remove itself while its messages reach no other member. One of an even number
+   * of voters is down. The remaining voters then need the old leader's vote, but its log is longer
+   * than theirs. Only the old leader can be elected (section 4.2.2, figure 4.6).
    */
   List<Step> leaveOut(SimulatedMember leader) {
     CoreStatus status = leader.status();
@@ -208,7 +217,7 @@ final class ForeignCalls {
     return List.of(ask(node, new Call.EnterJoint(others), index(status.configurationIndex())));
   }
 
-  /** Now, and at a step of the change that begins now. */
+  /** Sends invalid requests now, and again at a step of the membership change that this starts. */
   List<Step> askForNonsense() {
     scene.at(
         draws.pick(Moment.ofChange()),
@@ -219,7 +228,7 @@ final class ForeignCalls {
     return asked;
   }
 
-  /** What must be refused, or has been done already, or takes a learner out. */
+  /** A few requests, each of which must be refused, is already satisfied, or removes a learner. */
   private List<Step> nonsense(SimulatedMember leader) {
     var asked = new ArrayList<Step>();
     for (int calls = (int) draws.between(1, 3); calls > 0; calls--) {
@@ -240,7 +249,7 @@ final class ForeignCalls {
       case 2 -> ask(leader, new Call.RemoveLearner(stranger), index(now));
       case 3 -> ask(leader, new Call.EnterJoint(List.of()), index(now));
       case 4 -> {
-        // Where it would not be refused, it names an old configuration.
+        // If the leader would accept this change, expect an old configuration so that it refuses.
         boolean refused = status.configuration().isJoint() || !removed.isEmpty();
         yield ask(leader, new Call.EnterJoint(List.of(stranger)), index(refused ? now : now - 1));
       }
@@ -267,7 +276,7 @@ final class ForeignCalls {
   }
 
   /**
-   * @param expecting empty: whatever is there
+   * @param expecting the expected configuration index; empty to accept any configuration
    */
   private static Step ask(String node, Call call, OptionalLong expecting) {
     return new AdminStep(call, node, expecting, OptionalLong.empty(), AdminStep.ADMIN);

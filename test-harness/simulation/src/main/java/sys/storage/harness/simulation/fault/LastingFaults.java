@@ -13,7 +13,7 @@ import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.OperatorStep;
 import sys.storage.harness.simulation.script.Step;
 
-/** What lasts of the things that went wrong, and the steps that end it. */
+/** Tracks the faults that are still in effect, and produces the steps that end them. */
 final class LastingFaults {
 
   private static final Duration WELL_DISK = Duration.ofMillis(1);
@@ -31,7 +31,7 @@ final class LastingFaults {
     this.network = usualNetwork;
   }
 
-  /** A step was taken. */
+  /** Records a step that was taken, if its effect has to be undone later. */
   void note(Step step) {
     switch (step) {
       case MachineStep.DiskTakes(String node, var _) -> slow.add(node);
@@ -53,7 +53,7 @@ final class LastingFaults {
     }
   }
 
-  /** Ends all of it. */
+  /** Returns the steps that end every fault still in effect. */
   List<Step> heal() {
     var healing = new ArrayList<Step>();
     healing.add(new NetworkStep.Heal());

@@ -17,15 +17,15 @@ import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.Traffic;
 import sys.storage.raft.core.configuration.MemberId;
 
-/** Leaders that others leave behind, and elections in which more than one may win. */
+/** Faults that produce stale leaders, and elections that more than one candidate might win. */
 final class LeaderFaults {
 
-  /** A kubelet looks so often at what does not run. */
+  /** How often a kubelet checks for processes to restart. */
   private static final long RESTART_MILLIS = 100;
 
   private static final long SLOWEST_SYNC_MILLIS = 60;
 
-  /** How many usual election timeouts the longest one has that a user sets. */
+  /** The longest election timeout that a user sets, as a multiple of the usual one. */
   static final int LONG_TIMEOUTS = 3;
 
   /** Members whose timeouts are equal ask for votes within this time. */
@@ -44,9 +44,9 @@ final class LeaderFaults {
   }
 
   /**
-   * The followers are restarted with another election timeout. The leader, which still has the
-   * former one, is cut off: before that, when it counts on what they have answered, or when they
-   * are free again.
+   * Restarts the followers with a different election timeout and cuts off the leader, which still
+   * has the old one. The leader is cut off either before the restarts, while its lease relies on
+   * the followers' earlier responses, or once the restarted followers may vote again.
    */
   List<Step> changeElectionTimeout() {
     long longest = LONG_TIMEOUTS * timeoutMillis();
@@ -81,7 +81,7 @@ final class LeaderFaults {
   }
 
   Step pause(String victim) {
-    // Longer than an election takes, and often shorter than clients wait.
+    // The pause can outlast an election, and is often shorter than the clients' timeout.
     return pause(victim, draws.between(1, 5 * timeoutMillis()));
   }
 
@@ -98,7 +98,7 @@ final class LeaderFaults {
     return scene.electionTimeoutNanos() / Scene.MILLI;
   }
 
-  /** The leader falls at a step of a membership change, or everybody does. */
+  /** Crashes the leader, or every member, at a step of a membership change. */
   List<Step> fallInChange() {
     boolean everybody = draws.chance(0.3);
     scene.at(
@@ -112,8 +112,8 @@ final class LeaderFaults {
   }
 
   /**
-   * The others elect somebody else while this one still believes that it leads, and clients can
-   * still reach it: nothing that it says may be from the past.
+   * Makes the other members elect a new leader while the old one still believes that it leads.
+   * Clients can still reach the old leader, which must not give them stale answers.
    */
   List<Step> leaveBehind(String leader) {
     readAt(leader);
@@ -134,7 +134,7 @@ final class LeaderFaults {
     }
   }
 
-  /** One of the others campaigns as soon as it may. */
+  /** Isolates the leader, and makes a random member campaign as early as it is allowed to. */
   private List<Step> isolated(String leader) {
     String eager = draws.pick(scene.machines());
     var atOnce = Optional.of(Duration.ofMillis(timeoutMillis()));
@@ -142,8 +142,9 @@ final class LeaderFaults {
   }
 
   /**
-   * Its successor falls soon, and it is back when there is a third: at one index each of them may
-   * have an entry of another term.
+   * Isolates the leader and crashes its successor soon after the election. The first leader
+   * reconnects once a third is elected. Each of the three may then hold an entry of a different
+   * term at the same index.
    */
   List<Step> succeedTwice(String leader) {
     scene.at(
@@ -156,7 +157,7 @@ final class LeaderFaults {
     return List.of(new NetworkStep.Isolate(leader));
   }
 
-  /** It wakes up while another one leads, and hears nothing of it. */
+  /** Isolates and then pauses the leader, so that it resumes unaware of its successor. */
   private List<Step> cutOffThenPaused(String leader) {
     scene.after(
         draws.between(1, timeoutMillis()) * Scene.MILLI,
@@ -164,7 +165,10 @@ final class LeaderFaults {
     return List.of(new NetworkStep.Isolate(leader));
   }
 
-  /** Answers to what it asked before the pause arrive after reads that it was asked meanwhile. */
+  /**
+   * Pauses the leader and holds its heartbeat responses. Responses to heartbeats from before the
+   * pause then arrive after the reads that clients sent during the pause.
+   */
   private List<Step> pausedWithOldAnswers(String leader) {
     var answers = new Traffic(MessageKind.HEARTBEAT_RESPONSE, Traffic.ANYONE, leader);
     long begins = draws.between(1, timeoutMillis() / 3);
@@ -175,8 +179,9 @@ final class LeaderFaults {
   }
 
   /**
-   * It leads on for an election timeout after late answers of those who have not heard of it since,
-   * and hears nothing of the leader whom they elect.
+   * Delivers late responses from followers that have not heard from the leader since. The responses
+   * keep the leader in office for another election timeout. It never hears of the successor that
+   * the followers elect.
    */
   private List<Step> trustsOldAnswers(String leader) {
     var answers = new Traffic(MessageKind.ANY, Traffic.ANYONE, leader);
@@ -195,7 +200,10 @@ final class LeaderFaults {
     return List.of(new MessageStep.Hold(OptionalInt.empty(), answers));
   }
 
-  /** Its successor is elected in spite of the lease, and it does not hear of it. */
+  /**
+   * Transfers leadership, so that a successor is elected despite the old leader's lease. The old
+   * leader does not hear of the election.
+   */
   private List<Step> deafAfterHandingOver(String leader) {
     scene.at(
         Moment.HANDED_OVER,
@@ -207,7 +215,7 @@ final class LeaderFaults {
     return List.of(calls.transfer(leader, Optional.empty()));
   }
 
-  /** The next leader is elected soon, and commits its first entry late. */
+  /** Crashes the leader and slows the other disks, so its successor commits a first entry late. */
   private List<Step> succeededSlowly(String leader) {
     long slowest = draws.between(5, SLOWEST_SYNC_MILLIS);
     var steps = new ArrayList<Step>();
@@ -217,8 +225,9 @@ final class LeaderFaults {
   }
 
   /**
-   * Two candidates in one term. Who votes for the first is killed at once, and asked by the second
-   * when it is back and may vote again; it does not hear that there is a leader.
+   * Produces two candidates in one term. A member that votes for the first is killed at once. The
+   * second candidate's request reaches that member once it has restarted and may vote again. The
+   * member does not hear that a leader was elected.
    */
   List<Step> contestElection() {
     Optional<SimulatedMember> leader = scene.leader();
@@ -247,14 +256,14 @@ final class LeaderFaults {
           scene.trap().set(Moment.VOTE_GRANTED, it -> killVoter(it.name(), second, secondAsks));
           return List.of(release(firstAsks));
         });
-    scene.after(bothCampaign + 2 * timeout, List::of); // By then the second has asked.
+    scene.after(bothCampaign + 2 * timeout, List::of); // Waits for the second request.
     var steps = new ArrayList<Step>();
     for (String node : scene.machines()) {
       boolean campaigns = node.equals(first) || node.equals(second);
       var decided = Optional.of(Duration.ofNanos(campaigns ? timeout : 3 * timeout));
       steps.add(new MachineStep.ElectionTimeout(node, decided));
     }
-    // Neither may learn of the other's term before it has one of its own.
+    // Neither candidate may learn of the other's term before it has started its own election.
     steps.add(new NetworkStep.Cut(first, second));
     steps.add(new NetworkStep.Cut(second, first));
     steps.add(new MessageStep.Hold(OptionalInt.empty(), firstAsks));
@@ -279,12 +288,17 @@ final class LeaderFaults {
         () -> List.of(release(secondAsks)));
   }
 
-  /** A member that starts honours the lease of a leader that it has forgotten, by its own clock. */
+  /**
+   * How long a restarted member may refuse to vote. It has forgotten the leader, but honours that
+   * leader's lease for one election timeout on its own clock.
+   */
   private long longestLeaseNanos() {
     return slowest(scene.electionTimeoutNanos());
   }
 
-  /** How long it may take until that time is over on a member's clock. */
+  /**
+   * The longest simulated time that {@code nanos} can take to pass on a member's drifting clock.
+   */
   private long slowest(long nanos) {
     return (long) (nanos / (1 - scene.options().clockDrift()));
   }

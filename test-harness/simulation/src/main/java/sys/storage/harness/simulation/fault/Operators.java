@@ -9,7 +9,7 @@ import sys.storage.harness.simulation.coverage.RareWatch;
 import sys.storage.harness.simulation.operator.SimulatedKubernetes;
 import sys.storage.harness.simulation.operator.SimulatedOperator;
 
-/** The processes of the operator, of which there should be one. */
+/** The running operator processes. Normally there is exactly one. */
 public final class Operators {
 
   private final SimulatedCluster cluster;
@@ -28,7 +28,7 @@ public final class Operators {
     this.choices = choices;
   }
 
-  /** Another operator takes over the lease; those that are there do not notice. */
+  /** Starts a new operator, which takes over the lease. Running operators do not notice. */
   public void start() {
     String name = "operator-" + ++epoch;
     var operator = new SimulatedOperator(name, cluster, kubernetes, choices.of(name), epoch);
@@ -36,7 +36,7 @@ public final class Operators {
     operator.start();
   }
 
-  /** All of them are killed, in whatever they do. */
+  /** Kills every operator, even in the middle of a call. */
   public void killAll() {
     for (SimulatedOperator operator : alive) {
       if (operator.isInCall()) {
@@ -52,7 +52,7 @@ public final class Operators {
     return alive.getLast();
   }
 
-  /** Fencing number of the newest, also after its death. */
+  /** The fencing number of the newest operator, even if that operator has been killed. */
   public long newestEpoch() {
     return epoch;
   }

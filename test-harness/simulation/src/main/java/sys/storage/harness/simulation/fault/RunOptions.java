@@ -18,12 +18,12 @@ import sys.storage.raft.core.CoreOptions;
 import sys.storage.raft.core.SafetyMode;
 
 /**
- * What kind of run a seed gives. Not everything goes wrong in every run (swarm testing: Groce et
- * al. 2012): what is left out lets the rest reach states that it would hide.
+ * The options that a seed selects for a run. Each run enables only some faults (swarm testing:
+ * Groce et al. 2012). Omitting a fault lets the others reach states that it would mask.
  *
- * @param replicas wanted at first
- * @param maxReplicas wanted at most
- * @param chaosNanos length of the first phase, in which things go wrong
+ * @param replicas the initial number of replicas
+ * @param maxReplicas the largest number of replicas that the user asks for
+ * @param chaosNanos length of the first phase, in which faults are injected
  * @param faultIntervalNanos mean time between two faults
  */
 public record RunOptions(
@@ -67,8 +67,8 @@ public record RunOptions(
   }
 
   /**
-   * What the members begin with; empty for the usual. Where it will be changed, it is long at first
-   * in half of the runs: lowering it is what may go wrong.
+   * The members' initial election timeout, or empty for the usual one. Half of the runs that change
+   * the timeout start with a long one, because lowering it is the risky direction.
    */
   public Optional<Duration> firstElectionTimeout(Choices choices) {
     boolean isLong =
@@ -82,7 +82,7 @@ public record RunOptions(
   private static ClientOptions anybody(Draws draws, long electionTimeoutNanos) {
     return new ClientOptions(
         draws.between(2, 40) * MILLI,
-        // Some give up before a round of messages is over, others after an election.
+        // Some clients time out within one round of messages, and others outlast an election.
         draws.pick(List.of(4L, 10L, 20L, 40L, 80L)) * electionTimeoutNanos / 10,
         draws.fraction(0.1, 0.6),
         draws.chance(0.5) ? 0.5 : 0,
@@ -90,7 +90,7 @@ public record RunOptions(
         draws.chance(0.4) ? draws.fraction(0.1, 0.7) : 0);
   }
 
-  /** They ask for leases wherever they come, and so meet whoever believes in one. */
+  /** Clients that send lease reads to any member, and so reach members that trust a stale lease. */
   private static ClientOptions readers(Draws draws, long electionTimeoutNanos) {
     return new ClientOptions(
         draws.between(2, 10) * MILLI,
@@ -102,15 +102,15 @@ public record RunOptions(
   }
 
   /**
-   * How far a clock may be off when a lease is to be trusted that allows for so much drift: the
-   * slowest leader holds it for {@code (1 - lease) / (1 - drift)} election timeouts, the fastest
+   * The largest clock drift at which a lease with this drift allowance is still safe. The slowest
+   * leader holds the lease for {@code (1 - lease) / (1 - drift)} election timeouts. The fastest
    * follower honours it for {@code 1 / (1 + drift)}.
    */
   private static double mostDrift(double leaseDrift) {
     return leaseDrift / (2 - leaseDrift);
   }
 
-  /** How a scenario says it. */
+  /** Expresses these options as the setting of a scenario. */
   public Setting setting(long seed) {
     CoreOptions core = node.core();
     var values = new EnumMap<Option, Double>(Option.class);
@@ -158,7 +158,8 @@ public record RunOptions(
       faults.add(Fault.LEADER_LEFT_BEHIND);
     }
     if (faults.contains(Fault.WIPE) || faults.contains(Fault.DISK_DAMAGE)) {
-      // Together they could take a quorum's disks away, one half each: Raft promises nothing then.
+      // A lost disk and a foreign change of the voters could together take away a quorum's data.
+      // Raft promises nothing in that case.
       if (draws.chance(0.5)) {
         faults.remove(Fault.FOREIGN_CHANGE);
       } else {
@@ -168,7 +169,10 @@ public record RunOptions(
     return faults;
   }
 
-  /** Limits so small that every one of them is reached, and no snapshot is slower than the log. */
+  /**
+   * Draws limits small enough that a run reaches each of them. Snapshots are still transferred at
+   * least as fast as the log grows.
+   */
   private static CoreOptions core(Draws draws, long electionTimeoutNanos, double leaseDrift) {
     return new CoreOptions(
         electionTimeoutNanos,
@@ -188,7 +192,7 @@ public record RunOptions(
   }
 
   /**
-   * @param bad whether anything is lost at all
+   * @param bad whether the network loses any messages
    */
   static NetworkOptions network(Draws draws, boolean bad) {
     return bad

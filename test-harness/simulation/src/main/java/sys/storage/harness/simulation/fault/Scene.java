@@ -16,10 +16,10 @@ import sys.storage.harness.simulation.script.Step;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * What all faults look at when they decide: who is there, who leads, chance, and what was decided
- * for later.
+ * The context in which faults are chosen: the machines, the leader, the source of randomness and
+ * the faults scheduled for later.
  *
- * @param names what a scenario calls members; empty for those that never ran
+ * @param names gives a member's name in a scenario; empty for a member that never ran
  */
 record Scene(
     SimulatedCluster cluster,
@@ -57,7 +57,7 @@ record Scene(
     return leader().map(member -> member.id().name());
   }
 
-  /** Whether this very member, and not one of another disk, runs in its place. */
+  /** Whether this incarnation of the member is running, as opposed to one with another disk. */
   boolean runs(MemberId member) {
     return cluster
         .machine(member.name())
@@ -71,13 +71,13 @@ record Scene(
     return new OperatorStep.Scale((int) draws.between(1, options.maxReplicas()));
   }
 
-  /** Something more happens after this time. */
+  /** Schedules steps to be taken after a delay. */
   void after(long nanos, Supplier<List<Step>> steps) {
     long now = Math.max(cluster.timeline().nowNanos(), agenda.reachedNanos());
     agenda.add(now + nanos, steps);
   }
 
-  /** Something happens so long after the next moment of a kind. */
+  /** Schedules steps to be taken {@code delayNanos} after the next occurrence of the moment. */
   void at(StepTrap.Moment moment, long delayNanos, Function<MemberId, List<Step>> steps) {
     trap.set(moment, member -> after(delayNanos, () -> steps.apply(member)));
   }

@@ -15,12 +15,12 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
-/** Waits for a moment at which something can go wrong. */
+/** Watches the members for a chosen moment, so that a fault can be injected exactly then. */
 public final class StepTrap implements Probe {
 
   /** What a member has done, or is about to do. */
   enum Moment {
-    // Steps of a change, at the leader.
+    // Steps of a membership change, as the leader sees them.
     LEARNERS_READY,
     LEARNER_APPENDED,
     LEARNER_COMMITTED,
@@ -28,20 +28,20 @@ public final class StepTrap implements Probe {
     JOINT_COMMITTED,
     NEW_APPENDED,
     NEW_COMMITTED,
-    /** It begins to lead: nothing of its term is committed. */
+    /** The member becomes leader. No entry of its term is committed yet. */
     ELECTED,
-    /** It tells another one to campaign. */
+    /** The leader tells another member to campaign. */
     HANDED_OVER,
-    /** It tells a candidate that it votes for it. */
+    /** The member grants its vote to a candidate. */
     VOTE_GRANTED,
-    /** It writes the last part but one of a snapshot that it is sent. */
+    /** The member writes the second-to-last chunk of an incoming snapshot. */
     SNAPSHOT_NEARLY_COMPLETE,
-    /** It writes the last part of a snapshot that it is sent. */
+    /** The member writes the last chunk of an incoming snapshot. */
     SNAPSHOT_COMPLETE,
-    /** A received snapshot has become its state. */
+    /** The member has replaced its state with a received snapshot. */
     SNAPSHOT_INSTALLED;
 
-    /** The steps of a change. */
+    /** The moments that are steps of a membership change. */
     static List<Moment> ofChange() {
       return List.copyOf(EnumSet.range(LEARNERS_READY, NEW_COMMITTED));
     }
@@ -51,7 +51,7 @@ public final class StepTrap implements Probe {
 
   private Optional<Trap> trap = Optional.empty();
 
-  /** Only the last trap that was set is open. */
+  /** Sets a trap. It replaces any trap that was set earlier. */
   void set(Moment moment, Consumer<MemberId> sprung) {
     trap = Optional.of(new Trap(moment, sprung));
   }

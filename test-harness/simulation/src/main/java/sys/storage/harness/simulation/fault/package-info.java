@@ -1,4 +1,4 @@
-/** What goes wrong in a run: the options drawn for it, and the events that carry them out. */
+/** Fault injection: the options drawn for a run, and the steps that carry out its faults. */
 @NullMarked
 package sys.storage.harness.simulation.fault;
 
