@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import sys.storage.harness.simulation.node.LeaseCommand;
 
-/** Counts what seldom becomes of clients' leases. */
+/** Counts rare events in the lives of client leases. */
 final class LeaseWatch {
 
   private final RareWatch rare;
@@ -14,7 +14,7 @@ final class LeaseWatch {
     this.rare = rare;
   }
 
-  /** A command was executed for the first time. */
+  /** Called when a lease command is applied for the first time by any member. */
   void executed(LeaseCommand command, byte[] reply) {
     boolean done = LeaseCommand.isDone(reply);
     switch (command) {

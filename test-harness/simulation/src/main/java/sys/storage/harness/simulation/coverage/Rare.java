@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** Situations that must occur sometimes, over many seeds. */
 public enum Rare {
-  // A change of the members, step by step.
+  // The steps of a membership change.
   LEARNER_ADDED,
   LEARNER_REMOVED,
   LEARNER_ADDED_IN_PLACE_OF_A_LOST_VOTER,
@@ -19,14 +19,14 @@ public enum Rare {
   REMOVAL_CONFIRMED,
   SEVEN_VOTERS,
   COMMITTED_BY_ONE_VOTER,
-  // The leader falls around each of these steps.
+  // The leader crashes around each of these steps.
   LEADER_DIED_WITH_READY_LEARNERS,
   LEADER_DIED_AFTER_APPENDING_A_LEARNER,
   LEADER_DIED_AFTER_APPENDING_JOINT,
   LEADER_DIED_AFTER_COMMITTING_JOINT,
   LEADER_DIED_AFTER_APPENDING_NEW,
   LEADER_DIED_AFTER_COMMITTING_NEW,
-  // Logs that differ.
+  // Diverging logs.
   LOG_TRUNCATED,
   CONFIGURATION_TRUNCATED,
   JOINT_TRUNCATED,
@@ -54,7 +54,7 @@ public enum Rare {
   SNAPSHOT_SENT_TO_LEARNER_IN_JOINT,
   SNAPSHOT_SENT_IN_JOINT,
   SNAPSHOT_REFUSED,
-  // Lives and disks.
+  // Crashes, restarts and disks.
   DIED_WHILE_WRITING,
   TORN_WRITE_FOUND,
   DAMAGE_FOUND,
@@ -63,7 +63,7 @@ public enum Rare {
   RESTARTED_WITH_UNCOMMITTED_CONFIGURATION,
   RESTARTED_AS_RETIRED,
   RESTARTED_FROM_SNAPSHOT,
-  // Requests that are refused, or answered another way than usual.
+  // Requests that are refused or answered in an unusual way.
   PROPOSAL_OVERLOADED,
   PROPOSAL_DURING_TRANSFER,
   LEADERSHIP_LOST_BEFORE_THE_OUTCOME,
@@ -84,13 +84,13 @@ public enum Rare {
   READ_ASKED_OF_STALE_LEADER,
   LEASE_READ_ASKED_OF_STALE_LEADER,
   OLD_ANSWER_AFTER_NEW_READ,
-  // Leases of clients; those above are the leader's own.
+  // Client leases. The leases above are the leader's read leases.
   CLIENT_LEASE_RAN_OUT,
   CLIENT_LEASE_GRANTED_AGAIN,
   CLIENT_LEASE_RENEWED_BESIDE_ITS_REVOCATION,
   CLIENT_LEASE_RENEWED_TOO_LATE,
   CLIENT_LEASE_RENEWED_BY_ANOTHER_LEADER,
-  // Messages that members do not take.
+  // Messages that members reject.
   MESSAGE_FOR_ANOTHER_INCARNATION,
   GARBLED_MESSAGE_REFUSED,
   // Standby clusters.
@@ -139,7 +139,10 @@ public enum Rare {
           CLIENT_LEASE_RENEWED_BY_ANOTHER_LEADER,
           TRANSFER_DONE);
 
-  /** So many runs must meet the situation, or some of the checks look at nothing. */
+  /**
+   * The number of runs within which the situation must occur. If it does not occur, some checks are
+   * never exercised.
+   */
   public int runs() {
     return MET_IN_FEWER_RUNS.contains(this) ? FEWER_RUNS : MANY_RUNS;
   }

@@ -44,12 +44,12 @@ public final class RareWatch implements Probe {
 
   private record Sequence(UUID client, long number) {}
 
-  /** How often each occurred; those that did not are missing. */
+  /** How often each situation occurred. Situations that never occurred have no entry. */
   public Map<Rare, Long> counts() {
     return counts;
   }
 
-  /** Counts what no core sees. */
+  /** Counts one occurrence. Public for situations that cannot be observed in a Raft core. */
   public void saw(Rare rare) {
     counts.merge(rare, 1L, Long::sum);
   }
@@ -142,7 +142,10 @@ public final class RareWatch implements Probe {
     }
   }
 
-  /** Whether nothing is wrong with whom it is for, nor with a file. */
+  /**
+   * Whether the event is neither a refused snapshot file nor a message for another member. Both
+   * also cause refusals, which must not be counted as garbled messages.
+   */
   private static boolean isFor(MemberId member, Event event) {
     return !(event instanceof Event.SnapshotRefused)
         && !(event instanceof Event.Received(Message message)
@@ -186,7 +189,7 @@ public final class RareWatch implements Probe {
     return status.role() == Role.LEADER;
   }
 
-  /** Whether somebody leads a later term. */
+  /** Whether another member is the leader of a later term. */
   private boolean isStale(CoreStatus leader) {
     return last.values().stream().anyMatch(other -> leads(other) && other.term() > leader.term());
   }
@@ -234,7 +237,7 @@ public final class RareWatch implements Probe {
     }
   }
 
-  /** Whether the disk of a member that has restarted knows of a vote for somebody else. */
+  /** Whether a restarted member's disk records a vote for another candidate in the same term. */
   private static boolean isSecond(Message.VoteRequest request, HardState disk) {
     return disk.term() == request.envelope().term()
         && disk.vote().filter(vote -> !vote.equals(request.envelope().from())).isPresent();
@@ -303,11 +306,11 @@ public final class RareWatch implements Probe {
 
   @Override
   public void restored(MemberId member, SnapshotMetadata snapshot, long stateHash) {
-    // Counted as installed.
+    // Already counted as SNAPSHOT_INSTALLED.
   }
 
   @Override
   public void saved(MemberId member, SnapshotMetadata snapshot) {
-    // Nothing rare.
+    // Saving a snapshot is not a rare situation.
   }
 }

@@ -9,12 +9,12 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
-/** Counts reads that an answer from the past would be likely for. */
+/** Counts reads that are at particular risk of returning stale data. */
 final class ReadWatch {
 
   private final RareWatch rare;
 
-  /** By leader: the entry that its term begins with. */
+  /** For each leader, the index of the blank entry that begins its term. */
   private final Map<MemberId, Long> blankEntries = new HashMap<>();
 
   ReadWatch(RareWatch rare) {
@@ -22,7 +22,8 @@ final class ReadWatch {
   }
 
   /**
-   * @param stale whether the member led before this turn, and somebody else leads a later term
+   * @param stale whether the member was leader before this turn while another member leads a later
+   *     term
    */
   void turned(
       MemberId member, List<Event> events, CoreStatus before, CoreStatus after, boolean stale) {
@@ -40,7 +41,7 @@ final class ReadWatch {
                 && after.commitIndex() < blankEntries.getOrDefault(member, 0L),
             Rare.READ_ASKED_BEFORE_OWN_ENTRY_COMMITTED);
       } else if (asked && event instanceof Event.Received(Message.HeartbeatResponse _)) {
-        // The round that could confirm the read begins when the turn is over.
+        // This response is too old to confirm the read, whose round starts after this turn.
         rare.saw(Rare.OLD_ANSWER_AFTER_NEW_READ);
       }
     }

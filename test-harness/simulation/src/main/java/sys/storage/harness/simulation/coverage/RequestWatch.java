@@ -9,7 +9,7 @@ import sys.storage.raft.core.Refusal;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.Role;
 
-/** Follows the requests of one life of a member to their answers. */
+/** Matches requests to their replies during one run of a member's process. */
 final class RequestWatch {
 
   private final RareWatch rare;
@@ -36,7 +36,7 @@ final class RequestWatch {
       replied(events, after, reply);
       leaseReads.remove(reply.requestId());
     }
-    // What is left waits for a round of heartbeats.
+    // Lease reads that are still unanswered have to wait for a round of heartbeats.
     rare.sawIf(after.role() == Role.LEADER && !leaseReads.isEmpty(), Rare.LEASE_REFUSED);
   }
 
@@ -62,7 +62,7 @@ final class RequestWatch {
     }
   }
 
-  /** At once, or because the target did not take over in time. */
+  /** Counts a transfer that was refused at once or whose target did not take over in time. */
   private void transferRefused(List<Event> events, long id) {
     boolean atOnce =
         events.stream()
