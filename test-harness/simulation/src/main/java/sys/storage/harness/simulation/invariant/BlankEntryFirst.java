@@ -4,7 +4,9 @@ import java.util.HashSet;
 import java.util.Set;
 import sys.storage.raft.core.log.Entry;
 
-/** A leader's first entry is blank, so that its term has one to commit by (section 6.4). */
+/**
+ * A leader's first entry is blank, so that it has an entry of its own term to commit (section 6.4).
+ */
 final class BlankEntryFirst extends Invariant {
 
   private final Set<Long> begun = new HashSet<>();

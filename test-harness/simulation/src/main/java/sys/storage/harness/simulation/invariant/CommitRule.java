@@ -4,9 +4,10 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * A leader commits by counting only entries of its own term (section 3.6.2), and only what is
- * durable at a majority of the voters in force, at both majorities of a joint configuration
- * (section 4.3). Learners do not count, nor does the leader where it is no voter.
+ * A leader commits by counting replicas only for entries of its own term (section 3.6.2). The entry
+ * must be durable on a majority of the current voters, and on both majorities of a joint
+ * configuration (section 4.3). Learners do not count, and neither does a leader that is not a
+ * voter.
  */
 final class CommitRule extends Invariant {
 
@@ -31,7 +32,7 @@ final class CommitRule extends Invariant {
         turn.after().term(),
         index,
         term);
-    // A configuration that was appended in this very turn came after the counting, or before.
+    // A configuration appended in this turn may have come before or after the commit decision.
     Configuration now = leader.memory().configuration().configuration();
     require(
         isDurableAtQuorum(now, index, term)

@@ -6,8 +6,8 @@ import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * Nobody cuts off an entry that is committed, whether it knows that or not, and commit indexes
- * never go back within a life (section 3.6.3).
+ * No member truncates a committed entry, even if it does not know that the entry is committed. A
+ * member's commit index never decreases while its process runs (section 3.6.3).
  */
 final class CommittedIsKept extends Invariant {
 

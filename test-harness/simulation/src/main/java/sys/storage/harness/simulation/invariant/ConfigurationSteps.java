@@ -8,10 +8,10 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.LoggedConfiguration;
 
 /**
- * Voters change only through a joint configuration whose outgoing half is what was in force, which
- * is left for its incoming half and nothing else; one change is in flight at a time, and it begins
- * only when its leader has committed an entry of its own term (sections 4.1 and 4.3; raft-dev, July
- * 2015).
+ * Voters change only through a joint configuration whose outgoing half is the previous set of
+ * voters. A joint configuration can be followed only by its incoming half. At most one change is in
+ * flight. A leader begins a change only after it has committed an entry of its own term (sections
+ * 4.1 and 4.3; raft-dev, July 2015).
  */
 final class ConfigurationSteps extends Invariant {
 

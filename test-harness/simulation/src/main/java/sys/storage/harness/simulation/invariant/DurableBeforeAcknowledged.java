@@ -4,8 +4,8 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
 
 /**
- * What a member tells others would survive its crash: the entries that it acknowledges, and the
- * term in which it speaks (section 3.8). Only what is durable is executed.
+ * A member makes the entries that it acknowledges, and the term of its messages, durable before it
+ * sends those messages (section 3.8). A member applies only durable entries.
  */
 final class DurableBeforeAcknowledged extends Invariant {
 
@@ -19,8 +19,8 @@ final class DurableBeforeAcknowledged extends Invariant {
         "speaks in term %d, and %d is durable",
         message.envelope().term(),
         sender.hardState().term());
-    // An answer to a leader of the past may have waited while its entries were replaced, in memory
-    // before on the disk.
+    // Responses to an earlier leader are exempt. While such a response waited to be sent, its
+    // entries may have been replaced, first in memory and then on disk.
     if (message instanceof Message.AppendResponse response
         && response.accepted()
         && sender.status().filter(it -> it.term() == response.envelope().term()).isPresent()) {

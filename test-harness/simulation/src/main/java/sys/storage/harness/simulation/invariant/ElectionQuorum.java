@@ -10,9 +10,9 @@ import sys.storage.raft.core.log.HardState;
 import sys.storage.raft.core.message.Message;
 
 /**
- * A leader has the votes of a majority of the voters of its configuration, and of both halves of a
- * joint one; learners and strangers do not count (sections 3.4 and 4.3). A leader counts itself
- * only as a voter, and only when its own vote is durable (sofa-jraft #1245).
+ * A leader has the votes of a majority of the voters in its configuration, and of both halves of a
+ * joint one. Learners and members outside the configuration do not count (sections 3.4 and 4.3). A
+ * leader counts its own vote only if it is a voter and the vote is durable (sofa-jraft #1245).
  */
 final class ElectionQuorum extends Invariant {
 

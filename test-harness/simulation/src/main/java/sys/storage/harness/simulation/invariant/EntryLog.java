@@ -11,8 +11,8 @@ import sys.storage.raft.core.log.LoggedConfiguration;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * A log as it should be, kept beside the product's own. It is never compacted: what it begins with
- * is the snapshot that replaced everything before.
+ * A model of what a member's log should contain, kept independently of the real log. The model is
+ * never compacted. It starts after the snapshot that last replaced its contents.
  */
 public final class EntryLog {
 
@@ -24,7 +24,7 @@ public final class EntryLog {
   private long first = 1;
   private SnapshotMetadata base = SnapshotMetadata.NONE;
 
-  /** The snapshot replaces everything. */
+  /** Replaces the whole log with the snapshot. */
   void resetTo(SnapshotMetadata snapshot) {
     entries.clear();
     configurations.clear();
@@ -32,7 +32,7 @@ public final class EntryLog {
     first = snapshot.index() + 1;
   }
 
-  /** Replaces everything by what was found on a disk. */
+  /** Replaces the whole log with what a member found on its disk. */
   void restore(SnapshotMetadata snapshot, long firstIndex, List<Entry> found) {
     resetTo(snapshot);
     first = firstIndex;
@@ -73,7 +73,7 @@ public final class EntryLog {
         : Optional.of(entries.get((int) (index - first)));
   }
 
-  /** The term of an entry, or of the snapshot's last; {@link #UNKNOWN} otherwise. */
+  /** The term at an index in the log or at the snapshot's last index, else {@link #UNKNOWN}. */
   long termAt(long index) {
     if (index >= first && index <= last()) {
       return entries.get((int) (index - first)).term();
@@ -81,7 +81,7 @@ public final class EntryLog {
     return index == base.index() ? base.term() : UNKNOWN;
   }
 
-  /** Whether this very entry is here, or a snapshot that has executed its index. */
+  /** Whether the log has the entry with this index and term, or the snapshot covers the index. */
   boolean holds(long index, long term) {
     long found = termAt(index);
     return found == UNKNOWN ? index <= base.index() : found == term;

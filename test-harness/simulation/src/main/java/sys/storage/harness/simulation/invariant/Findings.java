@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What becomes of violations. A safe run ends with the first; a run in an unsafe mode, which is
- * there to see them, notes them and goes on.
+ * Handles invariant violations. A run in safe mode ends at the first violation. A run in an unsafe
+ * mode exists to show violations, so it counts them and continues.
  */
 public final class Findings {
 
@@ -17,17 +17,17 @@ public final class Findings {
     this.goOn = goOn;
   }
 
-  /** The first one is thrown. */
+  /** Findings that throw the first violation. */
   public static Findings fatal() {
     return new Findings(false);
   }
 
-  /** They are counted. */
+  /** Findings that count violations and let the run continue. */
   public static Findings noted() {
     return new Findings(true);
   }
 
-  /** Looks at something, which may find a violation. */
+  /** Runs a check and reports the violation that it throws, if any. */
   void look(Runnable check) {
     try {
       check.run();
@@ -36,7 +36,7 @@ public final class Findings {
     }
   }
 
-  /** Something was violated. */
+  /** Throws the violation if violations are fatal, and counts it otherwise. */
   public void report(Violation violation) {
     if (!goOn) {
       throw violation;
@@ -44,7 +44,7 @@ public final class Findings {
     violated.merge(violation.invariant(), 1L, Long::sum);
   }
 
-  /** How often each was violated, by name. */
+  /** How often each invariant was violated, by name. */
   public SortedMap<String, Long> violated() {
     return Collections.unmodifiableSortedMap(violated);
   }

@@ -13,7 +13,7 @@ import sys.storage.raft.core.configuration.ConfigurationEntry;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 
-/** Everything that a run has seen, as nobody in the cluster can know it. */
+/** The global history of a run, which no single member can know. */
 public final class History {
 
   private final Map<MemberId, MemberHistory> members = new LinkedHashMap<>();
@@ -26,12 +26,12 @@ public final class History {
     return members.computeIfAbsent(id, MemberHistory::new);
   }
 
-  /** Those that ever were, also those whose disk is lost. */
+  /** Every member that has ever existed, including those whose disk is lost. */
   public Collection<MemberHistory> members() {
     return members.values();
   }
 
-  /** The entry that some member once knew to be committed. */
+  /** The entry at this index, if any member has ever known it to be committed. */
   public Optional<Entry> committed(long index) {
     return index < 1 || index > committed.size()
         ? Optional.empty()

@@ -7,9 +7,10 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 
 /**
- * A member speaks for itself alone, and refuses, visibly, what is meant for another one: also for
- * the member that had its name and another disk. Counting the old disk's acknowledgements for the
- * new one would lose entries (section 3.8; etcd, "replace a failed member").
+ * A member sends messages only under its own identity. It refuses messages addressed to another
+ * member and reports each refusal. That includes messages for an earlier member with the same name
+ * and a different disk. Crediting the old disk's acknowledgements to the new disk would lose
+ * entries (section 3.8; etcd, "replace a failed member").
  */
 final class IdentityIsChecked extends Invariant {
 

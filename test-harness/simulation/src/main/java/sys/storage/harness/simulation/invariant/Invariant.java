@@ -12,9 +12,9 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 
 /**
- * One thing that must always hold. It is told what happens, after {@link History} has taken note of
- * it, looks only at what has changed, and throws {@link Violation}. Sections are those of the
- * dissertation (Ongaro 2014).
+ * A property that must always hold. An invariant is notified of each event after {@link History}
+ * has recorded it. It checks only what has changed, and throws {@link Violation} if the property is
+ * broken. Section numbers refer to the Raft dissertation (Ongaro 2014).
  */
 public abstract class Invariant {
 
@@ -30,13 +30,13 @@ public abstract class Invariant {
 
   private long evaluations;
 
-  /** A member begins a life with what it found on its disk. */
+  /** A member has started with the state that it recovered from its disk. */
   protected void started(MemberHistory member) {}
 
   /** A core took a turn. */
   protected void turned(Turn turn) {}
 
-  /** A core lets a message go. */
+  /** A core has released a message for sending. */
   protected void sent(MemberHistory sender, Message message) {}
 
   /** Batches became durable. */
@@ -45,7 +45,7 @@ public abstract class Invariant {
   /** A state machine executed an entry. */
   protected void applied(MemberHistory member, Entry entry, byte[] reply, long stateHash) {}
 
-  /** A state machine took over a snapshot. */
+  /** A state machine was restored from a snapshot. */
   protected void restored(MemberHistory member, SnapshotMetadata snapshot, long stateHash) {}
 
   /** A member's own snapshot became durable. */
@@ -54,12 +54,12 @@ public abstract class Invariant {
   /** A copy of a member's disk was started in another place. */
   protected void copied(MemberId original, boolean takesPart) {}
 
-  /** Whether it has something to say to one of the events above. */
+  /** Whether this invariant overrides the event method with the given name. */
   final boolean looksAt(String event) {
     return LOOKED_AT.get(getClass()).contains(event);
   }
 
-  /** How often it was looked at. */
+  /** How often this invariant was evaluated. */
   public final long evaluations() {
     return evaluations;
   }

@@ -20,12 +20,12 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 
-/** Keeps the history, and lets each invariant look at what has changed. */
+/** Records the history of a run and passes each event to the invariants. */
 public final class Invariants implements Probe {
 
   /**
-   * What the protocol promises. In an unsafe mode these alone are looked at: the others state its
-   * rules, of which one is left out.
+   * The guarantees of the protocol. Only these are checked in an unsafe mode. The other invariants
+   * state the protocol's rules, and an unsafe mode deliberately omits one rule.
    */
   private static final Set<String> PROMISES =
       Set.of(
@@ -43,14 +43,14 @@ public final class Invariants implements Probe {
   private final Findings findings;
   private final List<Invariant> all;
 
-  /** Those that look at turns, and those that look at messages: the two frequent things. */
+  /** The invariants that check turns and messages, listed apart because both are frequent. */
   private final List<Invariant> ofTurns;
 
   private final List<Invariant> ofMessages;
 
   /**
-   * @param options that every member begins with
-   * @param leases where clients hold leases
+   * @param options the options that every member starts with
+   * @param leases the lease invariant, present if clients hold leases in this run
    */
   public Invariants(CoreOptions options, Findings findings, Optional<LeasesEndInTime> leases) {
     this.findings = findings;
@@ -92,7 +92,7 @@ public final class Invariants implements Probe {
             ? Stream.concat(everyOne.stream(), leases.stream()).toList()
             : everyOne.stream()
                 .filter(it -> PROMISES.contains(it.name()))
-                // The first that is violated hides the others of the same event.
+                // The first violation hides any others in the same event, so order matters.
                 .sorted(Comparator.comparing(it -> !(it instanceof StateHashesAgree)))
                 .toList();
     ofTurns = all.stream().filter(invariant -> invariant.looksAt("turned")).toList();
@@ -103,7 +103,7 @@ public final class Invariants implements Probe {
     return history;
   }
 
-  /** How often each was evaluated, by name. */
+  /** How often each invariant was evaluated, by name. */
   public Map<String, Long> evaluations() {
     var evaluations = new TreeMap<String, Long>();
     all.forEach(invariant -> evaluations.put(invariant.name(), invariant.evaluations()));
@@ -137,7 +137,7 @@ public final class Invariants implements Probe {
         () -> {
           MemberHistory member = history.member(id);
           var turn = new Turn(member, events, before, after, effects);
-          kept.beforeTruncation(turn); // while it is still there
+          kept.beforeTruncation(turn); // before the history drops the truncated entries
           member.turned(after, effects.notices(), effects.persist());
           for (Invariant invariant : ofTurns) {
             invariant.turned(turn);

@@ -7,15 +7,15 @@ import sys.storage.raft.core.Event;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * Nobody leads whose disk hangs: clients would wait for it, and its heartbeats keep the others from
- * electing a leader that can write. A disk hangs when a write is under way and none has ended for
- * ten election timeouts, by the member's own clock.
+ * A member whose disk hangs must not remain leader. Clients would wait for it, and its heartbeats
+ * would prevent the election of a leader that can write. A disk hangs if a write is pending and no
+ * write has completed for ten election timeouts on the member's own clock.
  */
 final class LeaderCanWrite extends Invariant {
 
   private static final int PATIENCE_TIMEOUTS = 10;
 
-  /** A turn more to see that the time is over, and one to see that a write had begun. */
+  /** Slack of one turn to notice that a write has begun, and one to notice the timeout. */
   private static final int TURNS = 2;
 
   private final Map<MemberId, Waiting> waiting = new HashMap<>();
@@ -49,7 +49,7 @@ final class LeaderCanWrite extends Invariant {
       }
     }
     if (disk.issued > disk.confirmed) {
-      // In a pause the disk may have worked: nobody can know yet.
+      // Cap the time per turn: the disk may have finished the write while the process was paused.
       disk.waitedNanos += Math.min(disk.nowNanos - before, longestTurnNanos);
     }
     turn.effects().persist().ifPresent(batch -> disk.issued = batch.number());

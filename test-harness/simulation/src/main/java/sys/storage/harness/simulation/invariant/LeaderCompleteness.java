@@ -1,9 +1,9 @@
 package sys.storage.harness.simulation.invariant;
 
 /**
- * Whoever is elected has every entry that is committed (section 3.6.3). By log matching the last
- * one is enough. An entry that was committed in a later term than the new leader's does not count:
- * that leader is of the past already.
+ * A newly elected leader has every committed entry (section 3.6.3). By log matching, it is enough
+ * to check the last one. Entries of a term later than the new leader's are exempt, because that
+ * leader is already stale.
  */
 final class LeaderCompleteness extends Invariant {
 

@@ -8,23 +8,23 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Who follows a leader promises nobody a vote within an election timeout of hearing from it, by its
- * own clock: the leader's lease rests on that, and so does its peace (sections 4.2.3 and 6.4.1).
- * The timeout is the one that the member had then, also when it was started again with a shorter
- * one.
+ * A follower grants no pre-vote within one election timeout, on its own clock, of hearing from its
+ * leader. The leader's lease depends on this, and so does its protection from disruptive candidates
+ * (sections 4.2.3 and 6.4.1). The timeout at the time of contact applies, even if the member has
+ * since restarted with a shorter one.
  */
 final class LeaseIsHonoured extends Invariant {
 
   /**
-   * When a leader was heard last, and in which term.
+   * When a member last heard from a leader, and in which term.
    *
-   * @param untilNanos when the promise ends
+   * @param untilNanos when the member's promise not to vote expires
    */
   private record Contact(long term, long nanos, long untilNanos) {}
 
   private final Map<MemberId, Contact> contacts = new HashMap<>();
 
-  /** What each member promised last before it was restarted, whatever its term is now. */
+  /** Each member's last promise from before a restart. It binds regardless of the current term. */
   private final Map<MemberId, Contact> former = new HashMap<>();
 
   @Override
@@ -62,12 +62,12 @@ final class LeaseIsHonoured extends Invariant {
     }
   }
 
-  /** What it refuses, because it is garbled or meant for another, is no sign of its leader. */
+  /** A message refused as garbled or misaddressed does not count as contact with the leader. */
   private static boolean refusedAny(Turn turn) {
     return turn.effects().notices().stream().anyMatch(Notice.MessageRefused.class::isInstance);
   }
 
-  /** Whether it has followed the leader that it heard, before and after this turn. */
+  /** Whether the member follows the leader of the last contact both before and after this turn. */
   private static boolean followsOn(Turn turn, Contact contact) {
     return turn.after().term() == contact.term()
         && turn.before().term() == contact.term()

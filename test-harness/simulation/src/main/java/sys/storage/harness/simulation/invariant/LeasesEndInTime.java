@@ -10,15 +10,16 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.lease.Lessor;
 
 /**
- * A client's lease lasts for its whole time from the moment at which the client sent the last
- * renewal that was acknowledged, by the fastest clock that a leader may have. And it ends soon
- * after that once all is well: a leader gives each lease its whole time once more when it begins.
+ * A client's lease lasts for its full TTL, counted from when the client sent the last acknowledged
+ * renewal. The TTL is measured on the fastest clock that a leader may have. Once faults have
+ * stopped, the lease also expires soon after its TTL, except that each new leader restarts the TTL
+ * of every lease.
  */
 public final class LeasesEndInTime extends Invariant {
 
   private static final double SECOND = 1e9;
 
-  /** For two looks of the leader, a refused proposal and its repetition. */
+  /** Allows for two expiry checks by the leader, a refused proposal and its retry. */
   private static final long SLACK_NANOS = 4 * Lessor.LOOK_NANOS;
 
   private final LongSupplier now;
@@ -28,23 +29,23 @@ public final class LeasesEndInTime extends Invariant {
   private long leaderSinceNanos;
   private long calmSinceNanos = Long.MAX_VALUE;
 
-  /** What is known of the leases that had a number, one after the other. */
+  /** The state of one lease ID. Successive leases may reuse the ID. */
   private static final class Lease {
     private long seconds;
     private boolean alive;
 
-    /** When a leader may have counted from at the latest. */
+    /** The latest time at which a leader may have restarted the TTL for a grant or renewal. */
     private long renewedNanos;
 
     private long promisedUntilNanos;
 
-    /** When a leader took it away; in the future while none has. */
+    /** When a leader revoked the lease as expired; {@link Long#MAX_VALUE} until then. */
     private long ranOutNanos = Long.MAX_VALUE;
   }
 
   /**
    * @param now true time
-   * @param clockDrift share by which the clocks of members may be too fast or too slow
+   * @param clockDrift the fraction by which a member's clock may run fast or slow
    */
   public LeasesEndInTime(LongSupplier now, double clockDrift) {
     this.now = now;
@@ -55,15 +56,15 @@ public final class LeasesEndInTime extends Invariant {
     return leases.computeIfAbsent(id, _ -> new Lease());
   }
 
-  /** A leader has given a lease its whole time again; its client may never hear of that. */
+  /** A leader has restarted the TTL of a lease. The client may never receive the reply. */
   public void renewed(long id) {
     lease(id).renewedNanos = now.getAsLong();
   }
 
   /**
-   * A client was told that it has a lease.
+   * A client was told that it holds a lease.
    *
-   * @param sentNanos when it asked
+   * @param sentNanos when the client sent its request
    */
   public void acknowledged(MemberId member, long id, long seconds, long sentNanos) {
     Lease lease = lease(id);
@@ -72,7 +73,7 @@ public final class LeasesEndInTime extends Invariant {
     check(member, id, lease, lease.ranOutNanos);
   }
 
-  /** A leader tells a client that its lease is over. */
+  /** A leader tells a client that its lease has expired. */
   public void denied(MemberId member, long id) {
     check(member, id, lease(id), now.getAsLong());
   }
@@ -86,12 +87,12 @@ public final class LeasesEndInTime extends Invariant {
         lease.promisedUntilNanos - endNanos);
   }
 
-  /** Nothing goes wrong any more. */
+  /** Records that no more faults will be injected. */
   public void calm() {
     calmSinceNanos = now.getAsLong();
   }
 
-  /** Whether no member has executed the end of the lease. */
+  /** Whether the lease was granted and no member has applied its revocation. */
   public boolean isAlive(long id) {
     return lease(id).alive;
   }
@@ -121,7 +122,7 @@ public final class LeasesEndInTime extends Invariant {
     }
   }
 
-  /** The first member has executed the command. */
+  /** Called when the command is applied for the first time by any member. */
   private void executed(MemberHistory member, LeaseCommand command) {
     Lease lease = lease(command.id());
     switch (command) {
@@ -148,7 +149,7 @@ public final class LeasesEndInTime extends Invariant {
     long from = Math.max(lease.renewedNanos, Math.max(leaderSinceNanos, calmSinceNanos));
     double lasted = now.getAsLong() - (double) from;
     require(
-        // The leader looks by its own clock as well.
+        // The leader's checks are also timed by its own clock, so drift applies to the slack.
         lasted <= (lease.seconds * SECOND + SLACK_NANOS) / (1 - clockDrift),
         member,
         "lease %d of %d s ends %.0f ns after it was renewed last, or a leader began",

@@ -6,8 +6,8 @@ import java.util.Map;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * Entries of equal index and term are equal, and so is everything before them (section 3.5): by
- * induction it is enough that each follows an entry of the same term everywhere.
+ * Entries with the same index and term are equal, and so are all entries before them (section 3.5).
+ * By induction, it is enough to check that the preceding entry has the same term in every log.
  */
 final class LogMatching extends Invariant {
 

@@ -6,8 +6,9 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * What a leader counts of a peer is on the peer's disk, with the leader's own terms, and it never
- * counts less of it than before (section 3.5; microsoft/CCF #5325).
+ * The entries up to a leader's match index for a peer are on that peer's disk, with the same terms
+ * as in the leader's log. The match index never decreases within a term (section 3.5; microsoft/CCF
+ * #5325).
  */
 final class MatchIsDurable extends Invariant {
 

@@ -13,7 +13,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.HardState;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
-/** What is known of one member, over all its lives, kept beside the product. */
+/** What is known about one member across restarts, recorded independently of the member. */
 public final class MemberHistory {
 
   private final MemberId id;
@@ -51,12 +51,12 @@ public final class MemberHistory {
     return hardState;
   }
 
-  /** Whether it must not forget that it was removed. */
+  /** Whether the member has durably recorded its removal. */
   boolean isRetired() {
     return retired;
   }
 
-  /** Whether its disk is gone for ever. */
+  /** Whether the member's disk is permanently lost. */
   boolean isLost() {
     return lost;
   }
@@ -65,7 +65,7 @@ public final class MemberHistory {
     lost = true;
   }
 
-  /** Batches of the last life that may have reached the disk. */
+  /** Batches that were in flight when the last process ended and may have reached the disk. */
   List<PersistBatch> unconfirmed() {
     return unconfirmed;
   }
@@ -83,7 +83,7 @@ public final class MemberHistory {
     options = Optional.of(present);
   }
 
-  /** Those of its present life, or of the last one. */
+  /** The options of the member's current process, or of its last one if it is down. */
   CoreOptions options() {
     return options.orElseThrow();
   }

@@ -6,7 +6,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.LoggedConfiguration;
 
-/** Whom a configuration names that is in force somewhere, or may come to be. */
+/** Tells which members belong to a configuration that is in force or may yet take effect. */
 public final class MembersInUse {
 
   private final History history;
@@ -28,9 +28,10 @@ public final class MembersInUse {
   }
 
   /**
-   * Whether the latest committed configuration names the member, or a later one that may still be
-   * committed: in a log that holds what is committed (section 3.6.3). Where voters are lists, the
-   * log does not know.
+   * Whether the member is in the latest committed configuration, or in a later one that may still
+   * be committed. A later one can be committed only from a log that holds all committed entries
+   * (section 3.6.3). Always false in the unsafe mode with static voter lists, because the log does
+   * not record those lists.
    */
   public boolean isNamed(MemberId member) {
     return mode != SafetyMode.UNSAFE_EARLY_VOTE && isNamedByTheLog(member);
@@ -65,7 +66,7 @@ public final class MembersInUse {
     return log.holds(last, history.committed(last).orElseThrow().term());
   }
 
-  /** One that is down may come back; one that has retired never has a say again. */
+  /** A member that is down may restart, but a retired member never takes part again. */
   private static boolean isLive(MemberHistory member) {
     return !member.isRetired();
   }

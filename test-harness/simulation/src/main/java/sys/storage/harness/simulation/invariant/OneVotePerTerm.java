@@ -6,8 +6,9 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
 /**
- * A member votes for one candidate in a term, over all its lives, and says so only when the vote is
- * durable (section 3.4, section 3.8). Who asks for votes has voted for itself.
+ * A member votes for at most one candidate per term, even across restarts. It announces a vote only
+ * once the vote is durable (section 3.4, section 3.8). A vote request counts as the candidate's
+ * vote for itself.
  */
 final class OneVotePerTerm extends Invariant {
 

@@ -8,12 +8,12 @@ import sys.storage.raft.core.log.LoggedConfiguration;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Only a voter campaigns, or one whom nothing but an uncommitted configuration leaves out (section
- * 4.2.2): learners, strangers and retired members are silent.
+ * Only a voter campaigns, or a former voter whose removal is not yet committed (section 4.2.2).
+ * Learners, retired members and other members outside the configuration never campaign.
  */
 final class OnlyVotersCampaign extends Invariant {
 
-  /** The last term in which a member was a candidate, and a voter, in its present life. */
+  /** The last term in which each member was both a candidate and a voter since it started. */
   private final Map<MemberId, Long> candidacies = new HashMap<>();
 
   @Override
@@ -38,8 +38,8 @@ final class OnlyVotersCampaign extends Invariant {
     switch (message) {
       case Message.PreVoteRequest _ -> requireVoter(sender, term);
       case Message.VoteRequest _ -> {
-        // It waited for its own vote to be durable. Meanwhile another may have been elected in that
-        // term, and have cut off the configuration in which the sender is a voter.
+        // The request waited for the sender's own vote to become durable. Meanwhile another member
+        // may have won that term and truncated the configuration that made the sender a voter.
         if (candidacies.getOrDefault(sender.id(), 0L) == term) {
           require(!sender.isRetired(), sender, "campaigns in term %d, and is retired", term);
         } else {

@@ -8,10 +8,10 @@ import sys.storage.raft.core.configuration.ConfigurationEntry;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * An operator that has been replaced changes nothing any more: a leader refuses an epoch older than
- * the newest it has seen, and the epochs in the log never fall (fencing tokens; Kleppmann 2016). A
- * configuration is appended only for a request that names the one before it, so that of two who
- * decided on the same configuration one is refused.
+ * An operator that has been replaced can no longer change anything. A leader refuses an epoch older
+ * than the newest it has seen, and the epochs in the log never decrease (fencing tokens; Kleppmann
+ * 2016). A configuration is appended only for a request that names the preceding one. If two
+ * operators act on the same configuration, one of them is therefore refused.
  */
 final class OperatorsAreFenced extends Invariant {
 

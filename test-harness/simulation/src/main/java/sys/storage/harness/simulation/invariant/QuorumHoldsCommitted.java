@@ -8,9 +8,9 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * No quorum of the committed configuration is without the last committed entry, on disk: whoever
- * could elect a leader knows of it (section 3.6.3). It holds at every moment, whatever is cut off,
- * recovered, wiped or replaced.
+ * Every quorum of the committed configuration has the last committed entry on at least one disk.
+ * Any set of members that could elect a leader thus knows the entry (section 3.6.3). This holds at
+ * all times, through truncations, recoveries, wiped disks and replaced members.
  */
 final class QuorumHoldsCommitted extends Invariant {
 

@@ -9,8 +9,8 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /**
- * No configuration names a read replica as a voter, old or new: its data may go with its pod at any
- * moment, and a majority that counted it would lose what it had acknowledged.
+ * No configuration has a read replica as an incoming or outgoing voter. A read replica's data may
+ * vanish with its pod at any time, so a majority that included it could lose acknowledged entries.
  */
 final class ReadReplicasNeverVote extends Invariant {
 

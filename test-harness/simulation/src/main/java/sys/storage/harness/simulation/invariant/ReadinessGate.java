@@ -6,8 +6,8 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.LoggedConfiguration;
 
 /**
- * A member becomes a voter only when it was a learner whose own disk holds nearly all of its
- * leader's log (section 4.2.1): else nothing could be committed until it does.
+ * Only a learner whose disk holds nearly all of the leader's log becomes a voter (section 4.2.1).
+ * Otherwise commits could stall until the new voter has caught up.
  */
 final class ReadinessGate extends Invariant {
 

@@ -7,10 +7,11 @@ import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * The index that a leader gives to a read covers all that anybody knew to be committed when the
- * read came: a leader of a later term would have had to replace this one first, and then neither
- * its round nor its lease holds (sections 6.4 and 6.4.1). Stricter than what clients can see: no
- * client need have been told of what the read misses.
+ * The read index that a leader returns covers every entry that any member knew to be committed when
+ * the read arrived. To commit more, a later leader would first have to replace this one. This
+ * leader's heartbeat round would then fail, and its lease would no longer be valid (sections 6.4
+ * and 6.4.1). The check is stricter than what clients can observe, because it includes entries that
+ * no client has been told about.
  */
 final class ReadsSeeCommitted extends Invariant {
 

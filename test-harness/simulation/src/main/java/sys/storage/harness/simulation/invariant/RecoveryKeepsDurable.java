@@ -10,15 +10,16 @@ import sys.storage.raft.core.log.HardState;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * A restart finds what was durable, and of what was being written a part from the front: whole
- * batches, in order, nothing invented (section 3.8). A batch that completes a received snapshot may
- * be cut in two, between the snapshot and the rest of it.
+ * A restart recovers everything that was durable, plus a prefix of the writes in flight. The prefix
+ * consists of whole batches in order, and contains nothing that was not written (section 3.8). As
+ * an exception, a batch that completes a received snapshot may be split between the snapshot and
+ * the rest of the batch.
  */
 final class RecoveryKeepsDurable extends Invariant {
 
   void recovered(MemberHistory member, Recovery recovery) {
     if (!member.livedBefore()) {
-      return; // born or joining
+      return; // On its first start, a member has nothing to recover.
     }
     EntryLog expected = member.disk();
     HardState hardState = member.hardState();

@@ -1,6 +1,6 @@
 package sys.storage.harness.simulation.invariant;
 
-/** A leader that a committed configuration leaves out leads no more (section 4.2.2). */
+/** A leader steps down once a committed configuration removes it as a voter (section 4.2.2). */
 final class RemovedLeaderStepsDown extends Invariant {
 
   @Override

@@ -9,8 +9,8 @@ import sys.storage.harness.simulation.node.Write;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * A command is executed once, however often it stands in the log: every copy has the reply of the
- * first, which names the revision that it made (section 6.3).
+ * A command is executed once, however often it appears in the log. Every duplicate gets the reply
+ * of the first execution, which contains the revision that it created (section 6.3).
  */
 final class SessionsApplyOnce extends Invariant {
 
@@ -23,7 +23,7 @@ final class SessionsApplyOnce extends Invariant {
     if (entry.kind() == Entry.Kind.COMMAND
         && Command.decode(entry.payload()) instanceof Write write) {
       byte[] first = replies.putIfAbsent(new Sequence(write.client(), write.sequence()), reply);
-      // One that came too late to be answered again is not executed either.
+      // A duplicate whose reply is no longer stored gets an empty reply and is not executed.
       boolean once =
           first == null ? reply.length > 0 : reply.length == 0 || Arrays.equals(first, reply);
       require(

@@ -2,9 +2,7 @@ package sys.storage.harness.simulation.invariant;
 
 import sys.storage.raft.core.CoreStatus;
 
-/**
- * What the log has given up is in a snapshot (section 5.1), however short the volume is of room.
- */
+/** A snapshot covers every compacted entry (section 5.1), even when the volume is nearly full. */
 final class SnapshotCoversCompacted extends Invariant {
 
   @Override

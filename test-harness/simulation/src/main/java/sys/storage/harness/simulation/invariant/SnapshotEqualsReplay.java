@@ -7,8 +7,8 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * A snapshot is what executing the log up to its index gives, with the configuration that was in
- * force there, and covers only what is committed (section 5.1).
+ * A snapshot holds the state that results from applying the log up to its index, and the
+ * configuration in force at that index. It covers only committed entries (section 5.1).
  */
 final class SnapshotEqualsReplay extends Invariant {
 

@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import sys.storage.raft.core.log.Entry;
 
-/** After the same index all states are equal (section 2.1: deterministic state machines). */
+/**
+ * All members have the same state after applying the same index (section 2.1: deterministic state
+ * machines).
+ */
 final class StateHashesAgree extends Invariant {
 
   private final Map<Long, Long> hashes = new HashMap<>();

@@ -4,8 +4,8 @@ import java.util.Optional;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * What is committed at an index is the same everywhere and for ever, and nothing else is executed
- * (section 3.6.3).
+ * The entry committed at an index is the same on every member and never changes. Members apply only
+ * committed entries (section 3.6.3).
  */
 final class StateMachineSafety extends Invariant {
 

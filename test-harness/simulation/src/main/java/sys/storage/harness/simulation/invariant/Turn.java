@@ -11,7 +11,7 @@ import sys.storage.raft.core.log.Entry;
 /**
  * One turn of a core.
  *
- * @param events what it was told, in order
+ * @param events the events that the core received, in order
  */
 public record Turn(
     MemberHistory member,
@@ -20,7 +20,7 @@ public record Turn(
     CoreStatus after,
     Effects effects) {
 
-  /** Whether the member leads since this turn. */
+  /** Whether the member became leader in this turn. */
   boolean elected() {
     return after.role() == Role.LEADER
         && (before.role() != Role.LEADER || before.term() != after.term());
@@ -30,7 +30,7 @@ public record Turn(
     return after.role() == Role.LEADER;
   }
 
-  /** Whether it led the same term before and after. */
+  /** Whether the member was leader of the same term before and after this turn. */
   boolean ledOn() {
     return leads() && !elected();
   }

@@ -1,4 +1,4 @@
-/** What must hold after every event, one small class each, and what they know of the past. */
+/** The invariants checked after every event, one small class each, and the history they use. */
 @NullMarked
 package sys.storage.harness.simulation.invariant;
 
