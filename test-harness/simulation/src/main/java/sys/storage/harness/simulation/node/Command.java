@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 /** What the {@link RegisterMachine} executes. */
 public sealed interface Command permits Write, LeaseCommand {
 
-  /** The payload of its entry. */
+  /** Encodes the command as the payload of a log entry. */
   byte[] encode();
 
-  /** Commands about leases are shorter than any write. */
+  /** Decodes a payload. Its length gives its type: lease commands are shorter than any write. */
   static Command decode(ByteBuffer payload) {
     return payload.remaining() < Write.BYTES ? LeaseCommand.decode(payload) : Write.decode(payload);
   }

@@ -3,25 +3,26 @@ package sys.storage.harness.simulation.node;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
-/** The election timeouts of a machine's processes: drawn, or as somebody decides. */
+/** The election timeouts of a machine's processes: random, or fixed by a scenario or a fault. */
 public final class ElectionTimeouts {
 
   private OptionalLong decidedNanos = OptionalLong.empty();
 
   /**
-   * From the next time on that the member restarts its timeout; also longer than usual, and never
-   * shorter than its lower bound, for which its leader counts on it.
+   * Fixes the timeout, starting when the member next resets its election timer. The value may be
+   * longer than usual. It is never shorter than the lower bound, on which the leader's lease
+   * relies.
    */
   public void decide(long nanos) {
     decidedNanos = OptionalLong.of(nanos);
   }
 
-  /** Drawn again, from the next time on. */
+  /** Makes the timeout random again, starting when the member next resets its election timer. */
   public void leaveToChance() {
     decidedNanos = OptionalLong.empty();
   }
 
-  /** What a core draws its timeouts from, which it adds to their lower bound. */
+  /** The generator from which a core draws the amount that it adds to the minimum timeout. */
   RandomGenerator or(RandomGenerator chance, long lowerBoundNanos) {
     return new RandomGenerator() {
       @Override

@@ -2,22 +2,22 @@ package sys.storage.harness.simulation.node;
 
 import java.nio.ByteBuffer;
 
-/** A command about a lease. It may be executed twice, as those of etcd may. */
+/** A lease command. As in etcd, it may be executed twice. */
 public sealed interface LeaseCommand extends Command {
 
-  /** Number of the lease, as its client has chosen it. */
+  /** The lease ID, chosen by the client. */
   long id();
 
-  /** There is a lease from now on, unless there is one with this number. */
+  /** Creates a lease, unless one with this ID exists. */
   record Grant(long id, long seconds) implements LeaseCommand {}
 
-  /** The key goes when the lease does. */
+  /** Attaches a key to a lease, so that the key is deleted with the lease. */
   record Attach(long id, int key) implements LeaseCommand {}
 
   /**
-   * The lease goes, with its keys.
+   * Deletes a lease and its keys.
    *
-   * @param ranOut whether a leader says so, and not the client
+   * @param ranOut true if a leader revokes the lease as expired, false if the client revokes it
    */
   record Revoke(long id, boolean ranOut) implements LeaseCommand {}
 
@@ -38,7 +38,7 @@ public sealed interface LeaseCommand extends Command {
     return new byte[] {(byte) (done ? 1 : 0)};
   }
 
-  /** Whether a command did what it says, by its reply. */
+  /** Whether the reply says that the command took effect. */
   static boolean isDone(byte[] reply) {
     return reply[0] == 1;
   }

@@ -10,14 +10,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The leases that were granted, and the keys that go with them. */
+/** The granted leases and the keys attached to them. */
 final class LeaseTable {
 
   private final SortedMap<Long, Lease> leases = new TreeMap<>();
 
   private record Lease(long seconds, SortedSet<Integer> keys) {}
 
-  /** The reply says whether the command did what it says. */
+  /** Executes a command. The reply says whether it took effect. */
   byte[] execute(LeaseCommand command) {
     boolean done =
         switch (command) {
@@ -32,7 +32,7 @@ final class LeaseTable {
     return LeaseCommand.reply(done);
   }
 
-  /** Seconds for which each was granted, by number; a copy. */
+  /** A copy of each lease's TTL in seconds, by lease ID. */
   SortedMap<Long, Long> granted() {
     var granted = new TreeMap<Long, Long>();
     leases.forEach((id, lease) -> granted.put(id, lease.seconds()));
@@ -44,12 +44,12 @@ final class LeaseTable {
     return lease == null ? OptionalLong.empty() : OptionalLong.of(lease.seconds());
   }
 
-  /** 0 where there is none. */
+  /** A hash of the leases, or 0 if there are none. */
   long hash() {
     return leases.hashCode();
   }
 
-  /** Writes nothing where there is none. */
+  /** Writes the leases. An empty table writes no bytes. */
   void writeTo(DataOutputStream out) throws IOException {
     for (Map.Entry<Long, Lease> lease : leases.entrySet()) {
       out.writeByte(lease.getValue().keys().size());
@@ -61,7 +61,7 @@ final class LeaseTable {
     }
   }
 
-  /** Reads to the end. */
+  /** Replaces the leases with those in the stream, which is read to its end. */
   void readFrom(DataInputStream in) throws IOException {
     leases.clear();
     for (int keys = in.read(); keys >= 0; keys = in.read()) {

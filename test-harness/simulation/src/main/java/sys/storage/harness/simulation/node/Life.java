@@ -5,8 +5,8 @@ import java.util.List;
 import sys.storage.harness.simulation.timeline.Timeline;
 
 /**
- * The life of one process: what it has planned does not happen any more when it is over, and waits
- * while the process is paused.
+ * The lifetime of one process. The process's scheduled actions wait while it is paused and are
+ * dropped once it has ended.
  */
 final class Life {
 
@@ -20,17 +20,17 @@ final class Life {
     this.timeline = timeline;
   }
 
-  /** The present, by the timeline. */
+  /** The current simulated time. */
   long nowNanos() {
     return timeline.nowNanos();
   }
 
-  /** What the process has planned itself. */
+  /** Schedules an action on one of the process's own timers. */
   void after(long delayNanos, Runnable what) {
     timeline.after(delayNanos, () -> runOrHold(what, heldTimers));
   }
 
-  /** What comes from outside: at once, or when the pause is over. */
+  /** Handles external input now, or on resumption if the process is paused. */
   void now(Runnable what) {
     runOrHold(what, heldInput);
   }
@@ -43,15 +43,15 @@ final class Life {
     }
   }
 
-  /** Everything stands still, as in a long collection of garbage; only clocks go on. */
+  /** Pauses the process, as a long garbage collection would. Its clocks keep running. */
   void pause() {
     paused = true;
   }
 
   /**
-   * The pause is over. Threads wake up in any order.
+   * Ends the pause. Threads may wake up in any order.
    *
-   * @param inputFirst whether those that read sockets are faster than those that look at the clock
+   * @param inputFirst whether threads that read sockets run before threads that wait on timers
    */
   void resume(boolean inputFirst) {
     paused = false;

@@ -4,12 +4,13 @@ import java.util.OptionalLong;
 import sys.storage.harness.simulation.timeline.Timeline;
 
 /**
- * A machine's own clocks, faster or slower than true time: a monotonic one, with an origin of its
- * own, and the wall clock, which goes on while the machine is suspended, and may be set.
+ * A machine's two clocks, which may run faster or slower than true time. The monotonic clock has an
+ * arbitrary origin. The wall clock keeps running while the machine is suspended, and may be
+ * adjusted.
  */
 public final class LocalClock {
 
-  /** Each so short that it could pass for a pause of the process. */
+  /** The size of a wall clock jump, small enough to be mistaken for a pause of the process. */
   private static final long STEP_NANOS = 100_000_000;
 
   private static final long STEP_INTERVAL_NANOS = 150_000_000;
@@ -21,11 +22,11 @@ public final class LocalClock {
   private long suspendedNanos;
   private boolean wallIsSet;
 
-  /** Of the wall clock. */
+  /** The reading of the unadjusted wall clock when the current suspension began. */
   private OptionalLong suspendedSince = OptionalLong.empty();
 
   /**
-   * @param rate 1 for a clock that is right
+   * @param rate the clock's speed relative to true time; 1 for an accurate clock
    */
   LocalClock(Timeline timeline, long offsetNanos, double rate) {
     this.timeline = timeline;
@@ -33,7 +34,7 @@ public final class LocalClock {
     this.rate = rate;
   }
 
-  /** What the machine believes the time to be. */
+  /** The reading of the monotonic clock. */
   public long nanos() {
     return suspendedSince.orElseGet(this::runningNanos) - suspendedNanos;
   }

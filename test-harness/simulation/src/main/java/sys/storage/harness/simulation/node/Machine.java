@@ -10,7 +10,7 @@ import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.directory.Place;
 
-/** A place where a node runs: its volume, its clock, and the process that runs now, if any. */
+/** A simulated machine: its volume, its clock and its running process, if any. */
 public final class Machine {
 
   private static final Place HOME = Place.of("home");
@@ -28,7 +28,7 @@ public final class Machine {
   private Optional<SimulatedProcess> process = Optional.empty();
 
   /**
-   * @param clockDrift share by which its clock may be too fast or too slow
+   * @param clockDrift the fraction by which the machine's clock may run fast or slow
    */
   public Machine(String name, Surroundings surroundings, Choices choices, double clockDrift) {
     this.name = name;
@@ -56,22 +56,22 @@ public final class Machine {
     return storage;
   }
 
-  /** How long its member waits for a leader. */
+  /** Controls how long this machine's member waits for a leader before it campaigns. */
   public ElectionTimeouts electionTimeouts() {
     return electionTimeouts;
   }
 
-  /** Its user sets another election timeout: from its next start on. */
+  /** Configures another election timeout, which takes effect when the process next starts. */
   public void setElectionTimeout(long nanos) {
     options = options.withElectionTimeout(nanos);
   }
 
-  /** Its clock leaps forward. */
+  /** Makes the machine's clocks jump forward. */
   public void leap(long nanos) {
     clock.leap(nanos);
   }
 
-  /** Empty while nothing runs. */
+  /** The running process, or empty if there is none. */
   public Optional<SimulatedProcess> process() {
     return process.filter(running -> !running.life().isOver());
   }
@@ -97,9 +97,9 @@ public final class Machine {
   }
 
   /**
-   * Starts a process unless one runs.
+   * Starts a process unless one is running.
    *
-   * @return why it could not start
+   * @return the error that prevented the start, if any
    */
   public Optional<IOException> start() {
     if (isUp()) {
@@ -124,7 +124,7 @@ public final class Machine {
     return electionTimeouts.or(draws, options.core().electionTimeoutNanos());
   }
 
-  /** A copy of its disk is started in another place, as a backup that is restored for a look. */
+  /** Starts a process elsewhere from a copy of the disk, like a backup restored for inspection. */
   public void startCopy() {
     Draws draws = choices.of("copy %s %d".formatted(name, ++copies));
     try {
@@ -141,7 +141,7 @@ public final class Machine {
       surroundings.probe().copied(copy.id(), copy.member().isPresent());
       copy.stop();
     } catch (IOException unreadable) {
-      // A damaged disk: its copy does not start either.
+      // The disk is damaged, so a process cannot start from its copy either.
     }
   }
 
@@ -169,7 +169,7 @@ public final class Machine {
     process().ifPresent(running -> running.life().pause());
   }
 
-  /** The machine is suspended: as a pause, but its monotonic clock stands still as well. */
+  /** Suspends the machine. This is like a pause, but the monotonic clock stops too. */
   public void suspend(long nanos) {
     pause();
     clock.suspend();
@@ -183,7 +183,7 @@ public final class Machine {
         .ifPresent(running -> running.life().resume(wakeUps.chance(0.5)));
   }
 
-  /** The volume is lost; what starts here next is another member. */
+  /** Erases the volume. The next process on this machine will be a different member. */
   public void wipe() {
     kill();
     storage.wipe();
@@ -194,7 +194,7 @@ public final class Machine {
     process().ifPresent(running -> running.life().now(() -> running.receive(message)));
   }
 
-  /** A request has arrived; nobody hears it where no member runs. */
+  /** Delivers a client request. The request is dropped if no member runs on this machine. */
   public void serve(Consumer<SimulatedMember> request) {
     process().ifPresent(running -> running.life().now(() -> running.member().ifPresent(request)));
   }

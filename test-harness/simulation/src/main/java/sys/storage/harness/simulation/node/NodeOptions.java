@@ -3,12 +3,12 @@ package sys.storage.harness.simulation.node;
 import sys.storage.raft.core.CoreOptions;
 
 /**
- * How the nodes of a run are set up.
+ * The options of the members in a run.
  *
  * @param segmentBytes size of a segment of the log
- * @param snapshotIntervalNanos between snapshots, when something has changed
- * @param slowestTurnNanos how long an event waits at most for the loop
- * @param slowestApplyNanos how long committed entries wait at most to be executed
+ * @param snapshotIntervalNanos time between snapshots, provided that the state has changed
+ * @param slowestTurnNanos the longest time that an event waits for the event loop
+ * @param slowestApplyNanos the longest time that committed entries wait to be applied
  */
 public record NodeOptions(
     CoreOptions core,
@@ -17,10 +17,10 @@ public record NodeOptions(
     long slowestTurnNanos,
     long slowestApplyNanos) {
 
-  /** In an election timeout. */
+  /** Heartbeats per election timeout. */
   private static final int HEARTBEATS = 6;
 
-  /** The same with another election timeout, and the heartbeats that go with it. */
+  /** A copy with another election timeout and a heartbeat interval to match. */
   NodeOptions withElectionTimeout(long nanos) {
     return new NodeOptions(
         new CoreOptions(

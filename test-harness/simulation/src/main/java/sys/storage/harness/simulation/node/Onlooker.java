@@ -49,7 +49,7 @@ final class Onlooker implements MemberListener {
     this.violations = violations;
   }
 
-  /** The core's status after the last turn; empty while the node is blank. */
+  /** The core's status after the last turn; empty until the process has joined a cluster. */
   Optional<CoreStatus> status() {
     return status;
   }

@@ -6,8 +6,8 @@ import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.directory.Place;
 
 /**
- * Another place, in which a copy of a disk is started. Nobody looks on there: what a copy did would
- * be taken for deeds of the original.
+ * The surroundings of a process started from a copy of a disk. No probe observes that process,
+ * because its actions would be attributed to the original member.
  */
 record OtherPlace(Surroundings original) implements Surroundings {
 

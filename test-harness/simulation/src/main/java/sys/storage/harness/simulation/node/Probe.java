@@ -11,23 +11,23 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
-/** Sees what members do, as much of it as it asks for. It changes nothing. */
+/** Observes members without affecting them. A probe overrides only the events that it needs. */
 public interface Probe {
 
-  /** A member is about to begin a life, with these options. */
+  /** A member is about to start with these options. */
   default void setUp(MemberId member, CoreOptions options) {}
 
   /**
-   * A member has begun a life.
+   * A member has started.
    *
    * @param log entries that were found on the disk
    */
   default void started(MemberId member, Restored found, List<Entry> log, CoreStatus status) {}
 
   /**
-   * The core has taken a turn; its effects are not carried out yet.
+   * The core has taken a turn. Its effects have not been carried out yet.
    *
-   * @param events what it was told, in order
+   * @param events the events that the core received, in order
    */
   default void turned(
       MemberId member, List<Event> events, CoreStatus before, CoreStatus after, Effects effects) {}
@@ -35,11 +35,11 @@ public interface Probe {
   /** The batches are durable; the core does not know it yet. */
   default void written(MemberId member, List<PersistBatch> batches, List<Long> refusedSnapshots) {}
 
-  /** A life has ended. The batches were handed to the disk; some of them may be durable. */
+  /** A member's process has ended. Some of the unconfirmed batches may have become durable. */
   default void ended(MemberId member, List<PersistBatch> unconfirmed) {}
 
   /**
-   * @param stateHash of the state after it
+   * @param stateHash the hash of the state after the entry was applied
    */
   default void applied(MemberId member, Entry entry, byte[] reply, long stateHash) {}
 
@@ -47,9 +47,9 @@ public interface Probe {
   default void restored(MemberId member, SnapshotMetadata snapshot, long stateHash) {}
 
   /**
-   * A copy of the member's disk was started in another place.
+   * A process was started elsewhere from a copy of the member's disk.
    *
-   * @param takesPart whether it has become a member there
+   * @param takesPart whether that process became a member
    */
   default void copied(MemberId member, boolean takesPart) {}
 

@@ -11,7 +11,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
-/** Two probes, one after the other. */
+/** Passes each event to two probes in order. */
 public record Probes(Probe first, Probe second) implements Probe {
 
   @Override

@@ -19,18 +19,18 @@ import sys.storage.raft.node.state.session.Retention;
 import sys.storage.raft.node.state.session.SessionTable;
 
 /**
- * A few registers with the real session table: a hundred times cheaper than the product's state
- * machine, and with the same rules where consensus is concerned.
+ * A state machine of a few registers and the real session table. It is a hundred times cheaper than
+ * the product's state machine, and follows the same rules as far as consensus is concerned.
  *
- * <p>Executing a command twice is visible for ever, because each write raises the revision.
+ * <p>Each write increments the revision, so executing a command twice leaves a permanent trace.
  */
 public final class RegisterMachine implements StateMachine {
 
   public static final int KEYS = 8;
 
   /**
-   * Room for all clients, but for so few replies that clients take them from each other all the
-   * time, as thousands do in a real table.
+   * Has room for every client but for very few replies. Clients thus keep evicting each other's
+   * replies, as thousands of clients do in a real table.
    */
   private static final Retention RETENTION = new Retention(64, 600_000, 600_000, 1_000);
 
@@ -43,7 +43,7 @@ public final class RegisterMachine implements StateMachine {
   private SnapshotMetadata applied = SnapshotMetadata.NONE;
 
   /**
-   * @param probe is told what is executed
+   * @param probe is notified of each applied entry
    */
   RegisterMachine(MemberId member, Probe probe) {
     this.member = member;

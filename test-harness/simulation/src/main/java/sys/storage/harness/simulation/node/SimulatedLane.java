@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import sys.storage.raft.node.member.Lane;
 import sys.storage.raft.node.member.Work;
 
-/** A lane as events: the timeline decides how long its thread takes to wake up, and its work. */
+/** A lane driven by timeline events, which simulate its thread's wake-up and working time. */
 final class SimulatedLane implements Lane {
 
   private final Life life;
@@ -18,15 +18,15 @@ final class SimulatedLane implements Lane {
   private Optional<Work> work = Optional.empty();
   private boolean busy;
 
-  /** Whether the work has begun: a thread that is only waking up has done nothing. */
+  /** Whether the work has begun. A thread that is still waking up has done nothing yet. */
   private boolean taken;
 
-  /** When the lane will look at its work by itself, by the timeline; it may look earlier. */
+  /** The simulated time of the lane's next scheduled check for work. It may be woken earlier. */
   private long nextLookNanos = Long.MAX_VALUE;
 
   /**
-   * @param wakeUpNanos how long what came waits until it is taken
-   * @param duration runs an action when the work that begins now is over
+   * @param wakeUpNanos how long new work waits before the lane takes it
+   * @param duration runs an action once the work that begins now has finished
    * @param failed ends the process
    */
   SimulatedLane(
@@ -53,7 +53,7 @@ final class SimulatedLane implements Lane {
     }
   }
 
-  /** Begins what there is to do, or comes back when there will be something. */
+  /** Starts work that is due, or schedules a check for when it will be due. */
   private void look(Work present) {
     long rest = present.restNanos();
     if (rest <= 0) {
@@ -105,7 +105,7 @@ final class SimulatedLane implements Lane {
     wake();
   }
 
-  /** The machine stops: what is being done may reach the disk in part. */
+  /** Simulates a crash during the current work, which may reach the disk only in part. */
   void interrupt(Storage storage) {
     if (taken && work.isPresent()) {
       storage.interrupt(work.get()::carryOut);

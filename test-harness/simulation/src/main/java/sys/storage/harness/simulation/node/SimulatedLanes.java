@@ -10,7 +10,7 @@ import sys.storage.raft.node.member.Lanes;
 /** The lanes and clocks of a simulated process. */
 final class SimulatedLanes implements Lanes {
 
-  /** A snapshot is larger than a batch of the log. */
+  /** A snapshot is larger than a log batch, so saving one takes as long as this many fsyncs. */
   private static final int SYNCS_OF_A_SNAPSHOT = 4;
 
   private final Life life;
@@ -84,7 +84,7 @@ final class SimulatedLanes implements Lanes {
     return clock.wallNanos();
   }
 
-  /** The machine stops in the middle of what it does. */
+  /** Simulates a crash during any snapshot or log write in progress. */
   void interrupt() {
     snapshots.interrupt(storage);
     disk.interrupt(storage);

@@ -12,8 +12,8 @@ import sys.storage.raft.node.member.Proposal;
 import sys.storage.raft.node.member.RaftMember;
 
 /**
- * What a process does for leases while it leads: the node's own decisions, with the timeline in
- * place of a thread and commands of the {@link RegisterMachine} in place of etcd's.
+ * Runs the real lease logic of a leader. The timeline replaces the lessor's thread, and commands of
+ * the {@link RegisterMachine} replace etcd's commands.
  */
 public final class SimulatedLessor implements Lessor.Leases {
 
@@ -33,7 +33,7 @@ public final class SimulatedLessor implements Lessor.Leases {
     return clock.nanos();
   }
 
-  /** Looks at the leases as often as a node does, for as long as the process lives. */
+  /** Checks for expired leases as often as a real member does, until the process ends. */
   void watch(Supplier<Optional<RaftMember>> member) {
     life.after(
         Lessor.LOOK_NANOS,
@@ -60,7 +60,7 @@ public final class SimulatedLessor implements Lessor.Leases {
         leader.proposeForCluster(new LeaseCommand.Revoke(id, true).encode()));
   }
 
-  /** Fails where the command did not do what it says, or may not have. */
+  /** Proposes a command. The future fails if the command had no effect or may have had none. */
   private static CompletableFuture<Boolean> execute(RaftMember leader, LeaseCommand command) {
     return done(command, leader.propose(command.encode()));
   }
@@ -78,9 +78,9 @@ public final class SimulatedLessor implements Lessor.Leases {
   }
 
   /**
-   * Carries out what a client wants.
+   * Executes a client's lease command.
    *
-   * @param answer is told whether it was done; that it was not may be wrong
+   * @param answer receives true if the command took effect; after false, it may still have done so
    */
   void execute(RaftMember leader, LeaseCommand command, Consumer<Boolean> answer) {
     CompletableFuture<Boolean> done =

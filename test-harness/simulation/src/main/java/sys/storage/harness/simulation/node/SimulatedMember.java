@@ -36,7 +36,7 @@ public final class SimulatedMember {
     return member.self();
   }
 
-  /** As of the last turn. */
+  /** The core's status after its last turn. */
   public CoreStatus status() {
     return onlooker.status().orElseThrow();
   }
@@ -45,7 +45,7 @@ public final class SimulatedMember {
     return state;
   }
 
-  /** An event that has no reply. */
+  /** Posts an event that has no reply. */
   public void post(Event event) {
     member.post(event);
   }
@@ -61,20 +61,20 @@ public final class SimulatedMember {
   }
 
   /**
-   * Carries out what a client wants of this leader.
+   * Executes a client's lease command on this leader.
    *
-   * @param answer is told whether it was done; that it was not may be wrong
+   * @param answer receives true if the command took effect; after false, it may still have done so
    */
   public void execute(LeaseCommand command, Consumer<Boolean> answer) {
     lessor.execute(member, command, answer);
   }
 
-  /** Gives a lease its whole time again. */
+  /** Restarts the TTL of a lease. */
   public void renewLease(long id, Consumer<Renewal> answer) {
     lessor.renew(member, id, answer);
   }
 
-  /** Asks the core. */
+  /** Sends a request to the core and passes its reply to {@code answer}. */
   public void request(LongFunction<Event> event, Consumer<Reply> answer) {
     var unused = member.request(event).thenAccept(answer);
   }

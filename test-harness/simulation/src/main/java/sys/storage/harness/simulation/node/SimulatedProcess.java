@@ -31,7 +31,7 @@ import sys.storage.raft.node.state.StateOptions;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.StorageOptions;
 
-/** One process of the real node from its start to its end, without its ports. */
+/** One process of the real server from start to end, without its network ports. */
 public final class SimulatedProcess {
 
   private final Life life;
@@ -103,7 +103,7 @@ public final class SimulatedProcess {
     }
   }
 
-  /** What volume, memory and other members do not decide in a simulation has no limit. */
+  /** Disables the limits that depend on the volume, memory or other members in a real server. */
   private static MemberOptions memberOptions(NodeOptions options) {
     return new MemberOptions(
         options.core(),
@@ -117,7 +117,7 @@ public final class SimulatedProcess {
         Duration.ofDays(1));
   }
 
-  /** Ends the process as its own thread would; a broken invariant ends the run. */
+  /** Ends the process on a fatal error, as a real server would. A broken invariant ends the run. */
   private final class Ending implements FatalErrors {
 
     @Override
@@ -145,7 +145,7 @@ public final class SimulatedProcess {
     return directory.member();
   }
 
-  /** Empty while blank. */
+  /** The running member, or empty until the process has joined a cluster. */
   public Optional<SimulatedMember> member() {
     return node.member().map(running -> new SimulatedMember(running, state, onlooker, lessor));
   }
@@ -159,13 +159,13 @@ public final class SimulatedProcess {
   }
 
   /**
-   * Makes this node a member of a cluster whose log begins with this configuration, as if it had
-   * always been.
+   * Makes this process a member of a cluster whose log begins with this configuration, as if it had
+   * been a member from the start.
    */
   public void join(UUID clusterId, Configuration configuration, long operatorEpoch) {
     byte[] payload = new ConfigurationEntry(configuration, operatorEpoch).encode();
     var first = Entry.create(1, 1, 0, Entry.Kind.CONFIGURATION, payload);
-    // Not known to be committed before all of them hold it.
+    // The commit index is 0: the entry is not known to be committed until the members all hold it.
     var hardState = new HardState(1, Optional.empty(), 0);
     try {
       NodeStorage.format(
@@ -178,9 +178,10 @@ public final class SimulatedProcess {
   }
 
   /**
-   * This node goes by a list of voters from now on; a blank one is a member at once.
+   * Imposes a static list of voters. A process that has not joined a cluster becomes a member at
+   * once.
    *
-   * @param done is told of the core's reply
+   * @param done receives the core's reply
    */
   public void impose(UUID clusterId, StaticPeers peers, Consumer<Reply> done) {
     if (options.safetyMode() != SafetyMode.UNSAFE_EARLY_VOTE) {
@@ -199,7 +200,7 @@ public final class SimulatedProcess {
     node.receive(message);
   }
 
-  /** The process ends in the middle of what it does, by itself or stopped from outside. */
+  /** Ends the process abruptly, whether it stops itself or is stopped from outside. */
   void stop() {
     if (!life.isOver()) {
       life.end();

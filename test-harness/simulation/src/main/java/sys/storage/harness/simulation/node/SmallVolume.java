@@ -6,8 +6,9 @@ import sys.storage.raft.core.Event;
 import sys.storage.raft.node.member.RaftMember;
 
 /**
- * A volume so small that the log must go before every peer has it. It asks for more than a snapshot
- * covers: what may go is for the core to know.
+ * Simulates a volume so small that the log must be compacted before every peer has received it. It
+ * deliberately asks to discard more than a snapshot covers, because the core must decide what is
+ * safe to discard.
  */
 final class SmallVolume {
 
@@ -23,7 +24,7 @@ final class SmallVolume {
     this.lookNanos = options.snapshotIntervalNanos();
   }
 
-  /** Looks at the log for as long as the process lives. */
+  /** Checks the size of the log periodically until the process ends. */
   void watch(Supplier<Optional<RaftMember>> member) {
     life.after(
         lookNanos,

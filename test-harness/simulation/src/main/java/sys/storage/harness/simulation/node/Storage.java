@@ -8,9 +8,9 @@ import sys.storage.harness.disk.MemoryDisk;
 import sys.storage.harness.simulation.choice.Draws;
 
 /**
- * The volume of a machine: how fast it is, what fails on it, and what a crash leaves.
+ * The volume of a machine: its speed, its failures, and what survives a crash.
  *
- * <p>Calls take no time by themselves; whoever makes one lets the time pass before it.
+ * <p>Disk calls take no simulated time. The caller lets the time pass before it makes the call.
  */
 public final class Storage {
 
@@ -51,7 +51,7 @@ public final class Storage {
     return draws.delay(FASTEST_SYNC_NANOS, slowestSyncNanos);
   }
 
-  /** Runs the action when a write that begins now, and its fsync, are over. */
+  /** Runs the action once a write that begins now and its fsync have finished. */
   void whenSynced(Life life, Runnable synced) {
     life.after(
         syncNanos(),
@@ -64,19 +64,19 @@ public final class Storage {
         });
   }
 
-  /** From now on no fsync comes back. */
+  /** Makes every fsync hang from now on. */
   public void hold() {
     held = true;
   }
 
-  /** One fsync that waits comes back, if there is one. */
+  /** Completes the oldest hanging fsync, if there is one. */
   public void releaseOne() {
     if (!waiting.isEmpty()) {
       waiting.removeFirst().run();
     }
   }
 
-  /** Fsyncs come back again, at once those that waited. */
+  /** Completes all hanging fsyncs at once, and lets later ones complete normally. */
   public void release() {
     held = false;
     List<Runnable> late = waiting;
@@ -84,7 +84,7 @@ public final class Storage {
     late.forEach(Runnable::run);
   }
 
-  /** How many fsyncs wait. */
+  /** The number of hanging fsyncs. */
   public int waiting() {
     return waiting.size();
   }
@@ -93,17 +93,17 @@ public final class Storage {
     slowestSyncNanos = Math.max(FASTEST_SYNC_NANOS, slowestNanos);
   }
 
-  /** From now on every fsync fails. */
+  /** Sets whether every fsync fails. */
   public void fail(boolean fails) {
     failing = fails;
   }
 
-  /** From now on nothing more can be written. */
+  /** Sets whether the volume is full, so that every write fails. */
   public void fill(boolean isFull) {
     full = isFull;
   }
 
-  /** Some bits of one file flip; nobody is told. */
+  /** Silently flips a few bits in one file. */
   public void damage() {
     List<Path> files = disk.files(path -> true);
     if (files.isEmpty()) {
@@ -126,7 +126,7 @@ public final class Storage {
     return damaged;
   }
 
-  /** A start has read everything that it relies on. */
+  /** Records that a starting process has read all the data it needs and found no damage. */
   public void foundSound() {
     damaged = false;
   }
@@ -137,15 +137,15 @@ public final class Storage {
   }
 
   /**
-   * Whether the log, as it was opened last, ended in a write that a crash had torn: then it goes on
-   * in a new segment.
+   * Whether the log ended in a write torn by a crash when it was last opened. The log then
+   * continues in a new segment.
    */
   public boolean endedTorn() {
     return disk.calls().stream()
         .anyMatch(call -> call.name().equals("rename") && LOG.equals(call.path().getParent()));
   }
 
-  /** Nothing is left on it. */
+  /** Erases the volume. */
   void wipe() {
     disk = new MemoryDisk();
     damaged = false;
@@ -165,7 +165,7 @@ public final class Storage {
     disk.forgetCalls();
   }
 
-  /** Runs the work up to one of its calls, where the machine stops. */
+  /** Runs the work until a simulated crash stops it at one of its disk calls. */
   void interrupt(Interrupted work) {
     int drawn = draws.below(6);
     int[] callsLeft = {
@@ -184,7 +184,7 @@ public final class Storage {
     try {
       work.run();
     } catch (IOException | RuntimeException stopped) {
-      // Nobody is left to hear of it.
+      // The process has crashed, so there is no caller to report the failure to.
     }
     arm();
   }
@@ -195,12 +195,12 @@ public final class Storage {
     void run() throws IOException;
   }
 
-  /** What the next failure of the power will leave. */
+  /** Sets which unsynced data will survive the next power loss. */
   void foresee(Survival survives) {
     survival = survives;
   }
 
-  /** The power fails: what was not fsynced is lost, or a part of it. */
+  /** Simulates a power loss, which may discard some or all of the data that was not fsynced. */
   void losePower() {
     double share = draws.fraction(0, 1);
     boolean keepsNames = draws.chance(0.5);
@@ -218,8 +218,8 @@ public final class Storage {
   }
 
   /**
-   * The process alone is killed: the next one finds all that was written, and what was not fsynced
-   * is as unsafe as before.
+   * Simulates a kill of the process without a power loss. The next process sees all written data.
+   * Data that was not fsynced can still be lost in a later power loss.
    */
   void loseProcess() {
     waiting.clear();

@@ -4,7 +4,7 @@ import sys.storage.harness.simulation.timeline.Timeline;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
-/** What a process asks of the world around it. */
+/** The simulated environment that a process depends on. */
 public interface Surroundings {
 
   Timeline timeline();

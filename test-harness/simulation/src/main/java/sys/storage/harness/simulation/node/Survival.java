@@ -1,11 +1,11 @@
 package sys.storage.harness.simulation.node;
 
-/** What a failure of the power leaves of what was written and not fsynced. */
+/** How much of the data that was written but not fsynced survives a power loss. */
 public enum Survival {
-  /** Any part of it, as drawn. */
+  /** A random part survives. */
   SOME,
-  /** Nothing, not even what was being written. */
+  /** Nothing survives, including the write in progress. */
   NOTHING,
-  /** All of it, and what was being written reaches the disk whole. */
+  /** Everything survives, and the write in progress reaches the disk in full. */
   EVERYTHING
 }

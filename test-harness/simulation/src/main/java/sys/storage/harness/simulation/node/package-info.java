@@ -1,6 +1,6 @@
 /**
- * Nodes: the real core, log, recovery and snapshot store around a virtual clock, with the threads
- * of the server turned into events in the same order.
+ * Simulated members: the real core, log, recovery and snapshot store on a virtual clock. The
+ * server's threads are replaced by events that run in the same order.
  */
 @NullMarked
 package sys.storage.harness.simulation.node;
