@@ -5,22 +5,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A call that somebody makes to a node.
+ * An admin call to a member.
  *
- * @param node that is called
- * @param expecting the index of the configuration that the caller knows; empty: what the node has
- *     now
- * @param epoch of the caller; empty: the newest that acts
- * @param caller whose call it is, for what is said of its outcome later
+ * @param node the machine that receives the call
+ * @param expecting the configuration index that the caller expects; empty for the receiver's
+ *     current one
+ * @param epoch the caller's operator epoch; empty for the newest epoch
+ * @param caller the name by which later steps refer to the outcome of the call
  */
 public record AdminStep(
     Call call, String node, OptionalLong expecting, OptionalLong epoch, String caller)
     implements Step {
 
-  /** The caller where none is named. */
+  /** The default name of the caller. */
   public static final String ADMIN = "admin";
 
-  /** What is asked for. */
+  /** The requested operation. */
   public sealed interface Call {
 
     record AddLearner(MemberName member) implements Call {}
@@ -28,7 +28,7 @@ public record AdminStep(
     record RemoveLearner(MemberName member) implements Call {}
 
     /**
-     * @param voters all voters of the new configuration; none is refused
+     * @param voters all voters of the new configuration; the leader refuses an empty list
      */
     record EnterJoint(List<MemberName> voters) implements Call {
       public EnterJoint {
@@ -50,7 +50,7 @@ public record AdminStep(
     }
 
     /**
-     * Lets one node go by a list of voters, whatever its log says; only in the mode
+     * Makes one member use a static list of voters regardless of its log; only in the mode
      * unsafe-early-vote.
      *
      * @param voters the whole list
@@ -62,7 +62,7 @@ public record AdminStep(
     }
 
     /**
-     * @param removed who is to be told that it is removed
+     * @param removed the members to notify of their removal
      */
     record LeaveJoint(List<MemberName> removed) implements Call {
       public LeaveJoint {
@@ -71,7 +71,7 @@ public record AdminStep(
     }
 
     /**
-     * @param target empty: the voter that is caught up best
+     * @param target the new leader; empty for the most up-to-date voter
      */
     record Transfer(Optional<MemberName> target) implements Call {}
   }

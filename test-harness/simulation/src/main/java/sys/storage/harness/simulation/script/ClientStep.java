@@ -1,8 +1,8 @@
 package sys.storage.harness.simulation.script;
 
 /**
- * What clients do. A client has a session and one operation at a time; its requests reach the node
- * without a network.
+ * The actions of clients. A client has a session and runs one operation at a time. Its requests
+ * reach the member directly, without passing through the simulated network.
  */
 public sealed interface ClientStep extends Step {
 
@@ -17,12 +17,12 @@ public sealed interface ClientStep extends Step {
    */
   record Read(String client, int key, boolean lease, String node) implements ClientStep {}
 
-  /** The client's last operation again, a write under the same sequence number. */
+  /** Repeats the client's last operation. A write keeps its sequence number. */
   record Retry(String client, String node) implements ClientStep {}
 
-  /** The clients in the background begin to work. */
+  /** Starts the background clients. */
   record StartClients() implements ClientStep {}
 
-  /** The clients in the background end their operations and begin no further one. */
+  /** The background clients finish their current operations and start no new ones. */
   record StopClients() implements ClientStep {}
 }

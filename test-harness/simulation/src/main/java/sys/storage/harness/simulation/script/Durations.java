@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times as scenarios write them: a number and a unit, exact to the nanosecond. */
+/** Parses and formats durations in scenarios: a number and a unit, exact to the nanosecond. */
 final class Durations {
 
   private static final Pattern FORM =
@@ -28,7 +28,7 @@ final class Durations {
 
   private Durations() {}
 
-  /** Empty when the text is no time, or finer than a nanosecond, or longer than a hundred days. */
+  /** Parses a duration. Empty if malformed, finer than a nanosecond or longer than 100 days. */
   static Optional<Duration> parse(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
@@ -42,7 +42,7 @@ final class Durations {
     return representable ? Optional.of(Duration.ofNanos(nanos.longValueExact())) : Optional.empty();
   }
 
-  /** In the largest unit that needs no fraction. */
+  /** Formats a duration in the largest unit that needs no fraction. */
   static String format(Duration duration) {
     long nanos = duration.toNanos();
     for (Unit unit : Unit.values()) {

@@ -5,25 +5,25 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import sys.storage.raft.core.Role;
 
-/** Something that can be seen of a cluster at a moment. */
+/** A condition on the cluster's current state that a scenario can expect or wait for. */
 public sealed interface Fact {
 
   /** The other fact does not hold. */
   record Not(Fact fact) implements Fact {}
 
   /**
-   * The node leads.
+   * The member is a leader.
    *
-   * @param term in this term; empty: in any
+   * @param term the term that it must lead; empty for any term
    */
   record Leads(String node, OptionalLong term) implements Fact {}
 
-  /** Somebody leads, and no other node a higher term. */
+  /** Some member is leader, and no other member leads a higher term. */
   record SomebodyLeads() implements Fact {}
 
   record RoleIs(String node, Role role) implements Fact {}
 
-  /** What the newest write to the disk says of the vote in the present term. */
+  /** The member's vote in its current term, according to its latest durable write. */
   record Voted(String node, Optional<String> candidate) implements Fact {}
 
   record MeasureIs(Measure measure, String node, Comparison comparison, long value)
@@ -44,7 +44,7 @@ public sealed interface Fact {
   record ConfigurationCommitted(String node) implements Fact {}
 
   /**
-   * @param term of the entry; empty: the log does not have it
+   * @param term the term of the entry; empty if the log must not contain the entry
    */
   record EntryIs(String node, long index, OptionalLong term) implements Fact {}
 
@@ -63,29 +63,29 @@ public sealed interface Fact {
   /** The node would answer a read under its lease. */
   record HasLease(String node) implements Fact {}
 
-  /** The leader at the node holds the member for ready to vote. */
+  /** The leader on {@code node} considers the member caught up enough to become a voter. */
   record CaughtUp(MemberName member, String node) implements Fact {}
 
-  /** How many messages a step holds. */
+  /** The number of matching messages that hold steps are holding back. */
   record Held(Traffic traffic, Comparison comparison, long count) implements Fact {}
 
   /**
-   * What came of the last request of a client or caller.
+   * The outcome of the last request of a client or caller.
    *
    * @param who a client, or the caller of an admin call
    */
   record OutcomeIs(String who, Outcome outcome) implements Fact {}
 
-  /** Every member of the leader's configuration has executed all that the leader has. */
+  /** Every member of the leader's configuration has applied the leader's whole log. */
   record Converged() implements Fact {}
 
   /** The operator has nothing to do, and the configuration is the wanted one. */
   record Settled() implements Fact {}
 
   /**
-   * Clients in the background had so many writes acknowledged since everything works again.
+   * The background clients have had enough writes acknowledged since the last {@code calm} step.
    *
-   * @param writes at least
+   * @param writes the minimum number of writes
    */
   record Served(long writes) implements Fact {}
 
@@ -103,7 +103,7 @@ public sealed interface Fact {
     SNAPSHOT,
     CONFIGURATION_INDEX,
     EPOCH,
-    /** Fsyncs that a held disk keeps waiting. */
+    /** The number of fsyncs that hang on a held disk. */
     HELD_FSYNCS
   }
 
@@ -147,13 +147,13 @@ public sealed interface Fact {
     UP,
     /** A process runs, and belongs to no cluster. */
     BLANK,
-    /** A process stands still. */
+    /** The process is paused. */
     PAUSED,
     DOWN
   }
 
   /**
-   * In an unsafe mode: something that was promised to users does not hold.
+   * A guarantee has been violated. This can hold only in an unsafe mode.
    *
    * @param promise such as LinearizableReads
    */

@@ -2,31 +2,34 @@ package sys.storage.harness.simulation.script;
 
 import java.time.Duration;
 
-/** Time, and what is looked at. */
+/** Steps that advance time or check facts. */
 public sealed interface FlowStep extends Step {
 
   record Run(Duration length) implements FlowStep {}
 
   /**
-   * Time goes on until then.
+   * Advances time to a given moment and then takes a step.
    *
-   * @param time since the beginning
+   * @param time the time since the start of the scenario
    */
   record At(Duration time, Step step) implements FlowStep {}
 
-  /** Time goes on until the fact holds; it must within the bound. */
+  /** Advances time until the fact holds. Fails if the fact does not hold within the bound. */
   record Until(Fact fact, Duration within) implements FlowStep {}
 
   /** The fact must hold now. */
   record Expect(Fact fact) implements FlowStep {}
 
   /**
-   * Time goes on, and no member reaches a term that is higher than all are now.
+   * Advances time, and fails if any member exceeds the currently highest term.
    *
-   * @param length of the time
+   * @param length how far to advance time
    */
   record StayCalm(Duration length) implements FlowStep {}
 
-  /** Everything works again: network, disks, pauses, nodes that are down, one operator. */
+  /**
+   * Ends all faults. Repairs the network and the disks, resumes paused processes and starts stopped
+   * ones. If the scenario has an operator, exactly one operator process runs afterwards.
+   */
   record Calm() implements FlowStep {}
 }

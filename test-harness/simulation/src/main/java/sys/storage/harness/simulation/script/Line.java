@@ -61,7 +61,7 @@ final class Line {
     return isAtEnd() ? "" : tokens.get(next).text;
   }
 
-  /** What is wrong at the next word. */
+  /** Creates a syntax error that points at the next word. */
   ScriptError expected(String what) {
     return new ScriptError(
         number,
@@ -70,18 +70,18 @@ final class Line {
         what);
   }
 
-  /** What is wrong at the word that was read last. */
+  /** Creates a syntax error that points at the word that was read last. */
   ScriptError before(String what) {
     next--;
     return expected(what);
   }
 
-  /** The next word, whatever it is, stays the next one. */
+  /** Returns the next word without consuming it. */
   String peek() {
     return text();
   }
 
-  /** The word after the next one, or nothing. */
+  /** The word after the next one, or an empty string if there is none. */
   String peekSecond() {
     return next + 1 < tokens.size() ? tokens.get(next + 1).text : "";
   }
@@ -126,7 +126,7 @@ final class Line {
     return word("a name");
   }
 
-  /** At least one. */
+  /** Reads one or more names. */
   List<String> nodes() {
     var nodes = new ArrayList<String>(List.of(node()));
     while (isNode()) {
@@ -154,7 +154,7 @@ final class Line {
     return members;
   }
 
-  /** Members after a word, or none where the word is missing. */
+  /** Reads the keyword and the members after it. Empty if the keyword is absent. */
   List<MemberName> membersAfter(String word) {
     return accept(word) ? members() : List.of();
   }
@@ -183,7 +183,7 @@ final class Line {
     return Integer.parseInt(word(what));
   }
 
-  /** How many; empty where no number stands. */
+  /** Reads an optional count. Empty if the next word is not a number. */
   OptionalInt count() {
     return WHOLE.matcher(text()).matches()
         ? OptionalInt.of(number("a count", 1, 1_000_000))
@@ -194,7 +194,7 @@ final class Line {
     return accept(word) ? OptionalLong.of(number(what)) : OptionalLong.empty();
   }
 
-  /** From 0 to 1. */
+  /** Reads a fraction from 0 to 1. */
   double share() {
     try {
       double share = Double.parseDouble(text());
@@ -203,7 +203,7 @@ final class Line {
         return share;
       }
     } catch (NumberFormatException noNumber) {
-      // Said below.
+      // Reported by the throw below.
     }
     throw expected("a share from 0 to 1");
   }
@@ -237,7 +237,7 @@ final class Line {
                 .collect(Collectors.joining(", ")));
   }
 
-  /** As {@link #choice} reads it. */
+  /** The spelling of an enum value that {@link #choice} accepts. */
   static String word(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -7,31 +7,31 @@ import sys.storage.harness.simulation.node.Survival;
 /** What happens to a machine, its clock and its disk. */
 public sealed interface MachineStep extends Step {
 
-  /** The machine that it happens to. */
+  /** The name of the affected machine. */
   String node();
 
   /** A process starts, unless one runs. */
   record Start(String node) implements MachineStep {}
 
   /**
-   * {@code kill -9}: what was written survives.
+   * Kills the process as {@code kill -9} does. Written data survives.
    *
-   * @param downFor when it starts again; empty: when a step says so
+   * @param downFor the time until the process restarts; empty to wait for a start step
    */
   record Kill(String node, Optional<Duration> downFor) implements MachineStep {}
 
   /**
-   * The power fails.
+   * The machine loses power.
    *
-   * @param survival what becomes of writes that were not fsynced
-   * @param downFor when it starts again; empty: when a step says so
+   * @param survival what happens to writes that were not fsynced
+   * @param downFor the time until the process restarts; empty to wait for a start step
    */
   record Crash(String node, Survival survival, Optional<Duration> downFor) implements MachineStep {}
 
   /**
-   * The process stands still; messages wait for it.
+   * Pauses the process. Incoming messages are queued.
    *
-   * @param length empty: until a step resumes it
+   * @param length the length of the pause; empty to wait for a resume step
    */
   record Pause(String node, Optional<Duration> length) implements MachineStep {}
 
@@ -40,38 +40,38 @@ public sealed interface MachineStep extends Step {
 
   record Resume(String node) implements MachineStep {}
 
-  /** The volume is lost, and its process with it; what starts there next is another member. */
+  /** Kills the process and erases the volume. The next process will be a different member. */
   record Wipe(String node) implements MachineStep {}
 
-  /** A copy of the disk is started in another place, beside what runs here. */
+  /** Starts a process elsewhere from a copy of the disk, while the original keeps running. */
   record Copy(String node) implements MachineStep {}
 
-  /** The disk gets a quality. */
+  /** Puts the disk into a faulty state, or repairs it. */
   record DiskIs(String node, DiskState state) implements MachineStep {}
 
   /** The longest time that a write with its fsync takes from now on. */
   record DiskTakes(String node, Duration slowest) implements MachineStep {}
 
-  /** One of the fsyncs that a held disk keeps waiting comes back. */
+  /** Completes one of the fsyncs that hang on a held disk. */
   record DiskSyncsOne(String node) implements MachineStep {}
 
-  /** Some bits on the disk flip, and nobody is told. */
+  /** Silently flips some bits on the disk. */
   record Damage(String node) implements MachineStep {}
 
   /** The machine's clock leaps forward. */
   record Leap(String node, Duration by) implements MachineStep {}
 
-  /** The election timeout of a member is over at once. */
+  /** Makes the member's election timeout expire at once. */
   record Campaign(String node) implements MachineStep {}
 
   /**
-   * How long a member waits for a leader, from the next time on that it restarts its timeout.
+   * Sets how long a member waits for a leader, starting when it next resets its election timer.
    *
-   * @param decided empty: drawn
+   * @param decided the timeout; empty for a random one
    */
   record ElectionTimeout(String node, Optional<Duration> decided) implements MachineStep {}
 
-  /** The user sets another election timeout, which a machine has from its next start on. */
+  /** The user configures another election timeout, which applies from the process's next start. */
   record SetElectionTimeout(String node, Duration length) implements MachineStep {}
 
   /** A member saves a snapshot now. */
@@ -84,11 +84,11 @@ public sealed interface MachineStep extends Step {
   enum DiskState {
     /** Every fsync fails. */
     FAILING,
-    /** Nothing more can be written. */
+    /** Every write fails for lack of space. */
     FULL,
-    /** No fsync comes back. */
+    /** Every fsync hangs. */
     HELD,
-    /** None of these. */
+    /** The disk works normally. */
     WELL
   }
 }

@@ -22,12 +22,12 @@ import sys.storage.harness.simulation.script.MachineStep.Suspend;
 import sys.storage.harness.simulation.script.MachineStep.Unreachable;
 import sys.storage.harness.simulation.script.MachineStep.Wipe;
 
-/** Reads and writes what happens to machines. */
+/** Parses and prints the steps that affect machines. */
 final class MachineWords {
 
   private MachineWords() {}
 
-  /** Empty when the verb belongs to others. */
+  /** Parses the rest of a step. Empty if the verb is not that of a machine step. */
   static Optional<Step> read(String verb, Line line) {
     return Optional.ofNullable(
         switch (verb) {

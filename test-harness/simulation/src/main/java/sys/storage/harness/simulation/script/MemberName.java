@@ -1,16 +1,15 @@
 package sys.storage.harness.simulation.script;
 
 /**
- * A member: a machine and one of the disks that it has had.
+ * Identifies a member by its machine and by one of the disks that the machine has had.
  *
- * @param disk 1 for the first, 2 after it was wiped once; {@link #NEWEST} for the one that it has
- *     now
+ * @param disk 1 for the first disk, 2 after one wipe, or {@link #NEWEST} for the current disk
  */
 public record MemberName(String node, int disk) {
 
   public static final int NEWEST = 0;
 
-  /** The member that the machine is now. */
+  /** The member that uses the machine's current disk. */
   public static MemberName newest(String node) {
     return new MemberName(node, NEWEST);
   }

@@ -39,7 +39,7 @@ public enum MessageKind {
     };
   }
 
-  /** As a scenario writes it. */
+  /** The spelling of this kind in a scenario. */
   String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

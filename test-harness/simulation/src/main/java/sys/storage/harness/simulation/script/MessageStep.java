@@ -2,42 +2,42 @@ package sys.storage.harness.simulation.script;
 
 import java.util.OptionalInt;
 
-/** What becomes of single messages between members. The newest rule that fits decides. */
+/** Rules for individual messages between members. The newest matching rule applies. */
 public sealed interface MessageStep extends Step {
 
   Traffic traffic();
 
   /**
-   * @param count how many; empty: until a step lets them pass
+   * @param count how many messages to lose; empty for all until a pass step
    */
   record Lose(OptionalInt count, Traffic traffic) implements MessageStep {}
 
   /**
-   * The messages wait outside the network.
+   * Holds messages back before they enter the network.
    *
-   * @param count how many; empty: until a step releases them
+   * @param count how many messages to hold; empty for all until a release step
    */
   record Hold(OptionalInt count, Traffic traffic) implements MessageStep {}
 
   /**
-   * The messages are sent twice.
+   * Sends messages twice.
    *
-   * @param count how many; empty: until a step lets them pass
+   * @param count how many messages to duplicate; empty for all until a pass step
    */
   record Duplicate(OptionalInt count, Traffic traffic) implements MessageStep {}
 
   /**
-   * The messages are damaged, so that whoever gets them has to refuse them.
+   * Corrupts messages so that the receiver must refuse them.
    *
-   * @param count how many; empty: until a step lets them pass
+   * @param count how many messages to corrupt; empty for all until a pass step
    */
   record Garble(OptionalInt count, Traffic traffic) implements MessageStep {}
 
   /**
-   * Held messages go to the network, which carries them as usual.
+   * Hands held messages to the network, which carries them as usual.
    *
-   * @param count how many; empty: all, and no further ones are held
-   * @param newestFirst in the reverse of the order in which they were sent
+   * @param count how many messages to release; empty to release all and stop holding new ones
+   * @param newestFirst whether to release them in the reverse of the order in which they were sent
    */
   record Release(OptionalInt count, Traffic traffic, boolean newestFirst) implements MessageStep {}
 

@@ -3,19 +3,19 @@ package sys.storage.harness.simulation.script;
 import java.util.List;
 import sys.storage.harness.simulation.network.NetworkOptions;
 
-/** What happens to the network, whatever it carries. */
+/** Steps that affect network links, regardless of the kind of message. */
 public sealed interface NetworkStep extends Step {
 
-  /** Nothing passes in this direction, not even what is on its way. */
+  /** Drops all messages in this direction, including those in flight. */
   record Cut(String from, String to) implements NetworkStep {}
 
-  /** Everything waits in this direction. */
+  /** Holds all messages in this direction. */
   record Clog(String from, String to) implements NetworkStep {}
 
-  /** One direction is open again; what waited arrives. */
+  /** Reopens one direction of a link and delivers its held messages. */
   record HealOne(String from, String to) implements NetworkStep {}
 
-  /** All directions are open again; what waited arrives. */
+  /** Reopens all links and delivers their held messages. */
   record Heal() implements NetworkStep {}
 
   /** Nothing passes between these groups of machines. */
@@ -28,6 +28,6 @@ public sealed interface NetworkStep extends Step {
   /** Nothing passes between this machine and the others. */
   record Isolate(String node) implements NetworkStep {}
 
-  /** How the network behaves from now on where nothing is cut. */
+  /** Sets the loss, duplication and delay on links that are not cut. */
   record Quality(NetworkOptions options) implements NetworkStep {}
 }

@@ -21,14 +21,14 @@ import sys.storage.harness.simulation.script.NetworkStep.Isolate;
 import sys.storage.harness.simulation.script.NetworkStep.Partition;
 import sys.storage.harness.simulation.script.NetworkStep.Quality;
 
-/** Reads and writes what happens to the network and to single messages. */
+/** Parses and prints the steps that affect the network or individual messages. */
 final class NetworkWords {
 
   private NetworkWords() {}
 
   private record Way(String from, String to) {}
 
-  /** Empty when the verb belongs to others. */
+  /** Parses the rest of a step. Empty if the verb is not that of a network or message step. */
   static Optional<Step> read(String verb, Line line) {
     return Optional.ofNullable(
         switch (verb) {

@@ -5,27 +5,27 @@ import sys.storage.harness.simulation.operator.LastCall;
 /** What happens to the operator and its Kubernetes. */
 public sealed interface OperatorStep extends Step {
 
-  /** The user wants another number of replicas. */
+  /** The user changes the number of replicas. */
   record Scale(int replicas) implements OperatorStep {}
 
-  /** The user wants another number of members that never vote. */
+  /** The user changes the number of read replicas, which never vote. */
   record ScaleReadReplicas(int replicas) implements OperatorStep {}
 
-  /** Another process of the operator starts; those that run do not notice. */
+  /** Starts another operator process. Running operators do not notice. */
   record StartOperator() implements OperatorStep {}
 
   /** All processes of the operator are killed. */
   record KillOperators() implements OperatorStep {}
 
-  /** The newest process of the operator is killed in a call, once it makes it. */
+  /** Kills the newest operator process when it makes the given call. */
   record KillOperatorIn(LastCall call) implements OperatorStep {}
 
-  /** The operator goes on seeing the claims and the StatefulSet that it sees now. */
+  /** Freezes the operator's cached view of the volume claims and the StatefulSet. */
   record FreezeView() implements OperatorStep {}
 
   record ThawView() implements OperatorStep {}
 
-  /** The user wants another template of pods: the operator restarts them one by one. */
+  /** The user changes the pod template, so the operator restarts the pods one by one. */
   record ChangeTemplate() implements OperatorStep {}
 
   /**

@@ -13,7 +13,7 @@ import sys.storage.harness.simulation.script.OperatorStep.ScaleReadReplicas;
 import sys.storage.harness.simulation.script.OperatorStep.StartOperator;
 import sys.storage.harness.simulation.script.OperatorStep.ThawView;
 
-/** Reads and writes what happens to the operator. */
+/** Parses and prints the steps that affect the operator. */
 final class OperatorWords {
 
   static final int MOST_REPLICAS = 9;
@@ -34,7 +34,7 @@ final class OperatorWords {
 
   private OperatorWords() {}
 
-  /** Empty when the verb belongs to others. */
+  /** Parses the rest of a step. Empty if the verb is not that of an operator step. */
   static Optional<Step> read(String verb, Line line) {
     return Optional.ofNullable(
         switch (verb) {

@@ -5,7 +5,7 @@ import sys.storage.raft.core.SafetyMode;
 
 /** Sizes, times and shares that a scenario may set. */
 public enum Option {
-  /** Lower bound of the election timeout; a lease is honoured as long. */
+  /** Lower bound of the election timeout. Followers honour a leader's lease for the same time. */
   ELECTION_TIMEOUT(Unit.TIME, 150e6),
   HEARTBEAT_INTERVAL(Unit.TIME, 25e6),
   MAX_INFLIGHT_MESSAGES(Unit.COUNT, 256),
@@ -21,9 +21,9 @@ public enum Option {
   PROMOTION_LAG_ENTRIES(Unit.COUNT, 500),
   LEASE_DRIFT(Unit.SHARE, 0.1),
   SEGMENT_BYTES(Unit.COUNT, 64 << 10),
-  /** So long that snapshots are taken by steps alone. */
+  /** The default is so long that only explicit steps take snapshots. */
   SNAPSHOT_INTERVAL(Unit.TIME, 3_600e9),
-  /** How long an event waits at most for its node's loop. */
+  /** The longest time that an event waits for a member's event loop. */
   SLOWEST_TURN(Unit.TIME, 1e3),
   SLOWEST_APPLY(Unit.TIME, 1e3),
   NETWORK_LOSS(Unit.SHARE, 0),
@@ -36,11 +36,11 @@ public enum Option {
   CLIENT_READS(Unit.SHARE, 0.3),
   CLIENT_LEASE_READS(Unit.SHARE, 0),
   CLIENT_PADDING_BYTES(Unit.COUNT, 0),
-  /** Share of operations that clients in the background begin at any node, not at the leader. */
+  /** The fraction of background operations sent first to a random member instead of the leader. */
   CLIENT_WANDERS(Unit.SHARE, 0),
-  /** Share by which clocks are too fast or too slow at most. */
+  /** The largest fraction by which a clock may run fast or slow. */
   CLOCK_DRIFT(Unit.SHARE, 0),
-  /** Which rule of the protocol is left out: the place of the mode among {@link SafetyMode}'s. */
+  /** Selects the protocol rule to omit. The value is the ordinal of a {@link SafetyMode}. */
   SAFETY_MODE(Unit.MODE, 0);
 
   /** How a value is written. */
@@ -51,7 +51,7 @@ public enum Option {
     COUNT,
     /** From 0 to 1. */
     SHARE,
-    /** By its name. */
+    /** A safety mode, written by name. */
     MODE
   }
 
@@ -67,12 +67,14 @@ public enum Option {
     return unit;
   }
 
-  /** The value in a calm world, in nanoseconds, bytes, entries, or as a share. */
+  /**
+   * The default value, which suits a run without faults: nanoseconds, bytes, entries or a fraction.
+   */
   public double byDefault() {
     return byDefault;
   }
 
-  /** As a scenario writes it. */
+  /** The spelling of this option in a scenario. */
   String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

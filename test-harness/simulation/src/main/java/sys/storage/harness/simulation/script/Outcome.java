@@ -1,6 +1,6 @@
 package sys.storage.harness.simulation.script;
 
-/** What came of a request. */
+/** The outcome of a request. */
 public sealed interface Outcome {
 
   /** No answer yet. */
@@ -9,18 +9,18 @@ public sealed interface Outcome {
   /** A write was executed. */
   record Acknowledged() implements Outcome {}
 
-  /** A read. */
+  /** A read returned this value. */
   record Answered(long value) implements Outcome {}
 
   /** An admin call has taken effect. */
   record Done() implements Outcome {}
 
-  /** The entry is gone, or the node does not know what became of it. */
+  /** The write's entry was overwritten, or the member does not know its outcome. */
   record Unknown() implements Outcome {}
 
   record Refused(Reason reason) implements Outcome {}
 
-  /** As the core says it. */
+  /** The reasons for which the core refuses a request. */
   enum Reason {
     NOT_LEADER,
     LOST_LEADERSHIP,

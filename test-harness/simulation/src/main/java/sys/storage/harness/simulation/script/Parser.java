@@ -9,9 +9,9 @@ public final class Parser {
   private Parser() {}
 
   /**
-   * A scenario as a file has it.
+   * A parsed scenario and the positions of its steps in the file.
    *
-   * @param lineNumbers of the steps, in their order, from 1
+   * @param lineNumbers the 1-based line number of each step, in order
    */
   public record Parsed(Scenario scenario, List<Integer> lineNumbers) {
     public Parsed {
@@ -20,18 +20,18 @@ public final class Parser {
   }
 
   /**
-   * Reads a whole scenario.
+   * Parses a whole scenario.
    *
-   * @throws ScriptError with line, column, what stands there and what was expected
+   * @throws ScriptError with the line, the column, the text found and the text expected
    */
   public static Scenario parse(String text) {
     return read(text).scenario();
   }
 
   /**
-   * Reads a whole scenario, and remembers where its steps stand.
+   * Parses a whole scenario and records the line number of each step.
    *
-   * @throws ScriptError with line, column, what stands there and what was expected
+   * @throws ScriptError with the line, the column, the text found and the text expected
    */
   public static Parsed read(String text) {
     List<Line> lines = lines(text);
@@ -54,7 +54,7 @@ public final class Parser {
     return new Parsed(new Scenario(setting, steps), numbers);
   }
 
-  /** Those that say something, and an empty one at the end. */
+  /** The lines that are neither blank nor comments, followed by an empty line as an end marker. */
   private static List<Line> lines(String text) {
     var lines = new ArrayList<Line>();
     int number = 0;

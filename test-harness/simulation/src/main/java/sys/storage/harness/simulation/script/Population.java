@@ -2,14 +2,14 @@ package sys.storage.harness.simulation.script;
 
 import java.util.List;
 
-/** The machines of a scenario, and who makes them members. */
+/** The machines of a scenario, and how they become members. */
 public sealed interface Population {
 
   /**
-   * Everybody is a member from the beginning: entry 1 of term 1 is the configuration.
+   * A cluster that exists from the start. Entry 1 of term 1 holds its configuration.
    *
    * @param voters at least one
-   * @param blank nodes that run and belong to no cluster yet
+   * @param blank machines whose process runs but belongs to no cluster yet
    */
   record Formed(List<String> voters, List<String> learners, List<String> blank)
       implements Population {

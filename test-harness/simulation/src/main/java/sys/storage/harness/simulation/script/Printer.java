@@ -2,7 +2,7 @@ package sys.storage.harness.simulation.script;
 
 import java.util.List;
 
-/** Writes scenarios so that {@link Parser} reads the same again. */
+/** Prints scenarios in a form that {@link Parser} parses back to the same scenario. */
 public final class Printer {
 
   private Printer() {}
@@ -20,17 +20,17 @@ public final class Printer {
     return steps.stream().map(Printer::print).toList();
   }
 
-  /** One line. */
+  /** Prints a step as one line. */
   public static String print(Step step) {
     return StepWords.write(step);
   }
 
-  /** As it stands after {@code expect}. */
+  /** Prints a fact as it appears after {@code expect}. */
   public static String print(Fact fact) {
     return FactWords.write(fact);
   }
 
-  /** As it stands after the name of who asked. */
+  /** Prints an outcome as it appears after the name of the client or caller. */
   public static String print(Outcome outcome) {
     return FactWords.write(outcome);
   }

@@ -11,7 +11,7 @@ import sys.storage.harness.simulation.script.ClientStep.StartClients;
 import sys.storage.harness.simulation.script.ClientStep.StopClients;
 import sys.storage.harness.simulation.script.ClientStep.Write;
 
-/** Reads and writes what clients and administrators ask for. */
+/** Parses and prints the requests of clients and administrators. */
 final class RequestWords {
 
   private static final int LAST_KEY = 7;
@@ -19,7 +19,7 @@ final class RequestWords {
 
   private RequestWords() {}
 
-  /** Empty when the verb belongs to others. */
+  /** Parses the rest of a step. Empty if the verb is not that of a client or admin step. */
   static Optional<Step> read(String verb, Line line) {
     return switch (verb) {
       case "start-clients" -> Optional.of(new StartClients());
@@ -36,12 +36,12 @@ final class RequestWords {
     };
   }
 
-  /** Whether the line tells what a client does, which begins with the client's name. */
+  /** Whether the line is a client operation. Such a line begins with the client's name. */
   static boolean isClients(Line line) {
     return List.of("writes", "reads", "retries").contains(line.peekSecond());
   }
 
-  /** Reads what a client does. */
+  /** Parses a client operation. */
   static Step readClient(Line line) {
     String client = line.node();
     if (line.accept("writes")) {

@@ -3,9 +3,9 @@ package sys.storage.harness.simulation.script;
 import java.util.List;
 
 /**
- * A cluster, and what happens to it, in order.
+ * An initial cluster and a sequence of steps.
  *
- * @param steps carried out one after the other; time goes on only in those that say so
+ * @param steps the steps, in order; time advances only in steps that explicitly advance it
  */
 public record Scenario(Setting setting, List<Step> steps) {
 

@@ -1,6 +1,6 @@
 package sys.storage.harness.simulation.script;
 
-/** A scenario that cannot be read: where, what stands there, and what should. */
+/** A syntax error in a scenario, with its position, the text found and the text expected. */
 public final class ScriptError extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -14,12 +14,12 @@ public final class ScriptError extends RuntimeException {
     this.column = column;
   }
 
-  /** From 1. */
+  /** The 1-based line number. */
   public int line() {
     return line;
   }
 
-  /** From 1. */
+  /** The 1-based column number. */
   public int column() {
     return column;
   }

@@ -7,12 +7,12 @@ import java.util.Map;
 import sys.storage.raft.core.SafetyMode;
 
 /**
- * What a scenario begins with.
+ * The initial setup of a scenario.
  *
- * @param seed of everything that the steps do not decide
+ * @param seed the seed for every choice that the steps leave open
  * @param elections whether members campaign by themselves
- * @param clients how many clients work in the background once they are started
- * @param options those that differ from their defaults
+ * @param clients the number of background clients, which run once a step starts them
+ * @param options the options that differ from their defaults
  */
 public record Setting(
     long seed,
@@ -21,14 +21,14 @@ public record Setting(
     int clients,
     Map<Option, Double> options) {
 
-  /** An option has a number: that of a mode is its place here. */
+  /** Option values are numbers, so a safety mode is stored as its index in this list. */
   private static final List<SafetyMode> MODES = List.of(SafetyMode.values());
 
-  /** Who decides when an election timeout is over. */
+  /** What causes an election timeout to expire. */
   public enum Elections {
-    /** Nobody campaigns unless a step says so. */
+    /** A member campaigns only when a step tells it to. */
     BY_HAND,
-    /** Everybody draws timeouts, as in production. */
+    /** Members draw random election timeouts, as in production. */
     BY_TIMEOUT
   }
 
@@ -53,12 +53,12 @@ public record Setting(
     return (long) value(option);
   }
 
-  /** Which rule is left out, if any. */
+  /** The safety mode, which determines the protocol rule that is omitted, if any. */
   public SafetyMode safetyMode() {
     return mode(value(Option.SAFETY_MODE));
   }
 
-  /** The same in another mode. */
+  /** A copy of this setting with another safety mode. */
   public Setting withSafetyMode(SafetyMode mode) {
     var others = new EnumMap<Option, Double>(Option.class);
     others.putAll(options);

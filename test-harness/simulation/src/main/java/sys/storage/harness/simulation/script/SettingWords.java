@@ -11,7 +11,7 @@ import java.util.Set;
 import sys.storage.harness.simulation.script.Setting.Elections;
 import sys.storage.raft.core.SafetyMode;
 
-/** Reads and writes what a scenario begins with. */
+/** Parses and prints the setting at the start of a scenario. */
 final class SettingWords {
 
   private static final Set<String> WORDS =
@@ -92,8 +92,7 @@ final class SettingWords {
   }
 
   /**
-   * @param next the first line that does not belong to the setting, to say where something is
-   *     missing
+   * @param next the first line after the setting; errors in the setting as a whole point at it
    */
   Setting finish(Line next) {
     boolean grown = replicas > 0;
@@ -111,7 +110,7 @@ final class SettingWords {
     return new Setting(seed, population, elections.orElse(byDefault(population)), clients, options);
   }
 
-  /** A cluster that grows needs members that campaign. */
+  /** A cluster that the operator creates needs members that campaign by themselves. */
   private static Elections byDefault(Population population) {
     return switch (population) {
       case Population.Formed _ -> Elections.BY_HAND;

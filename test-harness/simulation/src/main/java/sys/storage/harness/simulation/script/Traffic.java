@@ -13,7 +13,7 @@ public record Traffic(MessageKind kind, String from, String to) {
   /** Stands for every node. */
   public static final String ANYONE = "anyone";
 
-  /** Whether the message belongs to it. */
+  /** Whether the message matches this kind, sender and receiver. */
   public boolean includes(Message message) {
     return (kind == MessageKind.ANY || kind == MessageKind.of(message))
         && isAt(from, message.envelope().from().name())

@@ -4,10 +4,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The words that mean something: no node and no client can have such a name. */
+/** The reserved words, which cannot be used as names of machines or clients. */
 final class Vocabulary {
 
-  /** Words that begin a fact, measures aside. */
+  /** The words that begin a fact, except for the names of measures. */
   static final Set<String> FACTS =
       Set.of(
           "not",

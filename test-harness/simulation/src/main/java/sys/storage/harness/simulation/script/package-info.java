@@ -1,6 +1,6 @@
 /**
- * The language of scenarios: what a file can say (records), how it is read and how it is written.
- * Nothing here runs anything.
+ * The scenario language: the records that represent a scenario, its parser and its printer. This
+ * package does not run scenarios.
  */
 @NullMarked
 package sys.storage.harness.simulation.script;

@@ -3,7 +3,7 @@ package sys.storage.harness.simulation.script.play;
 import java.util.function.Consumer;
 import sys.storage.harness.simulation.timeline.Timeline;
 
-/** Tells a person what happens, and when. */
+/** Writes a timestamped, human-readable trace of a scenario. */
 final class Account {
 
   private final Timeline timeline;
@@ -14,12 +14,12 @@ final class Account {
     this.reader = reader;
   }
 
-  /** A step is carried out. */
+  /** Traces a step that is being carried out. */
   void step(String step) {
     tell(step);
   }
 
-  /** Something follows from it. */
+  /** Traces an effect of a step, indented below it. */
   void seen(String node, String what) {
     tell("    " + node + ": " + what);
   }

@@ -18,7 +18,7 @@ import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.configuration.StaticPeers;
 
-/** Carries out admin calls, past the operator. */
+/** Carries out admin calls, bypassing the operator. */
 final class AdminActs {
 
   private final World world;
@@ -38,7 +38,7 @@ final class AdminActs {
     }
   }
 
-  /** A node need not be a member to get a list. */
+  /** Imposes a list of voters. The process need not belong to a cluster yet. */
   private void impose(AdminStep step, List<MemberName> voters, Consumer<Outcome> outcome) {
     var peers = new StaticPeers(new TreeSet<>(find(voters)), step.epoch().orElse(newestEpoch()));
     world

@@ -5,22 +5,24 @@ import sys.storage.harness.simulation.node.Probe;
 import sys.storage.harness.simulation.script.Step;
 
 /**
- * Who looks on while a scenario is played; they change nothing.
+ * The observers of a scenario. They do not affect the run.
  *
- * @param members sees what members do
- * @param clients sees what clients do
- * @param steps sees what is made to happen
+ * @param members observes the members
+ * @param clients observes the clients
+ * @param steps observes the steps
  */
 public record Audience(Probe members, ClientWatch clients, Stage steps) {
 
-  /** No observer looks on. */
+  /** An audience that ignores everything. */
   public static final Audience NOBODY = new Audience(new Probe() {}, ClientWatch.NONE, _ -> {});
 
   /** Sees the steps of a scenario as they are carried out. */
   @FunctionalInterface
   public interface Stage {
 
-    /** The step begins; of one that waits for a moment, what was waited for. */
+    /**
+     * Called when a step begins. For an {@code at} step, called with the inner step once it is due.
+     */
     void performed(Step step);
   }
 }

@@ -15,7 +15,7 @@ import sys.storage.raft.core.Refusal;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.node.member.Proposal;
 
-/** Carries out what steps let clients do; every answer is checked for linearizability. */
+/** Carries out client steps. Every answer is checked for linearizability. */
 final class ClientActs {
 
   private final World world;

@@ -6,7 +6,7 @@ final class ExpectationFailed extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   /**
-   * @param instead what is
+   * @param instead a description of the actual state
    */
   ExpectationFailed(String instead) {
     super(instead);

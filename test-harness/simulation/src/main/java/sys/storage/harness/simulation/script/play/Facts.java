@@ -18,7 +18,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.HardState;
 import sys.storage.raftcluster.operator.plan.Action;
 
-/** Says whether facts hold, and what is instead. */
+/** Evaluates facts, and describes the actual state when a fact does not hold. */
 final class Facts {
 
   private final World world;
@@ -29,7 +29,7 @@ final class Facts {
     this.requests = requests;
   }
 
-  /** What a member's fact is where no member runs: nothing holds. */
+  /** The member's status. Empty if no member runs there, so that no fact about it holds. */
   private Optional<CoreStatus> status(String node) {
     return member(node).map(SimulatedMember::status);
   }
@@ -78,7 +78,7 @@ final class Facts {
     };
   }
 
-  /** What a person wants to know when the fact does not hold. */
+  /** Describes the actual state, for the failure message of a fact that does not hold. */
   String instead(Fact fact) {
     return switch (fact) {
       case Fact.Not(Fact other) -> instead(other);
@@ -122,7 +122,7 @@ final class Facts {
     };
   }
 
-  /** For whom it has voted in its present term, as far as its disk knows. */
+  /** The candidate that the member voted for in its current term, according to its disk. */
   private Optional<String> vote(String node) {
     return member(node)
         .flatMap(

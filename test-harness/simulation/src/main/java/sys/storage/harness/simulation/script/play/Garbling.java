@@ -11,8 +11,9 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Damages messages as a wrong transport would, so that the receiver has to notice. Who speaks to
- * whom, and in which term, stays right: no protocol survives lies about that.
+ * Corrupts messages as a faulty transport would, in ways that the receiver must detect. A corrupted
+ * message never passes for a valid one with another sender, receiver or term, because no protocol
+ * survives that.
  */
 final class Garbling {
 
@@ -58,26 +59,26 @@ final class Garbling {
     };
   }
 
-  /** It was meant for another cluster. */
+  /** Addresses the message to another cluster. */
   private static Envelope astray(Envelope envelope) {
     return new Envelope(ANOTHER, envelope.from(), envelope.to(), envelope.term());
   }
 
   /**
-   * It was meant for the disk before. Not for another cluster: a blank node believes the first
-   * leader that knows its identity.
+   * Addresses the message to an earlier incarnation of the receiver. A wrong cluster ID would not
+   * do: a process without a cluster trusts the first leader that knows its identity.
    */
   private static Envelope misdirected(Envelope it) {
     var before = new MemberId(it.to().name(), ANOTHER);
     return new Envelope(it.clusterId(), it.from(), before, it.term());
   }
 
-  /** It comes from another node with the receiver's identity, as a copied directory has. */
+  /** Gives the sender the receiver's own identity, as a copied data directory would. */
   private static Envelope ofItself(Envelope it) {
     return new Envelope(it.clusterId(), it.to(), it.to(), it.term());
   }
 
-  /** Its entries are out of order, with each other, with what they follow, or with its term. */
+  /** Makes the previous index or term invalid, or inconsistent with the entries or the term. */
   private Message garbled(Message.AppendRequest append) {
     long previousIndex = append.previousIndex();
     long previousTerm = append.previousTerm();
@@ -92,7 +93,9 @@ final class Garbling {
         append.envelope(), previousIndex, previousTerm, append.commit(), entries);
   }
 
-  /** It comes from another cluster, from before this one, or leaves nobody out. */
+  /**
+   * Gives the notice another cluster ID, a negative index, or a configuration with the receiver.
+   */
   private Message garbled(Message.Removed removed) {
     Envelope envelope = removed.envelope();
     Configuration configuration = removed.configuration();

@@ -13,10 +13,10 @@ import sys.storage.raft.core.Event;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.disk.CorruptionException;
 
-/** Carries out what steps do to machines. */
+/** Carries out the steps that affect machines. */
 final class MachineActs {
 
-  /** Until a step starts it again. */
+  /** Long enough to keep a machine down until a step starts it again. */
   private static final long FOR_GOOD_NANOS = World.BY_HAND_NANOS;
 
   private final World world;
@@ -66,7 +66,7 @@ final class MachineActs {
     }
   }
 
-  /** With an operator there are kubelets, which start what may run. */
+  /** Starts the process. In a scenario with an operator, lets the kubelet start it instead. */
   private void start(Machine machine) {
     if (world.operated().isPresent()) {
       world.operated().get().kubernetes().kubelets().keepDown(machine.name(), 0);
@@ -107,7 +107,10 @@ final class MachineActs {
     }
   }
 
-  /** The member looks at its clock at once, and takes the time for passed, not for a pause. */
+  /**
+   * Moves the clock forward. The member ticks at once and treats the jump as elapsed time rather
+   * than as a pause.
+   */
   private void leap(Machine machine, long nanos) {
     machine.leap(nanos);
     machine.serve(member -> member.post(new Event.Tick(0)));

@@ -9,12 +9,12 @@ import sys.storage.harness.simulation.node.SimulatedProcess;
 import sys.storage.harness.simulation.script.MemberName;
 import sys.storage.raft.core.configuration.MemberId;
 
-/** Which members each machine has been, in the order of its disks. */
+/** The members that each machine has hosted, in the order of its disks. */
 final class Members {
 
   private final Map<String, List<MemberId>> ofMachine = new TreeMap<>();
 
-  /** A member was seen; the first time tells its place. */
+  /** Records a member. The order in which members are first seen determines their disk numbers. */
   void saw(MemberId member) {
     List<MemberId> known = ofMachine.computeIfAbsent(member.name(), _ -> new ArrayList<>());
     if (!known.contains(member)) {
@@ -22,7 +22,7 @@ final class Members {
     }
   }
 
-  /** Looks at everybody who runs, also at blank nodes. */
+  /** Records the identity of every running process, including those that belong to no cluster. */
   void look(SimulatedCluster cluster) {
     cluster.machines().forEach(it -> it.process().map(SimulatedProcess::id).ifPresent(this::saw));
   }
@@ -44,7 +44,9 @@ final class Members {
     return ofMachine.getOrDefault(member.name(), List.of()).contains(member);
   }
 
-  /** As scenarios write it: with the number of its disk unless it is the newest. */
+  /**
+   * The member's name in a scenario. It includes the disk number unless that disk is the newest.
+   */
   MemberName name(MemberId member) {
     List<MemberId> known = ofMachine.getOrDefault(member.name(), List.of());
     int place = known.indexOf(member) + 1;

@@ -17,7 +17,7 @@ import sys.storage.harness.simulation.script.MessageStep.Release;
 import sys.storage.harness.simulation.script.Traffic;
 import sys.storage.raft.core.message.Message;
 
-/** Carries out what steps say of single messages. */
+/** Applies the rules that steps set for individual messages. */
 final class MessageRules implements Interceptor {
 
   private enum Fate {
@@ -39,7 +39,7 @@ final class MessageRules implements Interceptor {
     }
   }
 
-  /** Two messages may be equal, and wait both. */
+  /** A held message. Compared by identity, because two equal messages may both be held. */
   private static final class Waiting {
     private final Message message;
     private final Consumer<Message> carry;
@@ -89,12 +89,12 @@ final class MessageRules implements Interceptor {
     chosen.forEach(waiting -> waiting.carry.accept(waiting.message));
   }
 
-  /** How many messages wait. */
+  /** The number of held messages that match. */
   long held(Traffic traffic) {
     return held.stream().filter(waiting -> traffic.includes(waiting.message)).count();
   }
 
-  /** No rules any more; what was held goes on. */
+  /** Removes all rules and releases all held messages. */
   void end() {
     newestFirst.clear();
     List<Waiting> late = List.copyOf(held);

@@ -5,7 +5,7 @@ import sys.storage.harness.simulation.network.Network;
 import sys.storage.harness.simulation.node.Machine;
 import sys.storage.harness.simulation.script.NetworkStep;
 
-/** Carries out what steps do to the network. */
+/** Carries out the steps that affect the network. */
 final class NetworkActs {
 
   private final World world;

@@ -20,7 +20,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.HardState;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
-/** Remembers what a core's status does not show, and tells the account what members do. */
+/** Records state that a core's status does not show, and writes members' actions to the trace. */
 final class Observer implements Probe {
 
   private final Account account;
@@ -46,7 +46,7 @@ final class Observer implements Probe {
     return of(member).hardState;
   }
 
-  /** Term of an entry of the member's log; empty when it never had it or has cut it off. */
+  /** The term of an entry in the member's log; empty if it was never there or was truncated. */
   OptionalLong termAt(MemberId member, long index) {
     Long term = of(member).terms.get(index);
     return term == null ? OptionalLong.empty() : OptionalLong.of(term);
@@ -105,7 +105,7 @@ final class Observer implements Probe {
     };
   }
 
-  /** Names without incarnations. */
+  /** Formats a configuration with member names only, without incarnations. */
   static String text(Configuration configuration) {
     var text = new StringBuilder("voters" + names(configuration.voters()));
     if (configuration.isJoint()) {
@@ -137,12 +137,12 @@ final class Observer implements Probe {
 
   @Override
   public void applied(MemberId member, Entry entry, byte[] reply, long stateHash) {
-    // Seen in the state machine.
+    // Facts read the applied state directly from the state machine.
   }
 
   @Override
   public void restored(MemberId member, SnapshotMetadata snapshot, long stateHash) {
-    // Told as installed.
+    // Already traced when the snapshot was installed.
   }
 
   @Override

@@ -2,7 +2,7 @@ package sys.storage.harness.simulation.script.play;
 
 import sys.storage.harness.simulation.script.OperatorStep;
 
-/** Carries out what steps do to the operator. */
+/** Carries out the steps that affect the operator. */
 final class OperatorActs {
 
   private final World world;

@@ -6,7 +6,7 @@ import sys.storage.harness.simulation.script.Option;
 import sys.storage.harness.simulation.script.Setting;
 import sys.storage.raft.core.CoreOptions;
 
-/** What a scenario's options mean to the simulator. */
+/** Converts a scenario's options to the simulator's option records. */
 final class Options {
 
   private Options() {}

@@ -3,10 +3,10 @@ package sys.storage.harness.simulation.script.play;
 import java.time.Duration;
 
 /**
- * A scenario that went as it should.
+ * The result of a scenario that passed.
  *
- * @param hash of everything that happened
- * @param events how many happened
- * @param simulated how long it took in virtual time
+ * @param hash a hash of all events
+ * @param events the number of events
+ * @param simulated how long the scenario took in virtual time
  */
 public record PlayReport(long hash, long events, Duration simulated) {}

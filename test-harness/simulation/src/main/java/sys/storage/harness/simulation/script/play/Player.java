@@ -23,11 +23,12 @@ import sys.storage.harness.simulation.script.Setting;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.timeline.Timeline;
 
-/** Carries out a scenario, step by step. Every invariant is looked at after every event. */
+/** Carries out a scenario step by step. The invariants are checked after every event. */
 public final class Player {
 
   /**
-   * A hundred times as many as a run needs for anything: members that only keep each other busy.
+   * Limits the events in one wait, to catch members that only keep each other busy. The limit is a
+   * hundred times what any normal wait needs.
    */
   private static final long MOST_EVENTS = 1_000_000;
 
@@ -44,10 +45,10 @@ public final class Player {
   private long begunNanos;
 
   /**
-   * A scenario that has not begun.
+   * Prepares a scenario without taking any step.
    *
-   * @param timeline at its beginning
-   * @param reader is told what happens, line by line
+   * @param timeline a timeline that has not advanced yet
+   * @param reader receives the trace, line by line
    */
   public Player(Setting setting, Timeline timeline, Audience audience, Consumer<String> reader) {
     this(new World(setting, timeline, audience, reader));
@@ -67,8 +68,8 @@ public final class Player {
   /**
    * Runs a scenario.
    *
-   * @param reader is told what happens, line by line
-   * @throws ScenarioFailure when a step fails, or something does not hold that always must
+   * @param reader receives the trace, line by line
+   * @throws ScenarioFailure if a step fails or an invariant is violated
    */
   public static PlayReport play(Scenario scenario, Consumer<String> reader) {
     return play(scenario, number -> "step " + (number + 1), reader);
@@ -96,7 +97,7 @@ public final class Player {
     return world;
   }
 
-  /** What came of somebody's last request; empty when that one has never asked for anything. */
+  /** The outcome of a client's or caller's last request; empty if it has made none. */
   public Optional<Outcome> outcome(String who) {
     return requests.outcome(who);
   }
@@ -106,7 +107,7 @@ public final class Player {
     return facts.holds(fact);
   }
 
-  /** What has come of it so far. */
+  /** A report on the run so far. */
   public PlayReport report() {
     return new PlayReport(
         world.timeline().hash().value(),
@@ -114,7 +115,7 @@ public final class Player {
         Duration.ofNanos(world.timeline().nowNanos()));
   }
 
-  /** Ends what has a thread of its own; to be called in any case. */
+  /** Stops the parts that have their own threads. Must be called even after a failure. */
   public void end() {
     world.end();
   }
@@ -122,8 +123,8 @@ public final class Player {
   /**
    * Carries out the next step.
    *
-   * @param place of the step, for failures
-   * @throws ScenarioFailure when it fails, or something does not hold that always must
+   * @param place the position of the step, for failure messages
+   * @throws ScenarioFailure if the step fails or an invariant is violated
    */
   public void perform(Step step, String place) {
     try {
@@ -189,7 +190,7 @@ public final class Player {
     }
   }
 
-  /** Nobody disturbs a leader that serves, neither those who were removed nor those who slept. */
+  /** Checks that no member disrupts a working leader, including removed and resumed members. */
   private void stayCalm(long nanos) {
     long term = world.cluster().highestTerm();
     long end = world.timeline().nowNanos() + nanos;
@@ -204,7 +205,7 @@ public final class Player {
     }
   }
 
-  /** As at the end of the bad times of a random run. */
+  /** Ends all faults, as at the end of the fault phase of a random run. */
   private void calm() {
     world.noteCalm();
     long pauseNanos = world.cluster().options().core().electionTimeoutNanos() / 2;

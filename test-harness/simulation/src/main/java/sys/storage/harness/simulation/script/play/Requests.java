@@ -9,7 +9,7 @@ import sys.storage.harness.simulation.script.Outcome.Reason;
 import sys.storage.harness.simulation.script.Printer;
 import sys.storage.raft.core.Refusal;
 
-/** What came of everybody's last request. */
+/** The outcome of the last request of each client and admin caller. */
 final class Requests {
 
   private final Account account;
@@ -21,9 +21,9 @@ final class Requests {
   }
 
   /**
-   * Somebody asks; nothing that comes of an earlier request matters any more.
+   * Records a new request. Outcomes of the same caller's earlier requests are ignored from now on.
    *
-   * @return takes what comes of it
+   * @return a callback that records the outcome of this request
    */
   Consumer<Outcome> asked(String who) {
     long attempt = attempts.merge(who, 1L, Long::sum);
@@ -36,7 +36,7 @@ final class Requests {
     };
   }
 
-  /** Empty when that one has never asked for anything. */
+  /** The outcome of the caller's last request; empty if it has made none. */
   Optional<Outcome> outcome(String who) {
     return Optional.ofNullable(outcomes.get(who));
   }

@@ -7,7 +7,7 @@ import sys.storage.harness.simulation.script.FlowStep;
 import sys.storage.harness.simulation.script.Printer;
 import sys.storage.harness.simulation.script.Step;
 
-/** A scenario that went otherwise: in which step, why, and how the cluster looks. */
+/** The failure of a scenario, with the failing step, the cause and the state of the cluster. */
 public final class ScenarioFailure extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -56,7 +56,7 @@ public final class ScenarioFailure extends RuntimeException {
     };
   }
 
-  /** The invariant that does not hold, if it was one. */
+  /** The name of the violated invariant, if a violation caused the failure. */
   public Optional<String> invariant() {
     return getCause() instanceof Violation violation
         ? Optional.of(violation.invariant())
@@ -64,14 +64,14 @@ public final class ScenarioFailure extends RuntimeException {
   }
 
   /**
-   * What sort of failure it is: the invariant, the fact that never came, or the exception. Runs
-   * that fail the same way have equal ones.
+   * The kind of failure: the invariant, the fact that never held, or the exception. Runs that fail
+   * in the same way have equal kinds.
    */
   public String kind() {
     return kind;
   }
 
-  /** Whether something did not come within its time. */
+  /** Whether an awaited fact did not hold within its time limit. */
   public boolean isNever() {
     return kind.startsWith(NEVER);
   }
@@ -81,12 +81,12 @@ public final class ScenarioFailure extends RuntimeException {
     return cause;
   }
 
-  /** Why, in a sentence. */
+  /** The cause of the failure, in one sentence. */
   public String reason() {
     return reason;
   }
 
-  /** When the step began that failed; of one that waits for a moment, when that had come. */
+  /** When the failing step began. For an {@code at} step, when its inner step became due. */
   public long begunNanos() {
     return begunNanos;
   }

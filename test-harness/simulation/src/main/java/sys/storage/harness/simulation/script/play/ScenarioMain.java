@@ -12,7 +12,7 @@ import sys.storage.harness.linearizability.format.HistoryText;
 import sys.storage.harness.simulation.script.Parser;
 import sys.storage.harness.simulation.script.ScriptError;
 
-/** Runs one scenario from a file, and tells what happens. */
+/** Runs one scenario from a file and prints its trace. */
 @Command(
     name = "scenario",
     mixinStandardHelpOptions = true,

@@ -46,7 +46,7 @@ import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
-/** The simulated world of a scenario, with all invariants looking on. */
+/** The simulated world of a scenario, monitored by all invariants. */
 public final class World {
 
   /** Fencing number of the cluster's first configuration. */
@@ -55,12 +55,12 @@ public final class World {
   static final UUID CLUSTER_ID = new UUID(0, 1);
   private static final long FASTEST_DISK_NANOS = 50_000;
 
-  /** Leases last for seconds, and so does what becomes of them: most runs do without. */
+  /** The fraction of runs with client leases. It is small because leases take seconds to expire. */
   private static final double LEASES_SHARE = 0.25;
 
   private static final int MOST_LEASE_HOLDERS = 6;
 
-  /** An hour, longer than any scenario: nobody campaigns unless a step says so. */
+  /** An hour, which is longer than any scenario, so members campaign only when a step says so. */
   static final long BY_HAND_NANOS = 3_600L * 1_000_000_000;
 
   /** No order of the operations explains what clients were told. */
@@ -69,7 +69,7 @@ public final class World {
   /** Two members have executed the same index and hold different states. */
   public static final String EQUAL_STATES = "StateHashesAgree";
 
-  /** What a cluster that the operator grows has in addition. */
+  /** The additional parts of a cluster that the operator manages. */
   public record Operated(SimulatedKubernetes kubernetes, Operators operators) {}
 
   private final Setting setting;
@@ -145,7 +145,7 @@ public final class World {
     leases.ifPresent(this::addLeaseHolders);
   }
 
-  /** Beside the other clients, and never more than those. */
+  /** Adds lease holders to the background clients, at most as many as there are other clients. */
   private void addLeaseHolders(LeasesEndInTime watched) {
     Draws draws = choices.of("lease holders");
     long holders = Math.min(setting.clients(), draws.between(2, MOST_LEASE_HOLDERS));
@@ -260,8 +260,9 @@ public final class World {
   }
 
   /**
-   * What does not hold of what was promised, in an unsafe mode: to users {@link #LINEARIZABILITY}
-   * and {@link #EQUAL_STATES}, beside them the protocol's own promises by their invariants.
+   * The guarantees that were violated in an unsafe mode. The guarantees to users are
+   * {@link #LINEARIZABILITY} and {@link #EQUAL_STATES}. The protocol's own guarantees appear under
+   * the names of their invariants.
    */
   public SortedSet<String> violated() {
     var violated = new TreeSet<String>(findings.violated().keySet());
@@ -275,13 +276,13 @@ public final class World {
     return invariants;
   }
 
-  /** What a scenario calls a member; empty when it has never been seen to run. */
+  /** A member's name in a scenario; empty if the member was never seen running. */
   public Optional<MemberName> nameOf(MemberId member) {
     members.look(cluster);
     return members.knows(member) ? Optional.of(members.name(member)) : Optional.empty();
   }
 
-  /** Everything works again. */
+  /** Records that all faults have ended. */
   void noteCalm() {
     writesAtCalm = acknowledgements.written();
     leases.ifPresent(LeasesEndInTime::calm);
@@ -313,7 +314,7 @@ public final class World {
     return cluster.machine(name);
   }
 
-  /** Events happen for so long. */
+  /** Advances simulated time and runs the events that become due. */
   void run(long nanos) {
     timeline.advanceTo(timeline.nowNanos() + nanos);
   }
@@ -323,7 +324,7 @@ public final class World {
     return setting.whole(option);
   }
 
-  /** Ends what has a thread of its own. */
+  /** Stops the operators, which have their own threads. */
   void end() {
     operated.ifPresent(it -> it.operators().killAll());
   }

@@ -1,4 +1,4 @@
-/** Scenarios come to life here: the simulated world that their steps act on, and what is seen. */
+/** Runs scenarios: the simulated world that their steps act on, and its observers. */
 @NullMarked
 package sys.storage.harness.simulation.script.play;
 
