@@ -14,18 +14,18 @@ import sys.storage.harness.simulation.shrink.Shrinker;
 import sys.storage.harness.simulation.shrink.Shrunk;
 
 /**
- * A failing run, made small, for people.
+ * A human-readable report on a failing run that has been shrunk.
  *
- * @param seed of the run, not of the scenario: that may have another
+ * @param seed the seed of the original run; the shrunk scenario may use another
  */
 public record FailureReport(long seed, Shrunk shrunk) {
 
   /**
-   * Makes the run small.
+   * Shrinks a failing run.
    *
-   * @param progress is told each time something could go
-   * @throws IllegalStateException when the run's scenario does not fail again: chance has come in
-   *     from outside
+   * @param progress receives a line each time the scenario gets smaller
+   * @throws IllegalStateException if replaying the run's scenario does not fail, which means that
+   *     the run depended on randomness from outside the simulator
    */
   public static FailureReport of(
       SimulationFailure failing, Budget budget, Consumer<String> progress) {
@@ -45,12 +45,12 @@ public record FailureReport(long seed, Shrunk shrunk) {
         failing.seed(), new Shrinker(replay, budget, progress).shrink(scenario, failure));
   }
 
-  /** What went wrong, in a line. */
+  /** A one-line description of the failure. */
   public String title() {
     return "seed %d: %s".formatted(seed, shrunk.failure().kind());
   }
 
-  /** The scenario, with what goes wrong in it as a comment. */
+  /** The text of the scenario, preceded by a comment that describes the failure. */
   public String text() {
     return "# %s%n# %s%n%s"
         .formatted(

@@ -18,7 +18,7 @@ import sys.storage.harness.simulation.standby.StandbyRun;
 import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
 
-/** Runs many seeds, or one again. */
+/** Runs many seeds, or replays a single one. */
 @Command(
     name = "simulate",
     mixinStandardHelpOptions = true,
@@ -29,7 +29,7 @@ public final class Main implements Callable<Integer> {
 
   private static final double SECOND = 1e9;
 
-  /** The product's state machine takes its time. */
+  /** Runs of the product's state machine are slow, so only one seed in this many gets one. */
   private static final int SEEDS_PER_STATE_RUN = 10;
 
   private static final int SEEDS_PER_WATCH_RUN = 3;
@@ -90,7 +90,7 @@ public final class Main implements Callable<Integer> {
     return summary.failures().isEmpty() && complete && summary.missed().isEmpty() ? 0 : 1;
   }
 
-  /** What this process has taken of all cores. */
+  /** The CPU time that this process has used on all cores. */
   private static double cpuSeconds() {
     return ProcessHandle.current()
         .info()
@@ -99,7 +99,7 @@ public final class Main implements Callable<Integer> {
         .orElseThrow();
   }
 
-  /** The first failure is enough to begin with; the others have a command each. */
+  /** Shrinks a failure. Only the first is shrunk; the others are listed with a replay command. */
   private void shrink(SimulationFailure failure) throws IOException {
     out.printf("%nShrinking seed %d, for at most %s:%n", failure.seed(), Budget.USUAL.time());
     FailureReport report =

@@ -15,8 +15,8 @@ import sys.storage.harness.simulation.script.play.World;
 import sys.storage.raft.core.SafetyMode;
 
 /**
- * How many random schedules break what users are promised, in each mode. The schedules are those of
- * {@code bin/simulate}: nobody tells them what to do.
+ * Counts the random schedules that violate a guarantee to users, in each safety mode. The schedules
+ * are those of {@code bin/simulate}. They are not steered towards a violation.
  */
 @Command(
     name = "modes",
@@ -62,7 +62,7 @@ public final class ModesMain implements Callable<Integer> {
     System.exit(new CommandLine(new ModesMain()).execute(arguments));
   }
 
-  /** What the runs of one mode came to. */
+  /** The combined results of the runs in one mode. */
   private static final class Tally {
     private final Map<String, Long> violated = new TreeMap<>();
     private final List<SimulationFailure> failures = new ArrayList<>();
@@ -71,7 +71,7 @@ public final class ModesMain implements Callable<Integer> {
       promises.forEach(promise -> violated.merge(promise, 1L, Long::sum));
     }
 
-    /** A run that ended before its time says nothing about promises. */
+    /** Records a run that ended early. Such a run shows nothing about the guarantees. */
     synchronized void add(SimulationFailure failure) {
       failures.add(failure);
     }
@@ -139,7 +139,7 @@ public final class ModesMain implements Callable<Integer> {
     }
   }
 
-  /** Wilson's score interval (1927): it makes sense at 0 of n as well. */
+  /** Wilson's score interval (1927), which is meaningful even for 0 hits in n trials. */
   static String wilson(long hits, long trials) {
     double share = (double) hits / trials;
     double squared = Z * Z / trials;

@@ -3,13 +3,13 @@ package sys.storage.harness.simulation;
 import java.util.Map;
 
 /**
- * What came of a run.
+ * The result of a run.
  *
- * @param hash of everything that happened
- * @param counts elections, operations and the like, by name
- * @param faults how often each was injected
+ * @param hash a hash of all events
+ * @param counts the numbers of elections, operations and similar events, by name
+ * @param faults how often each fault was injected
  * @param sometimes how often each rare situation occurred
- * @param evaluations how often each invariant was looked at
+ * @param evaluations how often each invariant was evaluated
  */
 public record RunReport(
     long seed,

@@ -36,17 +36,17 @@ import sys.storage.raft.core.InvariantViolation;
 import sys.storage.raft.core.SafetyMode;
 
 /**
- * One run: in the first phase things go wrong and nothing may be lost (safety); in the second
- * nothing goes wrong any more and everything must come to an end (liveness).
+ * One random run in two phases. The first phase injects faults and checks that nothing is lost
+ * (safety). The second injects no faults and checks that all pending work completes (liveness).
  *
- * <p>It is a {@link Scenario} that is drawn while it is played. Played again from its record, with
- * the same seed, it goes the same way, event for event.
+ * <p>The run is a {@link Scenario} that is generated while it is played. Replaying the recorded
+ * scenario with the same seed produces exactly the same events.
  */
 public final class SeedRun {
 
   private static final long MILLI = 1_000_000;
 
-  /** Where a fifth of its calls is lost, the operator needs many passes. */
+  /** Generous, because the operator needs many passes when a fifth of its calls are lost. */
   private static final Duration START_BOUND = Duration.ofMinutes(1);
 
   private static final Duration LEADER_BOUND = Duration.ofSeconds(30);
@@ -70,7 +70,7 @@ public final class SeedRun {
     this(seed, SafetyMode.SAFE);
   }
 
-  /** The run of the seed, with one rule of the protocol left out. */
+  /** Prepares the run of a seed in a safety mode. An unsafe mode omits one protocol rule. */
   public SeedRun(long seed, SafetyMode mode) {
     this.seed = seed;
     Choices choices = Choices.of(seed);
@@ -95,7 +95,7 @@ public final class SeedRun {
   /**
    * Runs both phases.
    *
-   * @throws SimulationFailure when something does not hold, with the time and what everybody did
+   * @throws SimulationFailure if a check fails, with the time and the state of every member
    */
   public RunReport run() {
     try {
@@ -133,7 +133,10 @@ public final class SeedRun {
     }
   }
 
-  /** Where a rule is left out on purpose, nodes may stop, and nothing promises an end. */
+  /**
+   * Fails the run, unless a violation ended it in an unsafe mode. With a rule deliberately omitted,
+   * members may stop and liveness is not guaranteed.
+   */
   private void endedBy(RuntimeException cause) {
     if (setting.safetyMode() == SafetyMode.SAFE
         || !(cause instanceof Violation || cause instanceof InvariantViolation)) {
@@ -151,7 +154,7 @@ public final class SeedRun {
         seed, timeline.nowMillis(), timeline.happened(), describe(), scenario(), cause);
   }
 
-  /** The run as far as it went. */
+  /** The scenario recorded so far. */
   public Scenario scenario() {
     return new Scenario(setting, performed);
   }
@@ -165,7 +168,7 @@ public final class SeedRun {
     faults.begin();
     long end = (timeline.nowNanos() + options.chaosNanos()) / MILLI * MILLI;
     while (true) {
-      // What is next may change with each event.
+      // Any event may change when the next fault is due.
       while (timeline.nextNanos() <= Math.min(faults.nextNanos(), end)) {
         step();
       }
@@ -178,7 +181,7 @@ public final class SeedRun {
     }
   }
 
-  /** Lets an event happen; when it fails, a record has to come this far. */
+  /** Runs one event. If it fails, adds a step that makes the recorded scenario reach that event. */
   private void step() {
     try {
       timeline.step();
@@ -193,7 +196,7 @@ public final class SeedRun {
     perform(new Until(new Fact.Settled(), SETTLED_BOUND));
     perform(new Until(new Fact.Served(WRITES_AFTER_CHAOS), SETTLED_BOUND));
     if (options.faults().contains(Fault.NEW_TEMPLATE)) {
-      // Among faults a roll-out seldom comes far.
+      // A rollout seldom gets far during the fault phase, so run one now.
       perform(new OperatorStep.ChangeTemplate());
       perform(new Until(new Fact.Settled(), SETTLED_BOUND));
     }

@@ -3,7 +3,7 @@ package sys.storage.harness.simulation;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.script.Scenario;
 
-/** A run that failed, and how to see it again. */
+/** A failed run, with the information needed to replay it. */
 public final class SimulationFailure extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -13,8 +13,8 @@ public final class SimulationFailure extends RuntimeException {
   private final transient Scenario scenario;
 
   /**
-   * @param events that happened before
-   * @param scenario the run as far as it went; played again, it fails again
+   * @param events the number of events before the failure
+   * @param scenario the run up to the failure; replaying it fails again
    */
   SimulationFailure(
       long seed,
@@ -40,12 +40,12 @@ public final class SimulationFailure extends RuntimeException {
     return seed;
   }
 
-  /** How many events happened before it. */
+  /** The number of events before the failure. */
   public long events() {
     return events;
   }
 
-  /** The run as far as it went; played again, it fails again. */
+  /** The run up to the failure. Replaying it fails again. */
   public Scenario scenario() {
     return scenario;
   }

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import sys.storage.harness.simulation.coverage.Rare;
 
-/** What many runs have come to. Any thread adds to it. */
+/** The combined results of many runs. Thread-safe. */
 final class Summary {
 
   private static final double SECOND = 1e9;
@@ -75,13 +75,13 @@ final class Summary {
         .toList();
   }
 
-  /** Rare situations that so many runs should have met. */
+  /** Rare situations that did not occur although this many runs should have produced them. */
   synchronized List<String> missed() {
     return neverSeen().stream().filter(name -> seeds >= Rare.valueOf(name).runs()).toList();
   }
 
   /**
-   * @param cpuSeconds of all cores, compiler and garbage collector included
+   * @param cpuSeconds CPU time on all cores, including the compiler and the garbage collector
    */
   synchronized void print(PrintStream out, double wallSeconds, double cpuSeconds) {
     out.printf(

@@ -1,6 +1,6 @@
 /**
- * Deterministic simulation: whole clusters with their operator in one thread and in virtual time,
- * everything drawn from one seed, and what must hold looked at after every event.
+ * Deterministic simulation of whole clusters and their operator, in one thread and in virtual time.
+ * All randomness comes from one seed. Invariants are checked after every event.
  */
 @NullMarked
 package sys.storage.harness.simulation;
