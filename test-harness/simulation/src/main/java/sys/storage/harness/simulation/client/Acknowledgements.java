@@ -11,9 +11,8 @@ import sys.storage.harness.simulation.node.Write;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * What clients were told, as a witness of linearizability: each answer carries the log index that
- * it belongs to, and these must follow the order in which operations were over before others began
- * (section 6.4).
+ * Checks the answers to clients for linearizability. Each answer carries its log index. If one
+ * operation finished before another began, their indexes must be in that order (section 6.4).
  */
 public final class Acknowledgements {
 
@@ -26,7 +25,7 @@ public final class Acknowledgements {
   private long reads;
 
   /**
-   * @param told where it is all kept, if anywhere
+   * @param told the history in which to record every operation, if there is one
    */
   public Acknowledgements(History history, Findings findings, Optional<ToldHistory> told) {
     this.history = history;
@@ -34,12 +33,12 @@ public final class Acknowledgements {
     this.told = told;
   }
 
-  /** A read begins, which may not be answered from an older index than the newest. */
+  /** Records the start of a read. Its index must be at least the newest acknowledged index. */
   public OperationStart reads() {
     return new OperationStart(newestIndex, told.map(ToldHistory::now).orElse(0L));
   }
 
-  /** A write begins, which has to come after the newest index. */
+  /** Records the start of a write. Its index must exceed the newest acknowledged index. */
   public OperationStart writes(Write write) {
     OperationStart begun = reads();
     told.ifPresent(it -> it.writes(write, begun.time()));
@@ -49,7 +48,7 @@ public final class Acknowledgements {
   /**
    * A write was acknowledged.
    *
-   * @param begun what {@link #writes(Write)} said when it began
+   * @param begun the value that {@link #writes(Write)} returned when the write began
    */
   public void written(String node, Write write, long index, OperationStart begun) {
     writes++;
@@ -81,7 +80,7 @@ public final class Acknowledgements {
   /**
    * A read was answered.
    *
-   * @param begun what {@link #reads()} said when it began
+   * @param begun the value that {@link #reads()} returned when the read began
    */
   public void read(String node, int key, long value, long index, OperationStart begun) {
     reads++;

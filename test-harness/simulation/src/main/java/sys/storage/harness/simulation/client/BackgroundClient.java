@@ -6,14 +6,14 @@ public interface BackgroundClient {
   void start();
 
   /**
-   * From now on it asks those that answer, and pauses at least so long: learners have to catch up
-   * beside it.
+   * Makes the client prefer members that answer, and pause at least {@code nanos} between
+   * operations. The lighter load lets learners catch up.
    */
   void calmDown(long nanos);
 
-  /** Begins nothing further. */
+  /** Stops starting new operations. */
   void stop();
 
-  /** Whether nothing of what it began is left to come to an end. */
+  /** Whether everything that the client started has finished. */
   boolean isIdle();
 }

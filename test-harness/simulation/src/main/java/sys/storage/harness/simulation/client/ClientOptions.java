@@ -4,12 +4,12 @@ package sys.storage.harness.simulation.client;
  * How clients behave.
  *
  * @param thinkNanos longest pause between two operations
- * @param timeoutNanos how long an answer is waited for before the operation is repeated
- * @param readFraction share of reads
- * @param leaseFraction share of reads that trust the leader's lease
- * @param maxPaddingBytes how large a write may be made
- * @param wanderFraction share of operations that begin at any node, and mostly stay there until it
- *     answers
+ * @param timeoutNanos how long a client waits for an answer before it retries
+ * @param readFraction the fraction of operations that are reads
+ * @param leaseFraction the fraction of reads that trust the leader's lease
+ * @param maxPaddingBytes the most padding that is added to a write
+ * @param wanderFraction the fraction of operations that start at a random member and usually retry
+ *     there until it answers
  */
 public record ClientOptions(
     long thinkNanos,

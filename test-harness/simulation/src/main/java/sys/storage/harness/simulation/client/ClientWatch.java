@@ -1,9 +1,9 @@
 package sys.storage.harness.simulation.client;
 
-/** Sees what clients do and are told. It changes nothing. */
+/** Observes clients' requests and answers without affecting them. */
 public interface ClientWatch {
 
-  /** Nobody looks. */
+  /** An observer that ignores everything. */
   ClientWatch NONE =
       new ClientWatch() {
         @Override
@@ -20,6 +20,6 @@ public interface ClientWatch {
    */
   void began(String client, String operation);
 
-  /** What it began last has succeeded. */
+  /** The client's latest operation has been answered. */
   void answered(String client, String answer);
 }

@@ -20,8 +20,8 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.lease.Renewal;
 
 /**
- * A client that holds a lease, one at a time: takes it, attaches keys, renews it in time or too
- * late, gives it back, and takes the next one, often under the same number.
+ * A client that holds one lease at a time. It acquires the lease, attaches keys, renews it in time
+ * or too late, and revokes it. It then acquires another lease, often with the same ID.
  */
 public final class LeaseHolder implements BackgroundClient {
 
@@ -32,10 +32,10 @@ public final class LeaseHolder implements BackgroundClient {
   private static final double ATTACH_SHARE = 0.1;
   private static final double GIVE_BACK_SHARE = 0.05;
 
-  /** How often a lease that was given back is taken once more. */
+  /** The probability of reusing the ID of a lease that the client has just revoked. */
   private static final double AGAIN_SHARE = 0.7;
 
-  /** How often it is silent until its lease has run out, or nearly. */
+  /** The probability that the client stays silent until its lease has expired or nearly expired. */
   private static final double SILENCE_SHARE = 0.2;
 
   private final String name;
@@ -53,7 +53,7 @@ public final class LeaseHolder implements BackgroundClient {
   /** Whether there is a lease, as far as the client knows. */
   private boolean holds;
 
-  /** Who has promised the lease last. */
+  /** The leader that last granted or renewed the lease. */
   private Optional<MemberId> promisedBy = Optional.empty();
 
   private Optional<String> leader = Optional.empty();
@@ -61,8 +61,8 @@ public final class LeaseHolder implements BackgroundClient {
   private boolean stopped;
 
   /**
-   * @param number of this holder among those of the run
-   * @param timeoutNanos how long it waits for an answer
+   * @param number the number of this holder among the run's lease holders
+   * @param timeoutNanos how long the client waits for an answer
    */
   public LeaseHolder(
       int number,
@@ -89,7 +89,7 @@ public final class LeaseHolder implements BackgroundClient {
 
   @Override
   public void calmDown(long nanos) {
-    // It asks for little, and goes wherever it is answered.
+    // Nothing to change: this client sends few requests and already prefers members that answer.
   }
 
   @Override
@@ -97,13 +97,13 @@ public final class LeaseHolder implements BackgroundClient {
     stopped = true;
   }
 
-  /** A lease that is renewed no more must end. */
+  /** Also waits for all leases to end, because a lease that is no longer renewed must expire. */
   @Override
   public boolean isIdle() {
     return stopped && leases.allEnded();
   }
 
-  /** Long enough for a lease to run out, or short enough to renew it in time. */
+  /** Waits either long enough for the lease to expire, or briefly enough to renew it in time. */
   private void pause() {
     double share =
         draws.chance(SILENCE_SHARE) ? draws.fraction(0.95, 1.3) : draws.fraction(0.02, 0.3);
@@ -138,7 +138,7 @@ public final class LeaseHolder implements BackgroundClient {
         (member, asked) ->
             member.execute(
                 command, done -> answer(member, asked, () -> told(member, command, done, sent))));
-    // Whatever comes of it: a renewal finds out whether there is a lease.
+    // Assume that the lease exists, whatever the outcome. The next renewal will find out.
     holds = true;
   }
 
@@ -167,7 +167,7 @@ public final class LeaseHolder implements BackgroundClient {
         });
   }
 
-  /** At the node. */
+  /** Handles the outcome of a renewal on the member, before the answer is sent to the client. */
   private void renewed(
       SimulatedMember member, long asked, long renewed, Renewal renewal, long sentNanos) {
     switch (renewal) {
@@ -210,7 +210,7 @@ public final class LeaseHolder implements BackgroundClient {
     leader = Optional.of(member.id().name());
   }
 
-  /** What a leader does with a request, whose number it gets as well. */
+  /** Handles a request on the leader. It also receives the number of the client's attempt. */
   @FunctionalInterface
   private interface AtLeader {
     void answer(SimulatedMember member, long asked);

@@ -3,7 +3,7 @@ package sys.storage.harness.simulation.client;
 /**
  * When an operation began.
  *
- * @param newestIndex of what was acknowledged before
- * @param time on the clock of {@link ToldHistory}
+ * @param newestIndex the highest log index acknowledged before the operation began
+ * @param time the time on the logical clock of {@link ToldHistory}
  */
 public record OperationStart(long newestIndex, long time) {}

@@ -15,16 +15,16 @@ import sys.storage.raft.core.Reply;
 import sys.storage.raft.node.member.Proposal;
 
 /**
- * One client: an operation at a time, repeated under the same sequence number until it is answered,
- * at the leader when it knows one, else anywhere. Now and then it begins somewhere else, and stays:
- * so it meets a leader that others have left behind.
+ * A client that runs one operation at a time, and retries it with the same sequence number until it
+ * is answered. It contacts the leader if it knows one, and otherwise a random member. Sometimes it
+ * starts at a random member and keeps retrying there, so that it reaches stale leaders.
  */
 public final class SimulatedClient implements BackgroundClient {
 
   private static final Operation IDLE = new Operation.None();
   private static final double LATE_SHARE = 0.02;
 
-  /** How often who stays at a node that does not answer goes elsewhere. */
+  /** The probability that a client gives up on its chosen member after a timeout. */
   private static final double PATIENCE_ENDS_SHARE = 0.2;
 
   private final String name;
@@ -133,7 +133,7 @@ public final class SimulatedClient implements BackgroundClient {
     ask();
   }
 
-  /** A request that was answered long ago arrives once more. */
+  /** Sends a late duplicate of a write that was already answered. */
   private void repeatLate(Write write) {
     String node = leader.orElseGet(this::anyNode);
     cluster
@@ -169,7 +169,7 @@ public final class SimulatedClient implements BackgroundClient {
     return draws.pick(all).name();
   }
 
-  // At the node.
+  // The member's side.
 
   private void arrive(Machine machine, Operation current, long asked) {
     machine.serve(
@@ -225,7 +225,7 @@ public final class SimulatedClient implements BackgroundClient {
             : Optional.empty());
   }
 
-  // Back at the client.
+  // The client's side.
 
   /** The operation has succeeded. */
   private void answer(SimulatedMember member, long asked, Runnable note, String answer) {

@@ -17,8 +17,8 @@ import sys.storage.harness.linearizability.verdict.Verdict;
 import sys.storage.harness.simulation.node.Write;
 
 /**
- * What clients did and were told, with nothing but times. Log indexes prove nothing where a rule of
- * the protocol is left out: one index may have been given to two writes.
+ * The history of clients' operations and answers, ordered by time alone. Log indexes prove nothing
+ * when a protocol rule is omitted, because two writes may have received the same index.
  */
 public final class ToldHistory {
 
@@ -52,7 +52,7 @@ public final class ToldHistory {
 
   private Operation<Input, Output> operation(
       long id, Input input, Outcome<Output> outcome, long called) {
-    // A client may give up and go on: each operation is one of its own.
+    // A client may give up on an operation and continue, so each counts as a separate client.
     return new Operation<>(id, "operation " + id, input, outcome, called, now());
   }
 
