@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The source of all chance. Each purpose has a stream of its own, seeded by the run's seed and the
- * purpose's name: one more draw for one purpose shifts nothing in the others.
+ * The source of all randomness. Each purpose has its own stream, seeded from the run's seed and the
+ * purpose's name. An extra draw for one purpose therefore does not affect the others.
  */
 public final class Choices {
 

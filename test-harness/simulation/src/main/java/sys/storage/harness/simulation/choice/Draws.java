@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** The draws for one purpose, in order. */
+/** The stream of random values for one purpose. */
 public final class Draws implements RandomGenerator {
 
   private static final double UNIT = 0x1.0p-53;
@@ -16,7 +16,7 @@ public final class Draws implements RandomGenerator {
     this.random = new SplittableRandom(seed);
   }
 
-  /** Whether something that happens with this probability happens now. */
+  /** Returns true with the given probability. */
   public boolean chance(double probability) {
     return (random.nextLong() >>> 11) * UNIT < probability;
   }
@@ -40,8 +40,8 @@ public final class Draws implements RandomGenerator {
   }
 
   /**
-   * A delay: mostly short, unless the longest is long for a machine; then anything up to it, so
-   * that slow is slow.
+   * A random delay. It is skewed towards {@code min} unless {@code max} exceeds 2 ms. Above that it
+   * is uniform, so that a component configured to be slow really is slow.
    */
   public long delay(long min, long max) {
     return max > LONG_NANOS ? between(min, max) : skewed(min, max);

@@ -1,4 +1,4 @@
-/** All chance of a run: drawn from one seed, by purpose. */
+/** All randomness of a run: one stream per purpose, derived from one seed. */
 @NullMarked
 package sys.storage.harness.simulation.choice;
 

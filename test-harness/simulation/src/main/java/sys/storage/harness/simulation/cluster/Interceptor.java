@@ -3,15 +3,15 @@ package sys.storage.harness.simulation.cluster;
 import java.util.function.Consumer;
 import sys.storage.raft.core.message.Message;
 
-/** Stands between the members and the network. */
+/** Intercepts messages between members before they enter the network. */
 @FunctionalInterface
 public interface Interceptor {
 
   /**
-   * A member has let a message go.
+   * A member has sent a message.
    *
-   * @param carry gives it, or what has become of it, to the network; to be called never, once,
-   *     later or again
+   * @param carry passes the message, or a modified one, to the network; it may be called at any
+   *     time and any number of times, including never
    */
   void sent(Message message, Consumer<Message> carry);
 }

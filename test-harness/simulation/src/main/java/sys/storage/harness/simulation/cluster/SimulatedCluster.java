@@ -31,7 +31,7 @@ public final class SimulatedCluster implements Surroundings {
   private Interceptor interceptor = (message, carry) -> carry.accept(message);
 
   /**
-   * @param clockDrift share by which clocks may be too fast or too slow
+   * @param clockDrift the fraction by which clocks may run fast or slow
    */
   public SimulatedCluster(
       Timeline timeline,
@@ -48,7 +48,7 @@ public final class SimulatedCluster implements Surroundings {
     this.clockDrift = clockDrift;
   }
 
-  /** The machine with this name; made when it is asked for the first time. */
+  /** The machine with this name, which is created on first use. */
   public Machine machine(String name) {
     return machines.computeIfAbsent(name, made -> new Machine(made, this, choices, clockDrift));
   }
@@ -57,7 +57,7 @@ public final class SimulatedCluster implements Surroundings {
     return machines.values();
   }
 
-  /** The leader of the highest term, if one knows itself to be. */
+  /** The member with the highest term among those that consider themselves leader, if any. */
   public Optional<SimulatedMember> leader() {
     Optional<SimulatedMember> latest = Optional.empty();
     long latestTerm = -1;
@@ -74,7 +74,7 @@ public final class SimulatedCluster implements Surroundings {
     return latest;
   }
 
-  /** The highest term that anybody who runs is in. */
+  /** The highest term of any running member. */
   public long highestTerm() {
     long highest = 0;
     for (Machine machine : machines.values()) {
@@ -84,12 +84,12 @@ public final class SimulatedCluster implements Surroundings {
     return highest;
   }
 
-  /** From now on all messages between members pass here first. */
+  /** Routes all later messages between members through the interceptor. */
   public void intercept(Interceptor by) {
     interceptor = by;
   }
 
-  /** Clients hold leases: before there is any machine. */
+  /** Enables client leases. Must be called before any machine is created. */
   public void allowLeases() {
     leases = true;
   }
@@ -133,7 +133,7 @@ public final class SimulatedCluster implements Surroundings {
         && machine(to.name()).process().filter(running -> running.id().equals(to)).isPresent();
   }
 
-  /** What everybody is and does, one line each. */
+  /** Describes the state of every machine, one per line. */
   public String describe() {
     var text = new StringBuilder();
     machines.values().forEach(machine -> text.append(machine).append('\n'));

@@ -5,7 +5,7 @@ import java.util.List;
 import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 
-/** One direction between two places. */
+/** One direction of the connection between two endpoints. */
 final class Link {
 
   private final Draws losses;
@@ -15,7 +15,9 @@ final class Link {
   private boolean cut;
   private boolean clog;
 
-  /** What is lost does not decide how late the others are: see {@link Choices}. */
+  /**
+   * Uses separate random streams, so that a loss does not change later delays: see {@link Choices}.
+   */
   Link(String way, Choices choices) {
     this.losses = choices.of("losses " + way);
     this.doubles = choices.of("doubles " + way);
@@ -50,7 +52,7 @@ final class Link {
     clog = true;
   }
 
-  /** What had waited, in order. */
+  /** Stops holding messages, and returns the held deliveries in order. */
   List<Runnable> unclog() {
     clog = false;
     List<Runnable> waited = clogged;

@@ -5,7 +5,7 @@ import java.util.Map;
 import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.timeline.Timeline;
 
-/** Carries messages between named places. Each direction has its own fate. */
+/** Carries messages between named endpoints. Each direction of a link fails independently. */
 public final class Network {
 
   private final Timeline timeline;
@@ -26,9 +26,9 @@ public final class Network {
   }
 
   /**
-   * Takes a message on its way.
+   * Sends a message.
    *
-   * @param delivery what its arrival does; may happen never, once or twice
+   * @param delivery runs when the message arrives, which may be never, once or twice
    */
   public void carry(String from, String to, Runnable delivery) {
     carried++;
@@ -59,17 +59,17 @@ public final class Network {
     }
   }
 
-  /** From now on nothing passes in this direction, not even what is on its way. */
+  /** Drops all messages in this direction from now on, including those in flight. */
   public void cut(String from, String to) {
     link(from, to).cut(true);
   }
 
-  /** From now on everything waits in this direction. */
+  /** Holds all messages in this direction from now on. */
   public void clog(String from, String to) {
     link(from, to).clog();
   }
 
-  /** All directions are open again; what waited arrives. */
+  /** Reopens all links and delivers their held messages. */
   public void heal() {
     for (Map<String, Link> ways : links.values()) {
       ways.values().forEach(this::heal);
@@ -81,7 +81,7 @@ public final class Network {
     link.unclog().forEach(delivery -> timeline.after(0, () -> arrive(link, delivery)));
   }
 
-  /** One direction is open again; what waited arrives. */
+  /** Reopens one direction of a link and delivers its held messages. */
   public void heal(String from, String to) {
     heal(link(from, to));
   }
@@ -96,7 +96,7 @@ public final class Network {
         .computeIfAbsent(to, _ -> new Link(from + " > " + to, choices));
   }
 
-  /** Messages that were sent, lost and doubled so far. */
+  /** The numbers of messages sent, lost and duplicated so far. */
   public Counts counts() {
     return new Counts(carried, lost, duplicated);
   }

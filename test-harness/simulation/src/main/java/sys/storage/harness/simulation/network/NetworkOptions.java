@@ -1,12 +1,12 @@
 package sys.storage.harness.simulation.network;
 
 /**
- * How the network behaves where nothing is cut.
+ * How the network behaves on links that are not cut.
  *
- * @param loss share of messages that never arrive
- * @param duplication share of messages that arrive twice
- * @param fastestNanos shortest way of a message
- * @param slowestNanos longest way; messages overtake each other
+ * @param loss the fraction of messages that never arrive
+ * @param duplication the fraction of messages that arrive twice
+ * @param fastestNanos the shortest delay of a message
+ * @param slowestNanos the longest delay; differing delays reorder messages
  */
 public record NetworkOptions(
     double loss, double duplication, long fastestNanos, long slowestNanos) {

@@ -1,4 +1,4 @@
-/** What becomes of messages: delay, loss, duplication, cuts and clogs of single directions. */
+/** The simulated network: delay, loss, duplication, and links cut or clogged in one direction. */
 @NullMarked
 package sys.storage.harness.simulation.network;
 

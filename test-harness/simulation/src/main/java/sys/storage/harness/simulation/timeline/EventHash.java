@@ -1,8 +1,8 @@
 package sys.storage.harness.simulation.timeline;
 
 /**
- * A rolling hash of everything that happened. Equal seeds must give equal hashes, in every JVM: the
- * proof that a run is repeatable.
+ * A rolling hash of all events in a run. The same seed must give the same hash in every JVM, which
+ * shows that the run is repeatable.
  */
 public final class EventHash {
 

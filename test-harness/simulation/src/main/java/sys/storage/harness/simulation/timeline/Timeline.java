@@ -2,7 +2,7 @@ package sys.storage.harness.simulation.timeline;
 
 import java.util.PriorityQueue;
 
-/** The virtual clock and everything that is still to happen, in order of time, then of planning. */
+/** The virtual clock and the pending events, ordered by time and then by order of scheduling. */
 public final class Timeline {
 
   private final PriorityQueue<Planned> queue = new PriorityQueue<>();
@@ -29,7 +29,7 @@ public final class Timeline {
     return hash;
   }
 
-  /** Plans an event; events of one moment happen in the order in which they were planned. */
+  /** Schedules an event. Events due at the same time run in the order of their scheduling. */
   public void after(long delayNanos, Runnable what) {
     queue.add(new Planned(nowNanos + delayNanos, planned++, what));
   }
@@ -39,7 +39,7 @@ public final class Timeline {
     return queue.element().atNanos;
   }
 
-  /** Everything up to the moment happens, and it is that moment. */
+  /** Runs all events due up to the given time, then sets the clock to that time. */
   public void advanceTo(long nanos) {
     while (nextNanos() <= nanos) {
       step();
@@ -47,7 +47,7 @@ public final class Timeline {
     nowNanos = nanos;
   }
 
-  /** Lets the next event happen. There is always one: clocks tick. */
+  /** Runs the next event. The queue is never empty, because timers keep rescheduling themselves. */
   public void step() {
     Planned next = queue.remove();
     nowNanos = next.atNanos;

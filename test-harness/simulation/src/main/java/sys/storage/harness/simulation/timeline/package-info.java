@@ -1,4 +1,4 @@
-/** Virtual time: one queue of events in a certain order, and the hash of all that happened. */
+/** Virtual time: one deterministically ordered event queue, and a hash of all events. */
 @NullMarked
 package sys.storage.harness.simulation.timeline;
 
