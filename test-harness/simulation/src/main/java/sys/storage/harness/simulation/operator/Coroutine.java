@@ -5,9 +5,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * Lets blocking code live in virtual time: it has a thread of its own, and that thread and the
- * simulator's never run at the same time. Whoever waits hands over to the other, so the order of
- * everything is certain.
+ * Runs blocking code in virtual time. The code has its own thread, which never runs at the same
+ * time as the simulator's thread. Each thread hands control to the other when it waits, so the
+ * order of execution is deterministic.
  */
 final class Coroutine {
 
@@ -17,7 +17,7 @@ final class Coroutine {
   private boolean finished;
   private Optional<Throwable> failure = Optional.empty();
 
-  /** Thrown where the code waits when it is killed. */
+  /** Thrown from the point where the code is waiting when the coroutine is killed. */
   static final class Killed extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
@@ -34,7 +34,7 @@ final class Coroutine {
               try {
                 body.accept(coroutine);
               } catch (Killed expected) {
-                // Everything it knew is gone.
+                // A killed process loses all its state, so there is nothing to clean up.
               } catch (RuntimeException | Error thrown) {
                 coroutine.failure = Optional.of(thrown);
               }
@@ -46,9 +46,9 @@ final class Coroutine {
   }
 
   /**
-   * From inside: waits for a value.
+   * Waits for a value. Must be called from inside the coroutine.
    *
-   * @param asked starts the work, and is given where the value goes, once
+   * @param asked starts the work and receives a callback for the value; only the first call counts
    */
   <T> T await(Consumer<Consumer<T>> asked) {
     var value = new Value<T>();
@@ -80,12 +80,14 @@ final class Coroutine {
     return finished;
   }
 
-  /** Whether nobody will look at what its last call brings. */
+  /**
+   * Whether the coroutine has finished or was killed, so that its last call's result is ignored.
+   */
   boolean isOver() {
     return finished || killed;
   }
 
-  /** Ends the code where it waits. */
+  /** Aborts the code at the point where it is waiting. */
   void kill() {
     if (!finished) {
       killed = true;

@@ -13,7 +13,7 @@ import sys.storage.harness.simulation.node.Machine;
 import sys.storage.harness.simulation.node.SimulatedProcess;
 import sys.storage.raft.node.disk.CorruptionException;
 
-/** They start the processes of pods, again and again, unless something keeps one down. */
+/** Simulated kubelets, which start and restart the process of each pod unless it is kept down. */
 public final class Kubelets {
 
   private static final long INTERVAL_NANOS = 100_000_000;
@@ -33,7 +33,7 @@ public final class Kubelets {
     this.draws = draws;
   }
 
-  /** They look now, and then at intervals. */
+  /** Starts the processes that are due, and schedules the next periodic check. */
   void look() {
     for (String pod : kubernetes.podNames()) {
       if (machines.timeline().nowNanos() >= downUntilNanos.getOrDefault(pod, 0L)) {
@@ -58,7 +58,7 @@ public final class Kubelets {
       rare.saw(Rare.TORN_WRITE_FOUND);
     }
     if (machine.storage().isDamaged()) {
-      rare.saw(Rare.DAMAGE_HARMLESS); // Else it would have been refused.
+      rare.saw(Rare.DAMAGE_HARMLESS); // Harmful damage would have failed the start.
       machine.storage().foundSound();
     }
     machine.process().map(SimulatedProcess::id).ifPresent(kubernetes::started);
@@ -76,7 +76,7 @@ public final class Kubelets {
     }
   }
 
-  /** Somebody reads why it does not start, and deletes claim and pod as the message says. */
+  /** Simulates an administrator who follows the startup error and deletes the claim and the pod. */
   private void replaceLater(Machine machine) {
     long reaction = draws.between(1, SLOWEST_HUMAN_NANOS);
     keepDown(machine.name(), 2 * SLOWEST_HUMAN_NANOS);
@@ -93,12 +93,12 @@ public final class Kubelets {
             });
   }
 
-  /** The process of a pod ended; it is started again after a while. */
+  /** Prevents the pod's process from being restarted for the given time. */
   public void keepDown(String pod, long nanos) {
     downUntilNanos.put(pod, machines.timeline().nowNanos() + nanos);
   }
 
-  /** A pod is new: it is scheduled, its volume comes, its image is pulled. */
+  /** May delay a new pod's start, to simulate scheduling, volume attachment and the image pull. */
   void created(String pod) {
     if (draws.chance(0.5)) {
       long startsNanos = machines.timeline().nowNanos() + draws.between(1, SLOWEST_POD_NANOS);
@@ -106,7 +106,7 @@ public final class Kubelets {
     }
   }
 
-  /** Whatever was down may start now. */
+  /** Allows all pods that were kept down to start. */
   public void recoverAll() {
     downUntilNanos.clear();
   }

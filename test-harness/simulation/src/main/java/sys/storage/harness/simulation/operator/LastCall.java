@@ -1,9 +1,10 @@
 package sys.storage.harness.simulation.operator;
 
 /**
- * The call to a node in which a process of the operator is killed.
+ * The admin call during which an operator process is killed.
  *
- * @param call as the admin API names it, for example {@code enter-joint}
- * @param answered whether the node carries the call out, and the process dies on its answer
+ * @param call the name in the admin API, for example {@code enter-joint}
+ * @param answered whether the member executes the call and the operator dies when the answer
+ *     arrives
  */
 public record LastCall(String call, boolean answered) {}

@@ -10,7 +10,7 @@ import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.workload.Names;
 
-/** What no operator may do to pods and claims, whose ordinals name them. */
+/** Safety rules for an operator's actions on pods and claims, which are identified by ordinal. */
 final class OperatorRules {
 
   private final MembersInUse inUse;
@@ -18,11 +18,13 @@ final class OperatorRules {
   private final IntFunction<Optional<MemberId>> member;
   private final IntPredicate serves;
 
-  /** Ordinals whose pods were deleted and do not serve again, and by which operator. */
+  /**
+   * The ordinals of deleted pods that are not ready again, each with the operator that deleted it.
+   */
   private final SortedMap<Integer, String> restarting = new TreeMap<>();
 
   /**
-   * @param member who runs on the claim, if anybody has
+   * @param member the member that has run on the claim with this ordinal, if any
    * @param serves whether the pod is ready
    */
   OperatorRules(
@@ -37,7 +39,7 @@ final class OperatorRules {
   }
 
   /**
-   * @param what is about to be done to it
+   * @param what the action about to be taken on the ordinal, for the violation message
    */
   void keepsMembers(int ordinal, String what) {
     member
@@ -51,10 +53,11 @@ final class OperatorRules {
   }
 
   /**
-   * Of the voters that serve, an operator takes one at a time away. Two operators that know nothing
-   * of each other may take two: each restart is recovered from as any crash is.
+   * Checks that an operator takes down only one ready voter at a time. Two operators that are
+   * unaware of each other may take down two. The cluster recovers from each restart as from a
+   * crash.
    *
-   * @param late whether the operator has died meanwhile
+   * @param late whether the operator has died or given up since it made the call
    */
   void restartsOneByOne(String operator, int ordinal, boolean late) {
     forgetWhoIsBack();

@@ -6,7 +6,9 @@ import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.coverage.RareWatch;
 
-/** The calls that an overloaded API server refuses, or carries out and answers by an error. */
+/**
+ * Simulates an overloaded API server, which refuses calls or executes them but returns an error.
+ */
 final class Refusals {
 
   private static final int OVERLOADED = 503;
@@ -21,7 +23,7 @@ final class Refusals {
   }
 
   /**
-   * @param share of the calls, from 0 to 1
+   * @param share the fraction of calls that fail, from 0 to 1
    */
   void set(double share) {
     rate = share;

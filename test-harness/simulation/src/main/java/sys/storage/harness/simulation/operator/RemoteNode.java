@@ -17,7 +17,7 @@ import sys.storage.raft.node.admin.Administration;
 import sys.storage.raft.node.admin.Reported;
 import sys.storage.raft.node.http.ProblemException;
 
-/** A node's admin API across the network: calls and answers may be late, lost or doubled. */
+/** A member's admin API over the network. Calls and answers may be late, lost or duplicated. */
 final class RemoteNode implements AdminApi {
 
   private static final long TIMEOUT_NANOS = 500_000_000;
@@ -36,7 +36,7 @@ final class RemoteNode implements AdminApi {
   }
 
   /**
-   * @param name of the call, as the admin API names it
+   * @param name the name of the call in the admin API
    */
   private <T> Answer<T> call(String name, BiConsumer<SimulatedProcess, Consumer<Answer<T>>> call) {
     return coroutine.await(
@@ -75,7 +75,7 @@ final class RemoteNode implements AdminApi {
     }
   }
 
-  /** Calls what the node's port would: refusals come back as they do there. */
+  /** Calls the code behind the member's admin port, and reports refusals as that port does. */
   private <T extends AdminResult> Answer<T> ask(
       String name, Function<Administration, CompletableFuture<Reported<T>>> call) {
     return call(

@@ -152,6 +152,6 @@ final class RemoteWrites implements KubernetesWrites {
 
   @Override
   public void publish(RaftCluster owner, Notice notice) {
-    // People are not simulated.
+    // Notices are meant for people, who are not simulated.
   }
 }

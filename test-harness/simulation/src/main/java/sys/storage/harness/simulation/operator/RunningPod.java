@@ -4,7 +4,7 @@ import java.util.Optional;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.Readiness;
 
-/** A pod of which Kubernetes knows no problem, as the operator sees it. */
+/** Builds the operator's view of a pod for which Kubernetes reports no problem. */
 final class RunningPod {
 
   private RunningPod() {}

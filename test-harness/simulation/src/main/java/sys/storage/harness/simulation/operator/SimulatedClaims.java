@@ -10,7 +10,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.workload.Names;
 
-/** The claims of the pods of one cluster, by ordinal, and which member lives on each. */
+/** The volume claims of one cluster's pods, by ordinal, and the member that uses each claim. */
 final class SimulatedClaims {
 
   private static final long BYTES = 1 << 30;
@@ -32,13 +32,13 @@ final class SimulatedClaims {
     byOrdinal.remove(ordinal);
   }
 
-  /** Marks a claim as deleted: it goes when no pod runs on it. */
+  /** Marks a claim for deletion. The claim is removed once no pod uses it. */
   void terminate(int ordinal) {
     byOrdinal.computeIfPresent(
         ordinal, (_, claim) -> new Claim(claim.uid, claim.member, /* terminating= */ true));
   }
 
-  /** A member runs on the claim of the pod with its name. */
+  /** Records the member that has started on the claim with this ordinal. */
   void started(int ordinal, MemberId member) {
     byOrdinal.computeIfPresent(
         ordinal, (_, claim) -> new Claim(claim.uid, Optional.of(member), claim.terminating));

@@ -37,7 +37,7 @@ import sys.storage.raftcluster.operator.workload.Names;
  */
 public final class SimulatedKubernetes {
 
-  /** Its place in the network. */
+  /** The API server's name in the simulated network. */
   public static final String API_SERVER = "api-server";
 
   private static final int CONFLICT = 409;
@@ -94,7 +94,7 @@ public final class SimulatedKubernetes {
     kubelets.look();
   }
 
-  /** The nodes' mode, as the resource names it. */
+  /** The members' safety mode, converted to the resource's enum. */
   private SafetyMode mode() {
     return SafetyMode.valueOf(machines.options().core().safetyMode().name());
   }
@@ -119,25 +119,25 @@ public final class SimulatedKubernetes {
     return resource.spec().readReplicas();
   }
 
-  /** Whether what the user wants has been the same for a while. */
+  /** Whether the desired number of replicas has been unchanged for two seconds. */
   public boolean isWantedForLong() {
     return machines.timeline().nowNanos() - scaledNanos > LONG_NANOS;
   }
 
-  /** Every pod is to be replaced by one of a newer template. */
+  /** Changes the pod template, so that every pod has to be replaced. */
   public void changeTemplate() {
     wantedTemplate++;
     changed();
   }
 
-  /** Whether every pod is of the wanted template. */
+  /** Whether every pod uses the desired template. */
   public boolean isRolledOut() {
     return template == wantedTemplate
         && pods.values().stream().allMatch(pod -> pod.template == wantedTemplate);
   }
 
   /**
-   * @param rate share of the calls that are refused, or carried out and then answered by an error
+   * @param rate the fraction of calls that are refused, or executed but answered with an error
    */
   public void refuse(double rate) {
     refusals.set(rate);
@@ -146,9 +146,9 @@ public final class SimulatedKubernetes {
   // What the operator does; RemoteWrites carries it here.
 
   /**
-   * Carries a call out, unless this is a bad day.
+   * Executes a call, which may fail if the API server is set to refuse calls.
    *
-   * @param isLate whether its operator has died or given it up meanwhile
+   * @param isLate whether the calling operator has died or timed out since it made the call
    */
   <T> T serve(Supplier<T> call, boolean isLate) {
     late = isLate;
@@ -162,7 +162,7 @@ public final class SimulatedKubernetes {
     return resource.read();
   }
 
-  /** As an informer has it: of some moment before. */
+  /** The objects as an informer's cache has them, which may be out of date. */
   KubernetesObjects cached() {
     return cached;
   }
@@ -208,8 +208,8 @@ public final class SimulatedKubernetes {
       case READ_REPLICAS -> readers.scale(read.getSpec().readReplicas());
       case DISRUPTION_BUDGET -> maxUnavailable = Optional.of(wantedUnavailable);
       case STATEFUL_SET -> {
-        // A creation that arrives late stops a process as any crash does: its claim stays, and the
-        // operator brings the pod back. It is the one write that has no version to name.
+        // A late creation stops a process as a crash would: the claim remains, and the operator
+        // brings the pod back. Creation is the only write that has no resource version to check.
         boolean lateCreation = late && pieceVersion.isEmpty();
         for (int i = wantedReplicas; !lateCreation && i < replicas.orElse(0); i++) {
           rules.keepsMembers(i, "the StatefulSet shrinks to %d".formatted(wantedReplicas));
@@ -254,7 +254,7 @@ public final class SimulatedKubernetes {
     machines.timeline().after(draws.skewed(1_000_000, SLOWEST_CONTROLLER_NANOS), this::settle);
   }
 
-  /** From now on informers show what they show now, or the present again. */
+  /** Freezes the informers' cache at its current contents, or lets it be refreshed again. */
   public void freezeCache(boolean frozen) {
     cacheFrozen = frozen;
   }
@@ -302,25 +302,25 @@ public final class SimulatedKubernetes {
     machine(ordinal).kill();
   }
 
-  // What kubelets see and tell.
+  // What kubelets read and report.
 
   public Kubelets kubelets() {
     return kubelets;
   }
 
-  /** The pods that there are, in order. */
+  /** The names of the existing pods, in order. */
   public List<String> podNames() {
     return Stream.concat(pods.keySet().stream().map(names::pod), readers.podNames().stream())
         .toList();
   }
 
-  /** They have looked after all pods. */
+  /** Called after the kubelets have checked all pods. */
   void looked() {
     rules.forgetWhoIsBack();
     refreshCache();
   }
 
-  /** A member runs on the claim of the pod with its name. */
+  /** Records that a member has started in the pod of the same name. */
   void started(MemberId member) {
     names.ordinal(member.name()).ifPresent(ordinal -> claims.started(ordinal, member));
     readers.started(member);
@@ -379,7 +379,7 @@ public final class SimulatedKubernetes {
         readers.observed());
   }
 
-  /** As they are now. */
+  /** The current pods, bypassing the cache. */
   SortedMap<Integer, ObservedPod> pods() {
     var observedPods = new TreeMap<Integer, ObservedPod>();
     pods.forEach(

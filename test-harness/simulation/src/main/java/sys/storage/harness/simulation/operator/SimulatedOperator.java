@@ -17,8 +17,8 @@ import sys.storage.raftcluster.operator.observe.NodeObserver;
 import sys.storage.raftcluster.operator.plan.Action;
 
 /**
- * One process of the operator: the real passes, observe, plan, act and report, each of whose calls
- * takes time, may fail, and may be the last one.
+ * One operator process, which runs the real passes: observe, plan, act and report. Each call takes
+ * time and may fail, and the process may be killed during any call.
  */
 public final class SimulatedOperator {
 
@@ -37,7 +37,7 @@ public final class SimulatedOperator {
   private long passes;
 
   /**
-   * @param epoch fencing number; each operator has a higher one than those before
+   * @param epoch the fencing number, which is higher than that of every earlier operator
    */
   public SimulatedOperator(
       String name,
@@ -56,13 +56,13 @@ public final class SimulatedOperator {
     next(0);
   }
 
-  /** The process is killed, in whatever call it is. */
+  /** Kills the process, even in the middle of a call. */
   public void kill() {
     dead = true;
     pass.ifPresent(Coroutine::kill);
   }
 
-  /** Whether it waits for an answer. */
+  /** Whether the operator is waiting for the answer to a call. */
   public boolean isInCall() {
     return pass.filter(running -> !running.isFinished()).isPresent();
   }
@@ -71,12 +71,12 @@ public final class SimulatedOperator {
     return name;
   }
 
-  /** The process will be killed in this call, once it makes it. */
+  /** Arranges for the process to be killed when it makes this call. */
   public void killIn(LastCall call) {
     lastCall = Optional.of(call);
   }
 
-  /** Whether the process makes its last call here; it is killed then. */
+  /** Whether the process is to be killed in this call. If so, schedules the kill. */
   boolean endsIn(LastCall call) {
     boolean ends = lastCall.filter(call::equals).isPresent();
     if (ends) {
@@ -93,7 +93,7 @@ public final class SimulatedOperator {
     return epoch;
   }
 
-  /** What the last pass that came to an end decided. */
+  /** The action chosen by the last completed pass. */
   public Optional<Action> lastAction() {
     return lastAction;
   }

@@ -12,7 +12,7 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.workload.Names;
 
-/** The StatefulSet of the read replicas: each pod has a volume that goes with it. */
+/** The StatefulSet of the read replicas. Each pod's volume is deleted with the pod. */
 final class SimulatedReplicas {
 
   private final SimulatedCluster machines;
@@ -40,7 +40,7 @@ final class SimulatedReplicas {
   }
 
   /**
-   * Creates and deletes pods as its controller does.
+   * Creates and deletes pods as the StatefulSet controller does.
    *
    * @return the names of new pods
    */
@@ -60,7 +60,7 @@ final class SimulatedReplicas {
     return names.readReplicas() + "-" + ordinal;
   }
 
-  /** The member that runs in the pod with its name. */
+  /** Records that a member has started in the pod of the same name. */
   void started(MemberId member) {
     names
         .readOrdinal(member.name())
@@ -69,7 +69,7 @@ final class SimulatedReplicas {
                 pods.computeIfPresent(ordinal, (_, pod) -> new Pod(pod.uid, Optional.of(member))));
   }
 
-  /** Deletes the pod if it is still this one. */
+  /** Deletes the pod if it still has this UID. */
   void delete(String name, String uid) {
     names
         .readOrdinal(name)
@@ -82,7 +82,7 @@ final class SimulatedReplicas {
             });
   }
 
-  /** The machine of the pod is lost. */
+  /** Simulates the loss of the pod's Kubernetes node, which removes the pod and its volume. */
   void lose(String name) {
     names.readOrdinal(name).ifPresent(this::remove);
   }

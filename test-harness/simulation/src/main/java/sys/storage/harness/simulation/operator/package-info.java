@@ -1,4 +1,4 @@
-/** The real operator's passes against an API server, pods and claims that are simulated. */
+/** Runs the real operator's passes against a simulated API server, pods and claims. */
 @NullMarked
 package sys.storage.harness.simulation.operator;
 
