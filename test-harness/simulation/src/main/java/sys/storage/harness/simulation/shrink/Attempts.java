@@ -36,7 +36,7 @@ final class Attempts {
     return best;
   }
 
-  /** Of the best. */
+  /** How the best scenario so far fails. */
   Failure failure() {
     return failure;
   }
@@ -50,7 +50,7 @@ final class Attempts {
         || THREADS.getCurrentThreadCpuTime() - startedNanos > budget.time().toNanos();
   }
 
-  /** Whether the candidate fails the same way; then it is the best now. */
+  /** Whether the candidate fails in the same way. If so, it becomes the best scenario. */
   boolean succeed(Scenario candidate) {
     if (candidate.equals(best)) {
       return true;

@@ -3,10 +3,10 @@ package sys.storage.harness.simulation.shrink;
 import java.time.Duration;
 
 /**
- * How much may be spent on making a run small.
+ * Limits on the effort spent shrinking a run.
  *
- * @param runs of candidates: the bound that repeats exactly
- * @param time of a processor, for long runs: what other processes take does not count
+ * @param runs the most candidates to run; this limit is exactly reproducible
+ * @param time the CPU time limit, for long runs; time used by other processes does not count
  */
 public record Budget(int runs, Duration time) {
 

@@ -9,7 +9,7 @@ import sys.storage.harness.simulation.script.Step;
 /** Ends the scenario where it fails. */
 final class CutTheEnd implements Shrinker.Pass {
 
-  /** A candidate may fail a little later. */
+  /** Extra time to run, because a candidate may fail a little later than the original. */
   static final Duration MARGIN = Duration.ofMillis(100);
 
   private static final long MILLI = 1_000_000;
@@ -22,7 +22,7 @@ final class CutTheEnd implements Shrinker.Pass {
     Step last = best.steps().get(failure.step());
     boolean waits = last instanceof FlowStep.Until && failure.kind().startsWith(Failure.NEVER);
     if (waits || (last instanceof FlowStep.At at && failure.stepNanos() == at.time().toNanos())) {
-      steps.add(last); // it fails in what the step does
+      steps.add(last); // The step itself fails, so keep it.
     } else {
       long lastMilli = Math.max(0, failure.atNanos() / MILLI);
       steps.add(Steps.until(Duration.ofMillis(lastMilli)));

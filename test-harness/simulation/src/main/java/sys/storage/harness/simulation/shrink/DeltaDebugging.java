@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Makes a list as short as it can be while something still holds of it: delta debugging by
- * complements (Zeller and Hildebrandt 2002). In the end no single element can go.
+ * Shortens a list as far as possible while a predicate still holds, using delta debugging by
+ * complements (Zeller and Hildebrandt 2002). No single element can be removed from the result.
  */
 final class DeltaDebugging {
 
   private DeltaDebugging() {}
 
   /**
-   * Tries without all of them, without each half, each quarter, down to each single one.
+   * Tries removing all elements, then each half, each quarter, and so on down to single elements.
    *
-   * @param fails holds of the list; asked of candidates alone
-   * @return a part of the list, in its order, of which it holds too
+   * @param fails must hold for the whole list; it is called only on shorter candidates
+   * @return a subsequence of the list for which the predicate also holds
    */
   static <T> List<T> minimise(List<T> all, Predicate<List<T>> fails) {
     List<T> kept = List.copyOf(all);
@@ -32,7 +32,10 @@ final class DeltaDebugging {
     return kept;
   }
 
-  /** One sweep over pieces of a size, from the end: what comes last matters least to the rest. */
+  /**
+   * Tries removing each chunk of one size. Starts at the end, because the other elements depend
+   * least on the last ones.
+   */
   private static <T> List<T> without(List<T> all, int size, Predicate<List<T>> fails) {
     List<T> kept = all;
     int end = all.size();

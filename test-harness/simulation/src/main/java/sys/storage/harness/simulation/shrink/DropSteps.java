@@ -2,7 +2,7 @@ package sys.storage.harness.simulation.shrink;
 
 import sys.storage.harness.simulation.script.Step;
 
-/** Leaves steps out, many at a time at first. */
+/** Removes steps, starting with large chunks. */
 final class DropSteps implements Shrinker.Pass {
 
   @Override

@@ -3,15 +3,15 @@ package sys.storage.harness.simulation.shrink;
 /**
  * How a scenario failed.
  *
- * @param kind the invariant that does not hold, the fact that never came, or the exception: runs
- *     with equal kinds fail the same way
- * @param step which step was being carried out, from 0
+ * @param kind the violated invariant, the fact that never held, or the exception; runs with equal
+ *     kinds fail in the same way
+ * @param step the 0-based index of the failing step
  * @param stepNanos when that step began
- * @param atNanos when it failed
- * @param text for people
+ * @param atNanos when the scenario failed
+ * @param text a human-readable description
  */
 public record Failure(String kind, int step, long stepNanos, long atNanos, String text) {
 
-  /** How kinds begin of failures in which something never came. */
+  /** The prefix of the kind of a failure in which an awaited fact never held. */
   public static final String NEVER = "never: ";
 }

@@ -3,7 +3,7 @@ package sys.storage.harness.simulation.shrink;
 import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.Setting;
 
-/** As few clients as possible. */
+/** Reduces the number of background clients as far as possible. */
 final class FewerClients implements Shrinker.Pass {
 
   @Override

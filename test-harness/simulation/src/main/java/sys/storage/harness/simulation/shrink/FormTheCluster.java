@@ -13,15 +13,15 @@ import sys.storage.harness.simulation.script.Setting.Elections;
 import sys.storage.harness.simulation.script.Step;
 
 /**
- * Lets the cluster be there from the beginning, with no operator: where the failure has nothing to
- * do with growing, that is most of what happened.
+ * Replaces the operator with a cluster that exists from the start. If the failure is unrelated to
+ * the cluster's growth, this removes most of the run.
  */
 final class FormTheCluster implements Shrinker.Pass {
 
   private static final int SEEDS = 10;
   private static final List<Integer> SIZES = List.of(3, 2, 5);
 
-  /** What a cluster needs to elect its first leader. */
+  /** The time that a cluster needs to elect its first leader. */
   private static final Duration BEGINNING = Duration.ofMillis(500);
 
   @Override
@@ -57,7 +57,7 @@ final class FormTheCluster implements Shrinker.Pass {
         .toList();
   }
 
-  /** The first fault need not wait for the cluster to grow. */
+  /** Moves timed steps earlier, because the first fault need not wait for the cluster to grow. */
   private static List<Step> earlier(List<Step> steps) {
     Duration first =
         steps.stream()

@@ -46,7 +46,7 @@ public final class Replay implements Trial {
     return storyteller.lost();
   }
 
-  /** The scenario as it goes, to be drawn. */
+  /** Plays the scenario and records what happens, for drawing. */
   public static Story tell(Scenario scenario, String title) {
     var timeline = new Timeline();
     var storyteller = new Storyteller(timeline);

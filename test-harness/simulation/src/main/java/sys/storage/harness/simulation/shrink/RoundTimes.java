@@ -10,7 +10,7 @@ import sys.storage.harness.simulation.script.MachineStep;
 import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.Step;
 
-/** Times that a person can remember. */
+/** Rounds times, so that the scenario is easier to read. */
 final class RoundTimes implements Shrinker.Pass {
 
   private static final List<Long> COARSE_FIRST_MILLIS = List.of(100L, 50L, 10L, 1L);

@@ -4,8 +4,8 @@ import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.Setting;
 
 /**
- * A change of the world shifts what follows by chance: what failed may need another seed to fail
- * again.
+ * Retries a candidate with other seeds. Changing the setting shifts later random choices, so the
+ * failure may need another seed to recur.
  */
 final class Seeds {
 

@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 import sys.storage.harness.simulation.script.Scenario;
 
 /**
- * Makes a failing scenario as small as it can be: what can be left out is left out, what is special
- * becomes usual, again and again until nothing more goes. A scenario counts as failing only when it
- * fails the same way. Few lines count for more than few events.
+ * Makes a failing scenario as small as possible. Removes steps and resets options to their
+ * defaults, repeating until nothing changes. A candidate is accepted only if it fails in the same
+ * way. Fewer lines take priority over fewer events.
  */
 public final class Shrinker {
 
@@ -16,7 +16,7 @@ public final class Shrinker {
   private final Consumer<String> progress;
 
   /**
-   * @param progress is told each time something could go
+   * @param progress receives a line each time the scenario gets smaller
    */
   public Shrinker(Trial trial, Budget budget, Consumer<String> progress) {
     this.trial = trial;
@@ -28,7 +28,7 @@ public final class Shrinker {
   @FunctionalInterface
   interface Pass {
 
-    /** Tries candidates; those that fail become the best. */
+    /** Tries candidates. One that fails in the same way becomes the best scenario. */
     void run(Attempts attempts);
   }
 

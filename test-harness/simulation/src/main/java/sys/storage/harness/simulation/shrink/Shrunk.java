@@ -3,10 +3,10 @@ package sys.storage.harness.simulation.shrink;
 import sys.storage.harness.simulation.script.Scenario;
 
 /**
- * A failing run, made small.
+ * The result of shrinking a failing run.
  *
- * @param failure of this scenario
- * @param runs how many were tried
- * @param complete whether nothing more can go; otherwise the budget was spent
+ * @param failure how the shrunk scenario fails
+ * @param runs how many candidates were run
+ * @param complete true if nothing more can be removed, false if the budget was exhausted
  */
 public record Shrunk(Scenario scenario, Failure failure, int runs, boolean complete) {}

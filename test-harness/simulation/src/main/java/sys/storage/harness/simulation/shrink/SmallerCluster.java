@@ -7,7 +7,7 @@ import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.Setting;
 import sys.storage.harness.simulation.script.Step;
 
-/** Fewer nodes. */
+/** Reduces the number of members. */
 final class SmallerCluster implements Shrinker.Pass {
 
   @Override
@@ -36,7 +36,7 @@ final class SmallerCluster implements Shrinker.Pass {
     };
   }
 
-  /** The smallest first. */
+  /** The smaller populations to try, smallest first. */
   private static List<Population> smaller(Population population) {
     var smaller = new ArrayList<Population>();
     switch (population) {

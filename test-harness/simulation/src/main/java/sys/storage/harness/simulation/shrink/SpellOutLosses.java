@@ -16,12 +16,12 @@ import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.story.LostMessage;
 
 /**
- * Where the failure needs lost messages, names them one by one and lets the network lose no others:
- * then they can go one by one.
+ * Replaces random message loss with one explicit step per lost message. Later passes can then
+ * remove the losses that the failure does not need.
  */
 final class SpellOutLosses implements Shrinker.Pass {
 
-  /** More than these would never become few. */
+  /** With more lost messages than this, the scenario would never shrink to a readable size. */
   private static final int MOST = 400;
 
   @Override
@@ -66,12 +66,12 @@ final class SpellOutLosses implements Shrinker.Pass {
     return new Scenario(lossless(scenario.setting()), steps);
   }
 
-  /** Whether no step before waits for something, at a time that nobody knows. */
+  /** Whether none of the steps waits for a fact. Such a wait would end at an unknown time. */
   private static boolean isEarly(List<Step> steps) {
     return steps.stream().noneMatch(FlowStep.Until.class::isInstance);
   }
 
-  /** Just before it is sent. */
+  /** A step that loses the message, timed just before the message is sent. */
   private static Step lose(LostMessage message) {
     return new FlowStep.At(
         Duration.ofNanos(message.atNanos() - 1),

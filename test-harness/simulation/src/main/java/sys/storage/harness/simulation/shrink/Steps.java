@@ -10,11 +10,11 @@ import sys.storage.harness.simulation.script.Setting;
 import sys.storage.harness.simulation.script.Step;
 
 /**
- * The steps of a scenario in two parts: those that may go, and those at the end that make it fail
- * at all.
+ * The steps of a scenario in two parts: a body whose steps may be removed, and an ending that is
+ * needed for the failure to show.
  *
- * @param ending the last stretch of time; or, when something is to come that never does, everything
- *     from the moment on when all works again
+ * @param ending the last stretch of time or, for a liveness failure, all steps from the end of the
+ *     faults onwards
  */
 record Steps(Setting setting, List<Step> body, List<Step> ending) {
 
@@ -48,7 +48,7 @@ record Steps(Setting setting, List<Step> body, List<Step> ending) {
     return new Scenario(otherSetting, steps);
   }
 
-  /** The steps, in a cluster of these nodes alone: partitions name no others. */
+  /** Adapts the steps to a cluster of only these members by removing others from partitions. */
   static List<Step> among(List<String> nodes, List<Step> steps) {
     return steps.stream().map(step -> among(nodes, step)).toList();
   }
@@ -68,7 +68,7 @@ record Steps(Setting setting, List<Step> body, List<Step> ending) {
     };
   }
 
-  /** Time goes on until then. */
+  /** A step that advances time to the given moment, and then by a margin. */
   static FlowStep.At until(Duration time) {
     return new FlowStep.At(time, new FlowStep.Run(CutTheEnd.MARGIN));
   }

@@ -7,6 +7,6 @@ import sys.storage.harness.simulation.script.Scenario;
 @FunctionalInterface
 public interface Trial {
 
-  /** Empty when all went as it should. */
+  /** Plays the scenario and returns its failure, or empty if it passed. */
   Optional<Failure> play(Scenario scenario);
 }

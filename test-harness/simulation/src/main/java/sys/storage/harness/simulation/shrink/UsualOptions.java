@@ -7,7 +7,7 @@ import sys.storage.harness.simulation.script.Option;
 import sys.storage.harness.simulation.script.Scenario;
 import sys.storage.harness.simulation.script.Setting;
 
-/** Gives options back their usual values. */
+/** Resets options to their default values. */
 final class UsualOptions implements Shrinker.Pass {
 
   @Override

@@ -1,6 +1,6 @@
 /**
- * Failing runs made small: fewer steps, clients, nodes and special options, as long as the same
- * thing goes wrong.
+ * Shrinks failing runs to fewer steps, clients, members and non-default options, as long as the
+ * same failure occurs.
  */
 @NullMarked
 package sys.storage.harness.simulation.shrink;
