@@ -1,8 +1,8 @@
 package sys.storage.harness.simulation.watch;
 
 /**
- * A guarantee that was broken.
+ * A violated watch guarantee.
  *
- * @param text a sentence with the watch and the revision
+ * @param text a sentence that names the watch and the revision
  */
 public record Breach(Guarantee guarantee, String text) {}

@@ -6,15 +6,15 @@ import java.util.Locale;
 public enum Guarantee {
   /** Events come in the order of their revisions. */
   ORDERED,
-  /** No event comes twice. */
+  /** No event is delivered twice. */
   UNIQUE,
-  /** All events of a revision come in one answer. */
+  /** All events of a revision arrive in one response. */
   ATOMIC,
   /** No event is left out between two others. */
   RELIABLE,
-  /** A new watch goes on behind the last revision of a broken one, while the history has it. */
+  /** A new watch can resume after a broken watch's last revision, if the history still has it. */
   RESUMABLE,
-  /** When progress up to a revision is told, all events up to there have come. */
+  /** When progress up to a revision is reported, all events up to it have been delivered. */
   BOOKMARKABLE;
 
   /** Returns the guarantee as an adjective, for a sentence about a watch. */

@@ -8,8 +8,9 @@ import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 
 /**
- * A client that follows some keys by one watch after the other: each begins behind the last
- * revision that the client knows of, at any member. Keeps what it was told. Not thread-safe.
+ * A client that follows a set of keys through successive watches, each on any member. Each watch
+ * starts after the last revision that the client has seen. The client records every response. Not
+ * thread-safe.
  */
 public final class ResumingWatch {
 
@@ -22,14 +23,14 @@ public final class ResumingWatch {
   private String where = "";
   private boolean open;
 
-  /** The first revision of which the client knows nothing; 0 while it has seen none. */
+  /** The first revision that the client has not seen; 0 until it knows any revision. */
   private long next;
 
-  /** The first revision that the present watch has to show. */
+  /** The first revision that the current watch must deliver. */
   private long from;
 
   /**
-   * @param from the first revision to follow; 0 for what is new
+   * @param from the first revision to follow; 0 for new changes only
    */
   public ResumingWatch(String name, WatchedKeys keys, boolean takesFragments, long from) {
     this.name = name;
@@ -41,8 +42,8 @@ public final class ResumingWatch {
   /**
    * The request for the next watch.
    *
-   * @param id of the watch on its stream, greater than 0
-   * @param member that is asked, for people
+   * @param id the ID of the watch on its stream, greater than 0
+   * @param member the name of the member that receives the request, for messages
    */
   public WatchRequest request(long id, String member) {
     end();
@@ -60,12 +61,12 @@ public final class ResumingWatch {
     return open;
   }
 
-  /** The first revision of which the client knows nothing. */
+  /** The first revision that the client has not seen. */
   public long next() {
     return next;
   }
 
-  /** Takes an answer of the present watch, or one about progress of its stream. */
+  /** Handles a response to the current watch, or a progress notification for its stream. */
   public void receive(WatchResponse answer) {
     long revision = answer.getHeader().getRevision();
     if (answer.getCompactRevision() > 0) {
@@ -104,7 +105,7 @@ public final class ResumingWatch {
                 : Optional.of(event.getKv().getValue().toStringUtf8())));
   }
 
-  /** The watch is over, because its connection is. */
+  /** Ends the current watch, for example because its connection was closed. */
   public void end() {
     if (open) {
       ended.add(new Watched(describe(), keys, from, told));
@@ -118,7 +119,7 @@ public final class ResumingWatch {
     return "watch %d of %s at %s from revision %d".formatted(ended.size() + 1, name, where, from);
   }
 
-  /** All watches that are over, in order. */
+  /** All watches that have ended, in order. */
   public List<Watched> watched() {
     return List.copyOf(ended);
   }

@@ -15,10 +15,10 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.watch.Watches;
 import sys.storage.raft.node.watch.WatchingClient;
 
-/** A client with a connection at a time, on which the product's own code serves its watches. */
+/** A client with one connection at a time. The product's real code serves its watches. */
 final class StreamClient implements WatchingClient {
 
-  /** So few that the answers to most requests are cut. */
+  /** Small enough that most responses are split. */
   private static final int PIECE_BYTES = 200;
 
   private static final int MOST_WATCHES = 3;
@@ -38,7 +38,7 @@ final class StreamClient implements WatchingClient {
   private boolean calm;
 
   /**
-   * @param member that serves it
+   * @param member the index of the member that serves the connection
    */
   private record Connection(int member, Watches watches) {}
 
@@ -48,7 +48,7 @@ final class StreamClient implements WatchingClient {
   }
 
   /**
-   * @param meanwhile what goes on at the member while the client reads
+   * @param meanwhile advances the given member while the client is reading
    */
   StreamClient(String name, WatchedLog log, Draws draws, IntConsumer meanwhile) {
     this.draws = draws;
@@ -58,7 +58,7 @@ final class StreamClient implements WatchingClient {
     }
   }
 
-  /** The member that it is connected to tells it what is new; this one when there is none. */
+  /** Receives new events from the connected member. Connects to this member if not connected. */
   void follow(int member, KeyValueState state) {
     Connection served = connection.orElseGet(() -> new Connection(member, watches(state)));
     connection = Optional.of(served);
@@ -84,7 +84,7 @@ final class StreamClient implements WatchingClient {
     return new Watches(state, this, PIECE_BYTES);
   }
 
-  /** The same without any mishap. */
+  /** Follows as usual, but without random connection losses or progress requests from now on. */
   void followCalmly(int member, KeyValueState state) {
     calm = true;
     follow(member, state);
@@ -111,7 +111,7 @@ final class StreamClient implements WatchingClient {
     arrived.clear();
   }
 
-  /** A part of what is under way still arrives. */
+  /** Breaks the connection. A prefix of the responses in flight still arrives. */
   void loseConnection() {
     read(draws.below(underWay.size() + 1));
     underWay.clear();
@@ -126,7 +126,7 @@ final class StreamClient implements WatchingClient {
   }
 
   /**
-   * @throws Violation when it does not know that there is nothing else up to the revision
+   * @throws Violation if the client does not know that it has seen every event up to the revision
    */
   void requireSeenUpTo(long revision) {
     for (ResumingWatch following : followings) {
@@ -139,7 +139,7 @@ final class StreamClient implements WatchingClient {
     }
   }
 
-  /** All its watches, which are over then. */
+  /** Ends all of the client's watches and returns them. */
   List<Watched> watched() {
     followings.forEach(ResumingWatch::end);
     return followings.stream().flatMap(it -> it.watched().stream()).toList();

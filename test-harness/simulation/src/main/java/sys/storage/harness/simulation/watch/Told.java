@@ -2,7 +2,7 @@ package sys.storage.harness.simulation.watch;
 
 import java.util.List;
 
-/** An answer that a client gets of a watch. Revisions are those of the etcd API. */
+/** A response that a client receives from a watch. Revisions are those of the etcd API. */
 public sealed interface Told {
 
   /** Changes, in the order of the answer. */
@@ -15,13 +15,13 @@ public sealed interface Told {
   /** A change and its revision. */
   record At(long revision, Change change) {}
 
-  /** All changes up to this revision have been told. */
+  /** All changes up to this revision have been delivered. */
   record Progress(long revision) implements Told {}
 
   /**
-   * The end: what the watch has to show next is forgotten.
+   * The watch has ended because its next revision was compacted.
    *
-   * @param oldest the first revision from which can be watched
+   * @param oldest the oldest revision that can still be watched
    */
   record Compacted(long oldest) implements Told {}
 }

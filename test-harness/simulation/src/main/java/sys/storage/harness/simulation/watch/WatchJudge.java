@@ -13,7 +13,7 @@ public final class WatchJudge {
   private final Writes writes;
 
   /**
-   * @param writes all of them, up to the last revision that a watch was told of
+   * @param writes every write up to the last revision that any watch reported
    */
   public WatchJudge(Writes writes) {
     this.writes = writes;
@@ -29,7 +29,7 @@ public final class WatchJudge {
 
     private final Watched watch;
 
-    /** Up to here everything has been told. */
+    /** Every change up to this revision has been delivered. */
     private long complete;
 
     private boolean hasShown;
@@ -100,7 +100,7 @@ public final class WatchJudge {
           complete);
     }
 
-    /** What should have come before a revision. */
+    /** Checks that no change up to the given revision was skipped. */
     private Optional<Breach> gap(long upTo, Guarantee guarantee) {
       return writes
           .first(watch.keys(), complete + 1, upTo)

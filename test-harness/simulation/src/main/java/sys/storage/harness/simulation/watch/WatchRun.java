@@ -8,10 +8,10 @@ import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.state.Replica;
 
 /**
- * Members execute one log, each at its pace: they fall behind, restart with an old snapshot, and
- * are sent a new one. Clients watch at any of them, lose their connections, and go on elsewhere.
- * The history is compacted all the time. No {@link Guarantee} may be broken, and in the end every
- * client has seen everything.
+ * Simulates watches on members that each apply the same log at their own pace. Members fall behind,
+ * restart from an old snapshot, and receive newer snapshots. Clients watch on any member, lose
+ * their connections and resume elsewhere. The history is compacted throughout. No {@link Guarantee}
+ * may be broken, and every client must have seen every change by the end.
  */
 public final class WatchRun {
 
@@ -19,7 +19,7 @@ public final class WatchRun {
   private static final int CLIENTS = 3;
   private static final int STEPS = 300;
 
-  /** How often a client that reads slowly lets the log go on meanwhile. */
+  /** The probability that the log advances while a client is reading, as with a slow client. */
   private static final double SLOWNESS = 0.3;
 
   private final long seed;
@@ -86,13 +86,13 @@ public final class WatchRun {
     }
   }
 
-  /** It has to execute again what came after its last snapshot. */
+  /** Restarts a member from its last snapshot, so that it must apply the later entries again. */
   private void restart(int member) {
     clients.forEach(client -> client.loseConnectionTo(member));
     members.get(member).restore(snapshots.get(member), log.history());
   }
 
-  /** Its watches go on. */
+  /** Sends the member a newer snapshot, if a random member has one. Its watches stay open. */
   private void sendSnapshot(int member) {
     Replica from = members.get(draws.below(MEMBERS));
     if (from.state().appliedIndex() > members.get(member).state().appliedIndex()) {
@@ -111,7 +111,7 @@ public final class WatchRun {
   private void calmDown() {
     calm = true;
     followUntilNothingIsNew();
-    // Progress is not told to a watch that begins with the next revision.
+    // A watch that starts at the next revision gets no progress notification, so write once more.
     log.write();
     followUntilNothingIsNew();
     for (StreamClient client : clients) {
@@ -125,7 +125,7 @@ public final class WatchRun {
       execute(member, log.end());
     }
     for (StreamClient client : clients) {
-      // A watch whose past is forgotten ends, and the next one goes on from there.
+      // Two rounds: a watch on a compacted revision ends, and the next watch resumes from there.
       for (int turn = 0; turn < 2; turn++) {
         int member = draws.below(MEMBERS);
         client.followCalmly(member, members.get(member).state());

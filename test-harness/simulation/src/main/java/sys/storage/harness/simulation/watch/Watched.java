@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * One watch from its beginning to its end.
  *
- * @param name for people
- * @param from the first revision that it has to show
- * @param told what its client was told, in order
+ * @param name a description for messages
+ * @param from the first revision that the watch must deliver
+ * @param told the responses that its client received, in order
  */
 public record Watched(String name, WatchedKeys keys, long from, List<Told> told) {
 

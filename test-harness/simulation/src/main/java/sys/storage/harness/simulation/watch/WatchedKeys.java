@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 
 /**
- * The keys that a watch is about, as etcd's protocol names them. They must be ASCII.
+ * The range of keys that a watch covers, as in etcd's protocol. Keys must be ASCII.
  *
- * @param end the first key behind them; empty for the first one alone
+ * @param end the exclusive end of the range; empty to watch only the first key
  */
 public record WatchedKeys(String first, String end) {
 
@@ -16,7 +16,7 @@ public record WatchedKeys(String first, String end) {
     return new WatchedKeys(prefix, prefix.substring(0, last) + (char) (prefix.charAt(last) + 1));
   }
 
-  /** Whether a change of this key has to be shown. */
+  /** Whether the watch must deliver changes to this key. */
   public boolean contain(String key) {
     return end.isEmpty() ? key.equals(first) : key.compareTo(first) >= 0 && key.compareTo(end) < 0;
   }

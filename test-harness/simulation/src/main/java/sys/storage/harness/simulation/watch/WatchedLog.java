@@ -19,7 +19,7 @@ import sys.storage.raft.node.state.StateOptions;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 
-/** A log that grows, and what each of its writes does: told by a model, not by the product. */
+/** A growing log and the effect of each write, computed by a model instead of the product. */
 final class WatchedLog {
 
   private static final int KEYS = 5;
@@ -33,7 +33,7 @@ final class WatchedLog {
   private final Writes writes = new Writes();
   private long written;
 
-  /** As etcd counts. */
+  /** The current revision. As in etcd, an empty store is at revision 1. */
   private long revision = 1;
 
   WatchedLog(Draws draws) {
@@ -61,7 +61,7 @@ final class WatchedLog {
   }
 
   /**
-   * @param index from 1
+   * @param index the 1-based log index
    */
   Entry entry(long index) {
     return entries.get((int) index - 1);
@@ -76,7 +76,7 @@ final class WatchedLog {
     append(Entry.Kind.COMMAND, EtcdCommand.encode(kind, request));
   }
 
-  /** One more command: mostly a write of some keys at once. */
+  /** Appends a random command, usually a transaction that writes a few keys. */
   void grow() {
     switch (draws.below(12)) {
       case 0 -> compact();
@@ -91,7 +91,7 @@ final class WatchedLog {
     writes.forgetBefore(oldest);
   }
 
-  /** Deletes all keys from one on. */
+  /** Deletes all keys from a random key onwards. */
   private void clear() {
     String first = key(draws.below(KEYS));
     append(
@@ -138,7 +138,7 @@ final class WatchedLog {
     return "k" + number;
   }
 
-  /** Some of the keys, as a client may follow them. */
+  /** A random key or range of keys for a client to watch. */
   WatchedKeys someKeys() {
     int first = draws.below(KEYS);
     return draws.chance(0.3)

@@ -14,17 +14,17 @@ public final class Writes {
   private final NavigableMap<Long, Set<Change>> byRevision = new TreeMap<>();
   private long oldest;
 
-  /** The changes of a revision that were not known. */
+  /** Adds changes to those already known for a revision. */
   public void add(long revision, Collection<Change> changes) {
     byRevision.computeIfAbsent(revision, _ -> new LinkedHashSet<>()).addAll(changes);
   }
 
-  /** Changes before this revision may be forgotten from now on. */
+  /** Allows the store to have compacted the changes before this revision. */
   public void forgetBefore(long revision) {
     oldest = Math.max(oldest, revision);
   }
 
-  /** The store must still know the changes from here on. */
+  /** The oldest revision whose changes the store must still have. */
   long oldest() {
     return oldest;
   }
@@ -39,7 +39,7 @@ public final class Writes {
     return byRevision.containsKey(revision);
   }
 
-  /** What a watch has to show of a revision. */
+  /** The changes of a revision that a watch on these keys must deliver. */
   Set<Change> of(WatchedKeys keys, long revision) {
     return of(keys, byRevision.getOrDefault(revision, Set.of()));
   }
@@ -50,7 +50,7 @@ public final class Writes {
     return shown;
   }
 
-  /** The first revision of which a watch has to show something. */
+  /** The first revision in the range that changed one of the keys. */
   Optional<Long> first(WatchedKeys keys, long from, long upTo) {
     return from > upTo
         ? Optional.empty()

@@ -1,6 +1,6 @@
 /**
- * Watches of the etcd API, judged by what etcd promises of them; and members that execute one log,
- * each at its pace, while clients watch at any of them.
+ * Checks watches of the etcd API against etcd's guarantees. Members apply one log, each at its own
+ * pace, while clients watch on any of them.
  */
 @NullMarked
 package sys.storage.harness.simulation.watch;
