@@ -110,7 +110,7 @@ final class Cluster implements AutoCloseable {
     return state().lineage();
   }
 
-  /** Where the endpoints of this cluster's primary lead. */
+  /** The region that this cluster's configured primary endpoints point to. */
   OptionalInt primaryRegion() {
     return primaryRegion;
   }

@@ -14,7 +14,7 @@ import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.node.state.StateOptions;
 
-/** What the clusters of a run share: chance, the clock and the network. */
+/** What the clusters of a run share: the source of randomness, the clock and the network. */
 final class World {
 
   private static final long START_WALL_NANOS = TimeUnit.DAYS.toNanos(20_000);

@@ -15,7 +15,7 @@ import sys.storage.raft.node.state.StandbyStorage;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.state.StateOptions;
 
-/** The state machine of one member, and how its process is set. */
+/** The state machine of one member, and the settings of its process. */
 public final class Replica implements AutoCloseable {
 
   private final StandbyStorage storage;
@@ -42,17 +42,17 @@ public final class Replica implements AutoCloseable {
     return settings;
   }
 
-  /** Another one after {@link #restore}. */
+  /** The current state machine. {@link #restore} replaces it with a new instance. */
   public KeyValueState state() {
     return state;
   }
 
-  /** The reply. */
+  /** Applies an entry and returns its reply. */
   public byte[] execute(Entry entry) {
     return state.apply(List.of(entry)).getFirst().reply();
   }
 
-  /** What a snapshot of now holds. */
+  /** Takes a snapshot of the current state. */
   public Backup backup() {
     var body = new ByteArrayOutputStream();
     try (StateMachine.Capture capture = state.capture()) {
@@ -63,7 +63,7 @@ public final class Replica implements AutoCloseable {
     }
   }
 
-  /** A process with other settings begins with a backup. */
+  /** Simulates a restart from a backup with other settings. */
   public void restore(Backup from, StateOptions changed) {
     state.close();
     settings = changed;
@@ -71,7 +71,7 @@ public final class Replica implements AutoCloseable {
     receive(from);
   }
 
-  /** The process goes on with a snapshot that another member has sent. */
+  /** Installs a snapshot sent by another member, without a restart. */
   public void receive(Backup from) {
     try (var snapshot =
         new SnapshotInput(

@@ -31,7 +31,7 @@ import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
 import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.command.Value;
 
-/** What clients ask of the state: the past above all. */
+/** Generates client commands for the state machine, with an emphasis on past revisions. */
 final class StateCommands {
 
   private static final String ROOT = "root";
@@ -47,14 +47,14 @@ final class StateCommands {
   }
 
   /**
-   * A command as the log has it.
+   * A command as it is stored in the log.
    *
-   * @param user who asks; empty where the answer says nothing about rights
+   * @param user the user who sends it; empty if the reply shows nothing about permissions
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Asked(byte[] command, String user) {
 
-    /** Whether the reply is one for the user who asks. */
+    /** Whether the reply matches the permissions of the user who sent the command. */
     boolean mayHave(byte[] reply) {
       return user.isEmpty() || isForbidden(reply) == user.equals(STRANGER);
     }
@@ -69,7 +69,7 @@ final class StateCommands {
     return new Asked(EtcdCommand.encode(kind, request), "");
   }
 
-  /** Commands after which root may do everything, and a stranger nothing. */
+  /** Commands that enable authentication, with full access for root and none for a stranger. */
   List<Asked> users() {
     return List.of(
         etcd(Kind.USER_ADD, AuthUserAddRequest.newBuilder().setName(ROOT).build()),
@@ -126,7 +126,10 @@ final class StateCommands {
         .build();
   }
 
-  /** A few numbers, so that most writes are repetitions, also by another user. */
+  /**
+   * A write in a session. Sequence numbers come from a small range, so most writes are duplicates,
+   * some of them from another user.
+   */
   private Command once(long revision) {
     var session = new ClientSequence(new UUID(0, 1), 1 + revision % 1_000 / 10 + draws.below(3));
     var put = new Operation.Put(Key.of(key().toByteArray()), Value.of("v"));

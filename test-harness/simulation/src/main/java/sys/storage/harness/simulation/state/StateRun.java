@@ -17,14 +17,14 @@ import sys.storage.raft.node.state.Rules;
 import sys.storage.raft.node.state.StateOptions;
 
 /**
- * Members with different settings execute one log, restart, and are made again of old backups. What
- * must hold:
+ * Members with different settings apply one log, restart, and are restored from old backups. The
+ * invariants:
  *
  * <ul>
- *   <li>StatesAgree: the same entry has the same reply and leaves the same state on all of them.
- *   <li>RevisionsAreUsedOnce: no cluster that is made of the data of another one gives out a
- *       revision again, and watches of the old revisions are told to read anew.
- *   <li>RightsComeFirst: a write that is repeated has the answer that its user may have.
+ *   <li>StatesAgree: the same entry has the same reply and leaves the same state on every member.
+ *   <li>RevisionsAreUsedOnce: a cluster restored from another cluster's data never reuses a
+ *       revision. Watches on old revisions are told that those revisions were compacted.
+ *   <li>RightsComeFirst: a duplicate write gets only a reply that its user is allowed to see.
  * </ul>
  */
 public final class StateRun {
@@ -50,7 +50,7 @@ public final class StateRun {
   }
 
   /**
-   * @throws Violation when something does not hold
+   * @throws Violation if an invariant is violated
    */
   public void run() {
     for (int member = 0; member < MEMBERS; member++) {
@@ -71,7 +71,9 @@ public final class StateRun {
     }
   }
 
-  /** Few revisions, so that the past goes all the time, and not at the same time everywhere. */
+  /**
+   * Short, random history limits, so that compaction is frequent and the members' settings differ.
+   */
   private StateOptions settings() {
     return new StateOptions(draws.between(0, 40), draws.between(100, 5_000));
   }
@@ -94,7 +96,7 @@ public final class StateRun {
     }
   }
 
-  /** The backup stays: another cluster may be made of it later. */
+  /** Restores a new cluster from a backup. The backup is kept and may be restored again later. */
   private void beginNewCluster(Replica.Backup from) {
     // Restores that follow each other within minutes are the hard case.
     wallNanos += TimeUnit.SECONDS.toNanos(draws.between(1, 300));

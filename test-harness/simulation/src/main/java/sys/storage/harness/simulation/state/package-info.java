@@ -1,4 +1,4 @@
-/** The product's own state machine, on members that are set differently. */
+/** Runs the product's real state machine on members with different settings. */
 @NullMarked
 package sys.storage.harness.simulation.state;
 
