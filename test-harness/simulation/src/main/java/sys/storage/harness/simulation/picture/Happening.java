@@ -3,12 +3,12 @@ package sys.storage.harness.simulation.picture;
 import java.util.List;
 import java.util.Optional;
 
-/** One thing that happened. Times are nanoseconds since the beginning. */
+/** One event in a diagram. Times are nanoseconds since the start of the run. */
 public sealed interface Happening {
 
   long atNanos();
 
-  /** From now on the node is this. */
+  /** A member's role, term or process state has changed. */
   record Stood(long atNanos, String node, Standing standing, long term) implements Happening {}
 
   /**
@@ -22,7 +22,7 @@ public sealed interface Happening {
   /** A leader knows that everything up to the index is committed. */
   record Committed(long atNanos, String node, long index) implements Happening {}
 
-  /** Something small at a node, in a few words. */
+  /** A minor event on a member, described in a few words. */
   record Noted(long atNanos, String node, String text) implements Happening {}
 
   record Sent(long atNanos, String from, String to, Traffic traffic, String text, Arrival arrival)
@@ -36,9 +36,9 @@ public sealed interface Happening {
   record Operated(long atNanos, String client, String text, Ending ending) implements Happening {}
 
   /**
-   * Somebody made something happen: a line of a scenario.
+   * A step of the scenario was carried out.
    *
-   * @param nodes whom it concerns
+   * @param nodes the machines that the step affects
    */
   record Intervened(long atNanos, List<String> nodes, String text) implements Happening {
     public Intervened {
@@ -47,9 +47,9 @@ public sealed interface Happening {
   }
 
   /**
-   * Something that must hold does not.
+   * An invariant was violated.
    *
-   * @param node where it was noticed; empty: nowhere in particular
+   * @param node the machine where the violation was detected; empty if there is no particular one
    */
   record Violated(long atNanos, Optional<String> node, String invariant, String text)
       implements Happening {}
@@ -61,11 +61,11 @@ public sealed interface Happening {
 
     record Lost() implements Arrival {}
 
-    /** The story ends before it is known. */
+    /** The story ends before the message is known to be delivered or lost. */
     record Open() implements Arrival {}
   }
 
-  /** What came of an operation. */
+  /** The outcome of an operation. */
   sealed interface Ending {
 
     /**

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What stands beside lanes: what happens at one place and moment makes one label. */
+/** The text beside the lanes. Events on the same lane at the same time share one label. */
 final class Labels {
 
   private record Place(long atNanos, String lane) implements Comparable<Place> {
@@ -20,7 +20,7 @@ final class Labels {
 
   private final TreeMap<Place, String> texts = new TreeMap<>();
 
-  /** Draws one of them. */
+  /** Draws one label. */
   @FunctionalInterface
   interface Drawing {
     void label(long atNanos, String lane, String text);
@@ -65,7 +65,7 @@ final class Labels {
     texts.merge(new Place(atNanos, lane), text, (before, more) -> before + "; " + more);
   }
 
-  /** In order. */
+  /** The times that have a label, in ascending order. */
   Set<Long> moments() {
     return texts.keySet().stream()
         .map(Place::atNanos)

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import sys.storage.harness.linearizability.picture.Svg;
 
-/** The lanes of nodes: what each is, and whether its configuration is joint. */
+/** Draws each member's lane, which shows its role and whether its configuration is joint. */
 final class LaneDrawing {
 
   private record Since(double y, Standing standing) {}

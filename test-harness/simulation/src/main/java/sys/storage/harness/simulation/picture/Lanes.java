@@ -4,16 +4,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Where each lane is, from the left. */
+/** The horizontal position of each lane. */
 final class Lanes {
 
-  /** Where the steps of the scenario stand. */
+  /** The x coordinate of the text of scenario steps. */
   static final int STEPS = 78;
 
-  /** Left of the first lane. */
+  /** The width of the margin to the left of the first lane. */
   static final int MARGIN = 320;
 
-  /** Between two nodes. */
+  /** The distance between the lanes of two members. */
   static final int NODE = 205;
 
   private static final int CLIENT = 170;

@@ -3,10 +3,10 @@ package sys.storage.harness.simulation.picture;
 import java.util.List;
 import sys.storage.harness.linearizability.picture.Svg;
 
-/** The title, and what colours and signs mean. */
+/** Draws the title and the key to the colours and symbols. */
 final class Legend {
 
-  /** Where it ends. */
+  /** The y coordinate of the legend's bottom edge. */
   static final int BOTTOM = 96;
 
   private static final double LETTER = 6;

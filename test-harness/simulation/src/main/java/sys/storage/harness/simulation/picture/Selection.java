@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What of a story is drawn: everything near its end, and of what came before only as much as a
- * reader can follow.
+ * The part of a story that is drawn. Events near the end are all drawn. Earlier events are thinned
+ * out to keep the diagram readable.
  *
- * @param drawn in order of time
- * @param heartbeats how many are left out
- * @param others how many other happenings are left out
+ * @param drawn the selected events, in order of time
+ * @param heartbeats the number of omitted heartbeats
+ * @param others the number of other omitted events
  */
 record Selection(List<Happening> drawn, int heartbeats, int others) {
 
-  /** A row each. */
+  /** The most moments to draw. Each takes one row. */
   static final int MAX_MOMENTS = 180;
 
   private static final int NEAR_THE_END = 110;
@@ -52,7 +52,7 @@ record Selection(List<Happening> drawn, int heartbeats, int others) {
     };
   }
 
-  /** A leader's first heartbeat to each node shows that it leads; the others show nothing. */
+  /** Keeps only a leader's first heartbeat to each member. Later ones add no information. */
   private static List<Happening> withoutHeartbeats(List<Happening> inOrder) {
     var shown = new HashSet<String>();
     var left = new ArrayList<Happening>();
@@ -71,7 +71,7 @@ record Selection(List<Happening> drawn, int heartbeats, int others) {
     return left;
   }
 
-  /** All of the last moments; before them only what is more important than the rank. */
+  /** Keeps every event near the end, and earlier events that are more important than the rank. */
   private static List<Happening> thinned(List<Happening> all, int rank) {
     List<Long> moments = List.copyOf(moments(all));
     long near = moments.get(Math.max(0, moments.size() - NEAR_THE_END));

@@ -7,8 +7,8 @@ import java.util.Set;
 import sys.storage.harness.linearizability.picture.Svg;
 
 /**
- * Draws a story: a lane for each node and client, time downwards, messages as arrows. The file
- * needs nothing beside itself and no scripts.
+ * Draws a story with one lane for each member and client, time running downwards, and messages as
+ * arrows. The SVG file is self-contained and has no scripts.
  */
 public final class SpaceTime {
 
@@ -112,7 +112,7 @@ public final class SpaceTime {
     String kind = Style.name(sent.traffic());
     String head = hasHead ? " marker-end=\"url(#" + kind + ")\"" : "";
     out.line(style + " " + kind, head, x1, y1, x2, y2);
-    // Left of the lane at its right end: labels of lanes begin at their right.
+    // Put the text left of the arrow's right end, because a lane's labels are to its right.
     double slope = (y2 - y1) / (x2 - x1);
     double textWidth = Math.min(sent.text().length(), LETTERS_OF_A_LABEL) * CARRIED_LETTER;
     double x = Math.max(Math.min(x1, x2), Math.max(x1, x2) - textWidth - 12);
@@ -162,7 +162,7 @@ public final class SpaceTime {
     }
   }
 
-  /** Faint to the nodes that the step concerns. */
+  /** Marks the members that the step affects, and draws a faint line to them. */
   private void mark(Happening.Intervened step, double y) {
     double farthest = 0;
     for (String node : step.nodes()) {
@@ -175,7 +175,7 @@ public final class SpaceTime {
     out.line("intervention", Lanes.MARGIN - 12, y, to, y);
   }
 
-  /** The time here and there, where no step says it. */
+  /** Prints occasional timestamps where no step shows one nearby. */
   private void times() {
     double free = top;
     for (long moment : labels.moments()) {

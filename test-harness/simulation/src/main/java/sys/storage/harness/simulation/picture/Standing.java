@@ -1,6 +1,6 @@
 package sys.storage.harness.simulation.picture;
 
-/** What a node is; the colour of its lane. */
+/** The role or process state of a member, which determines the colour of its lane. */
 public enum Standing {
   DOWN("down", "none"),
   BLANK("blank", "var(--back)"),

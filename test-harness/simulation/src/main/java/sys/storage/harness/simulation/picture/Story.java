@@ -3,11 +3,12 @@ package sys.storage.harness.simulation.picture;
 import java.util.List;
 
 /**
- * What a picture tells.
+ * The content of a diagram.
  *
- * @param nodes a lane each, from left to right
- * @param clients a lane each, right of the nodes
- * @param happenings in any order; those of nodes and clients that have no lane are left out
+ * @param nodes the members, one lane each from left to right
+ * @param clients the clients, one lane each to the right of the members
+ * @param happenings the events, in any order; events of members and clients without a lane are
+ *     omitted
  */
 public record Story(
     String title, List<String> nodes, List<String> clients, List<Happening> happenings) {

@@ -2,7 +2,7 @@ package sys.storage.harness.simulation.picture;
 
 import java.util.Locale;
 
-/** Colours, lines and letters. */
+/** The colours, line styles and fonts of a diagram. */
 final class Style {
 
   static final String CSS = css();
@@ -48,7 +48,7 @@ final class Style {
     return css.toString();
   }
 
-  /** Heads of arrows, one for each colour. */
+  /** The SVG definitions of the arrowheads, one for each colour. */
   static String markers() {
     var defs = new StringBuilder("<defs>");
     for (Traffic traffic : Traffic.values()) {

@@ -5,8 +5,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Where a moment is, from the top. Each moment that counts has a row; long waits are a little
- * higher, but not to scale: an election takes a thousand times as long as a message.
+ * Maps times to vertical positions. Each drawn moment has a row. A long wait makes its row a little
+ * taller, but not to scale, because an election takes a thousand times as long as a message.
  */
 final class TimeAxis {
 
@@ -19,8 +19,8 @@ final class TimeAxis {
   private final double end;
 
   /**
-   * @param moments that have a row
-   * @param labelled those of them that have text beside them
+   * @param moments the times that get a row
+   * @param labelled the times whose row has a label
    */
   TimeAxis(double top, Set<Long> moments, Set<Long> labelled) {
     double y = top;
@@ -39,7 +39,7 @@ final class TimeAxis {
     return place == null ? places.firstEntry().getValue() : place.getValue();
   }
 
-  /** Below everything. */
+  /** The y coordinate below the last row. */
   double end() {
     return end;
   }

@@ -1,13 +1,13 @@
 package sys.storage.harness.simulation.picture;
 
-/** What a message is about; the colour of its arrow. */
+/** The category of a message, which determines the colour of its arrow. */
 public enum Traffic {
   ELECTION("votes", "var(--orange)"),
   REPLICATION("entries", "var(--blue)"),
   SNAPSHOT("snapshot", "var(--purple)"),
-  /** Of these only the first after a change of the sender is drawn. */
+  /** Only the first heartbeat to each peer after a change of the sender's state is drawn. */
   HEARTBEAT("heartbeats", "var(--faint)"),
-  /** Leadership handed over, removal announced. */
+  /** Leadership transfers and removal notices. */
   CONTROL("other", "var(--teal)");
 
   private final String word;

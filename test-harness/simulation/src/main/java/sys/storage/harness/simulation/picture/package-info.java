@@ -1,6 +1,6 @@
 /**
- * Space-time diagrams (Lamport 1978) of what nodes, messages and clients did, as one SVG file.
- * Plain records go in; nothing here knows a simulator.
+ * Draws space-time diagrams (Lamport 1978) of members, messages and clients as one SVG file. The
+ * input is plain records, so this package does not depend on the simulator.
  */
 @NullMarked
 package sys.storage.harness.simulation.picture;

@@ -25,12 +25,12 @@ import sys.storage.raft.node.page.Frame.Member;
 import sys.storage.raft.node.page.Frame.Part;
 
 /**
- * Takes pictures of a cluster that an operator grows. It changes nothing, and all that it shows is
+ * Captures frames of a cluster that an operator manages, without affecting it. A frame shows only
  * the state of the members and of the network between them.
  */
 public final class Camera {
 
-  /** Entries of each log that a picture shows. */
+  /** The number of entries of each log that a frame shows. */
   private static final int SHOWN_ENTRIES = 12;
 
   private final Logs logs = new Logs();
@@ -39,7 +39,7 @@ public final class Camera {
 
   private record Pods(List<String> all, List<String> running) {}
 
-  /** Has to look on from the beginning of the run. */
+  /** The probe that feeds this camera. It must observe the run from the start. */
   public Probe probe() {
     return logs;
   }
@@ -52,8 +52,8 @@ public final class Camera {
   }
 
   /**
-   * Whether members or pods have changed since this was asked last. Most events change nothing that
-   * a picture shows, and to take one costs more than the event.
+   * Whether members or pods have changed since the last call. Most events change nothing that a
+   * frame shows, and capturing a frame costs more than running an event.
    */
   public boolean isDue(World world) {
     List<String> all = world.operated().orElseThrow().kubernetes().podNames();
@@ -63,7 +63,7 @@ public final class Camera {
     return logs.haveChanged() || !same;
   }
 
-  /** What is to be seen now. */
+  /** Captures a frame of the current state. */
   public Frame take(World world, long nowNanos) {
     SimulatedCluster cluster = world.cluster();
     SimulatedKubernetes kubernetes = world.operated().orElseThrow().kubernetes();
@@ -105,7 +105,7 @@ public final class Camera {
     };
   }
 
-  /** Groups of pods that hear each other, directly or through others. */
+  /** Groups of pods that can reach each other, directly or through other pods. */
   private static List<SortedSet<Integer>> sides(List<Machine> machines, Network network) {
     var sides = new ArrayList<SortedSet<Integer>>();
     var left = new ArrayList<>(machines);
@@ -129,7 +129,7 @@ public final class Camera {
     return !network.isCut(one, other) && !network.isCut(other, one);
   }
 
-  /** Who leads on this side; where nobody does, the voter that could be elected first. */
+  /** The leaders on this side of a partition or, if there is none, the most up-to-date voter. */
   private List<Claim> claims(
       SortedSet<Integer> side, List<SimulatedMember> running, Network network) {
     List<SimulatedMember> here =
@@ -152,7 +152,7 @@ public final class Camera {
         .orElse(List.of());
   }
 
-  /** Those that obey the leader, or have just elected it, and can answer. */
+  /** The members that follow or have just voted for the leader, and that can reach it. */
   private List<MemberId> followers(
       SimulatedMember leader, List<SimulatedMember> here, Network network) {
     long term = leader.status().term();

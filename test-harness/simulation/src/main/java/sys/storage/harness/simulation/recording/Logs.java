@@ -23,7 +23,7 @@ import sys.storage.raft.core.log.HardState;
 import sys.storage.raft.node.page.Frame.Content;
 import sys.storage.raft.node.page.Frame.LogEntry;
 
-/** Sees what each member has in its log, and for whom it has voted. */
+/** Tracks each member's log and vote. */
 final class Logs implements Probe {
 
   private final Map<MemberId, Seen> seen = new TreeMap<>();
@@ -38,7 +38,7 @@ final class Logs implements Probe {
     return seen.computeIfAbsent(member, _ -> new Seen());
   }
 
-  /** Whether a member has changed since this was asked last, in anything that a picture shows. */
+  /** Whether anything that a frame shows of a member has changed since the last call. */
   boolean haveChanged() {
     boolean since = changed;
     changed = false;
@@ -50,7 +50,7 @@ final class Logs implements Probe {
     return of(member).entries.descendingMap().values().stream().limit(count).toList().reversed();
   }
 
-  /** For whom the member has voted in this term. */
+  /** The candidate that the member voted for in this term. */
   Optional<MemberId> vote(MemberId member, long term) {
     HardState state = of(member).hardState;
     return state.term() == term ? state.vote() : Optional.empty();

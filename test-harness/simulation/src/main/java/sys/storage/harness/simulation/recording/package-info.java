@@ -1,4 +1,4 @@
-/** A simulated cluster as pictures: members, logs, and which majorities there are. */
+/** Records a simulated cluster as frames that show its members, logs and majorities. */
 @NullMarked
 package sys.storage.harness.simulation.recording;
 

@@ -12,7 +12,7 @@ import sys.storage.harness.simulation.script.OperatorStep;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.Traffic;
 
-/** Whom a step concerns. */
+/** Finds the machines that a step affects. */
 final class AffectedNodes {
 
   private AffectedNodes() {}

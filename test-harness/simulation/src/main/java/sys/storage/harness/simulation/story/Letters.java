@@ -8,7 +8,7 @@ import sys.storage.harness.simulation.script.MessageKind;
 import sys.storage.harness.simulation.script.Traffic;
 import sys.storage.raft.core.message.Message;
 
-/** Which messages were sent, and which were read. */
+/** Records when each message was sent and when it was received. */
 final class Letters {
 
   private record Letter(Message message, long sentNanos) {}
@@ -23,13 +23,13 @@ final class Letters {
     sent.add(new Letter(message, atNanos));
   }
 
-  /** The first time counts where a message arrives twice. */
+  /** Records an arrival. Only the first arrival of a duplicated message counts. */
   void arrived(Message message, long atNanos) {
     nowNanos = atNanos;
     readAt.putIfAbsent(message, atNanos);
   }
 
-  /** Those that never arrived, in the order in which they were sent. */
+  /** The messages that never arrived, in the order in which they were sent. */
   List<LostMessage> lost() {
     return sent.stream()
         .filter(letter -> !readAt.containsKey(letter.message))
@@ -65,7 +65,7 @@ final class Letters {
     return all;
   }
 
-  /** What is as late as nothing was that arrived counts as lost. */
+  /** An undelivered message counts as lost once it is older than the longest observed delay. */
   private Happening.Arrival arrival(Letter letter) {
     Long read = readAt.get(letter.message);
     if (read != null) {

@@ -8,7 +8,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
 
-/** What messages and configurations are called in a picture, in a few letters. */
+/** Short labels for messages and configurations in a diagram. */
 final class PictureLabels {
 
   private PictureLabels() {}
@@ -63,7 +63,7 @@ final class PictureLabels {
     return first == last ? Long.toString(first) : first + "–" + last;
   }
 
-  /** Voters, then who is being left, then learners in brackets. */
+  /** Lists the voters, then any outgoing voters, then the learners in parentheses. */
   static String of(Configuration configuration) {
     String outgoing = configuration.isJoint() ? " leaving " + names(configuration.outgoing()) : "";
     String learners =
@@ -71,7 +71,7 @@ final class PictureLabels {
     return names(configuration.voters()) + outgoing + learners;
   }
 
-  /** Pods of a cluster by their number, to save room. */
+  /** Abbreviates pod names to their ordinals to save space. */
   private static String names(Collection<MemberId> members) {
     return members.stream()
         .map(member -> member.name().replaceFirst("^.*-(?=[0-9]+$)", ""))

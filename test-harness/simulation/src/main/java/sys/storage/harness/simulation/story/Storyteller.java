@@ -31,7 +31,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 
-/** Watches one run, and tells it. */
+/** Observes one run and records it as a story for a diagram. */
 public final class Storyteller implements Probe, ClientWatch, Audience.Stage {
 
   private final Timeline timeline;
@@ -62,7 +62,7 @@ public final class Storyteller implements Probe, ClientWatch, Audience.Stage {
   @Override
   public void performed(Step step) {
     if (step instanceof FlowStep.Run) {
-      return; // time goes on, as the picture shows
+      return; // The diagram already shows the passing of time.
     }
     tell(new Happening.Intervened(now(), AffectedNodes.by(step), Printer.print(step)));
     if (step instanceof MachineStep.Pause(String node, var _)
@@ -72,7 +72,7 @@ public final class Storyteller implements Probe, ClientWatch, Audience.Stage {
     }
   }
 
-  /** Something does not hold, and the run ends. */
+  /** Records the violation that ends the run. */
   public void violated(String invariant, String text) {
     Optional<String> node =
         nodes.stream().filter(name -> text.contains("at " + name + ":")).findFirst();
@@ -181,7 +181,7 @@ public final class Storyteller implements Probe, ClientWatch, Audience.Stage {
 
   @Override
   public void written(MemberId member, List<PersistBatch> batches, List<Long> refusedSnapshots) {
-    // Rows for fsyncs would hide the rest.
+    // Not drawn: a row for every fsync would crowd out everything else.
   }
 
   @Override
@@ -193,12 +193,12 @@ public final class Storyteller implements Probe, ClientWatch, Audience.Stage {
 
   @Override
   public void applied(MemberId member, Entry entry, byte[] reply, long stateHash) {
-    // Follows from the commit.
+    // Not drawn: the diagram already shows the commit.
   }
 
   @Override
   public void restored(MemberId member, SnapshotMetadata snapshot, long stateHash) {
-    // Told as installed.
+    // Already recorded when the snapshot was installed.
   }
 
   @Override

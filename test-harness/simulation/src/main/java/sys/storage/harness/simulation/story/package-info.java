@@ -1,4 +1,4 @@
-/** Puts down what happens in a simulated run as the records that a picture is drawn from. */
+/** Records the events of a simulated run in the form from which a diagram is drawn. */
 @NullMarked
 package sys.storage.harness.simulation.story;
 
