@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import sys.storage.harness.mutation.Mutant;
 
-/** All mutants. Every one breaks a rule that something must notice. */
+/** All mutants. Each breaks a rule whose violation some check must detect. */
 public final class Catalogue {
 
-  /** Some hundred seeds do not reach the situations in which these do harm; scenarios do. */
+  /** Mutants that do harm only in situations that a few hundred seeds miss but scenarios reach. */
   private static final Set<String> UNREACHED =
       Set.of(
           "nobody learns a higher term from an answer",
@@ -18,12 +18,12 @@ public final class Catalogue {
 
   private Catalogue() {}
 
-  /** Those that seeds must notice. */
+  /** The mutants that random seeds must detect. */
   public static List<Mutant> all() {
     return made().filter(mutant -> !UNREACHED.contains(mutant.name())).toList();
   }
 
-  /** Those that survive the seeds. */
+  /** The mutants that are known to survive random seeds. */
   public static List<Mutant> open() {
     return made().filter(mutant -> UNREACHED.contains(mutant.name())).toList();
   }

@@ -4,12 +4,14 @@ import java.util.List;
 import sys.storage.harness.mutation.Edit;
 import sys.storage.harness.mutation.Mutant.Change;
 
-/** Where mutants change something, and which checks are not invariants of the simulator. */
+/**
+ * Helpers that name the code a mutant changes, and the checks that are not simulator invariants.
+ */
 final class Changes {
 
   private Changes() {}
 
-  /** The checks of the core itself, which run before any invariant here looks. */
+  /** The core's own checks, which run before any invariant of the simulator. */
   static final String CORE = "InvariantViolation";
 
   /** The check of the log itself, that an entry follows the one before it. */
@@ -23,7 +25,7 @@ final class Changes {
     return new Change("sys.storage.raft.node." + target, List.of(edits));
   }
 
-  /** What the simulator puts in the place of a part of the node. */
+  /** A change to simulator code that stands in for a part of the server. */
   static Change simulator(String target, Edit... edits) {
     return new Change("sys.storage.harness.simulation." + target, List.of(edits));
   }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sys.storage.harness.mutation.Mutant;
 
-/** Shows how failures look: the smallest run that notices a mutant, as a scenario and a picture. */
+/** Shows an example failure: the smallest run that detects a mutant, as scenario and diagram. */
 @Command(
     name = "draw-mutant",
     mixinStandardHelpOptions = true,

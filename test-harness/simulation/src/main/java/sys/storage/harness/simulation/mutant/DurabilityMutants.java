@@ -14,7 +14,9 @@ import sys.storage.harness.mutation.Edit.CallsInstead;
 import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
-/** What is on the disk before others rely on it, and what a snapshot must hold. */
+/**
+ * Mutants of the rules on what must be durable before it is relied on, and on snapshot contents.
+ */
 final class DurabilityMutants {
 
   private DurabilityMutants() {}

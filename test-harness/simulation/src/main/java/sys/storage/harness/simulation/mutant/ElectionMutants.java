@@ -14,7 +14,7 @@ import sys.storage.harness.mutation.Edit.ConstantIs;
 import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
-/** Who votes for whom, what a vote is worth, and who may ask for one. */
+/** Mutants of the rules for requesting, granting and counting votes. */
 final class ElectionMutants {
 
   private ElectionMutants() {}

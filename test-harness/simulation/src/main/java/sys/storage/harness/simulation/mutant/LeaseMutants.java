@@ -13,7 +13,7 @@ import sys.storage.harness.mutation.Edit.CallsInstead;
 import sys.storage.harness.mutation.Edit.ConstantIs;
 import sys.storage.harness.mutation.Mutant;
 
-/** How long clients' leases last, and that they end. */
+/** Mutants of the rules for the duration and expiry of client leases. */
 final class LeaseMutants {
 
   private LeaseMutants() {}

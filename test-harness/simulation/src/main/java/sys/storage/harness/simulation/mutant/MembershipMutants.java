@@ -12,7 +12,7 @@ import sys.storage.harness.mutation.Edit.CallsInstead;
 import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
-/** How one configuration follows another, and who counts in it. */
+/** Mutants of the rules for configuration changes and for which members count in a quorum. */
 final class MembershipMutants {
 
   private MembershipMutants() {}

@@ -4,16 +4,16 @@ import java.util.Optional;
 import sys.storage.harness.mutation.Mutant;
 
 /**
- * What became of a mutant.
+ * The result of running seeds against a mutant.
  *
- * @param killer the invariant that noticed it first, or the exception that ended the run
- * @param seeds how many were run, the last one noticed
- * @param events in all of them
- * @param text what was noticed
+ * @param killer the invariant that detected the mutant first, or the exception that ended the run
+ * @param seeds the number of seeds run, up to and including the one that detected the mutant
+ * @param events the total number of events in those runs
+ * @param text the failure message
  */
 record MutantOutcome(Mutant mutant, Optional<String> killer, long seeds, long events, String text) {
 
-  /** Whether one of those noticed it that should. */
+  /** Whether one of the expected checks detected the mutant. */
   boolean isKilled() {
     return killer.filter(mutant.killers()::contains).isPresent();
   }

@@ -6,26 +6,26 @@ import java.util.function.LongFunction;
 import sys.storage.harness.mutation.Mutant;
 import sys.storage.harness.mutation.MutantWorld;
 
-/** Runs seeds against a mutant until one of them notices it. */
+/** Runs seeds against a mutant until one of them detects it. */
 final class MutantRun {
 
   private final Mutant mutant;
   private final LongFunction<Map<String, String>> world;
 
   /**
-   * @throws IllegalArgumentException when the mutant does not fit the product any more
+   * @throws IllegalArgumentException if the mutant no longer matches the product's code
    */
   MutantRun(Mutant mutant) {
     this.mutant = mutant;
     this.world = MutantWorld.of(mutant, MutantSeed.class, Replacements.class);
   }
 
-  /** Whether a seed noticed anything, and what; the hash of the run otherwise. */
+  /** Runs one seed. The result describes the failure, or has the run's hash if it passed. */
   Map<String, String> seed(long seed) {
     return world.apply(seed);
   }
 
-  /** Runs the seeds from 1 on, at most so many, until one notices the mutant. */
+  /** Runs the seeds from 1 to {@code maxSeeds}, and stops when one detects the mutant. */
   MutantOutcome run(long maxSeeds) {
     long events = 0;
     for (long seed = 1; seed <= maxSeeds; seed++) {

@@ -11,15 +11,15 @@ import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
 
 /**
- * Runs a seed in the world of a mutant. It speaks to the outside in the JDK's own types: a class of
- * this project is another one there.
+ * Runs a seed inside a mutant's class loader. The result uses only JDK types, because this
+ * project's classes are different classes outside that loader.
  */
 public final class MutantSeed implements LongFunction<Map<String, String>> {
 
   static final String EVENTS = "events";
   static final String HASH = "hash";
 
-  /** Who noticed; absent when nobody did. */
+  /** The key for the check that detected the mutant; absent if none did. */
   static final String KILLER = "killer";
 
   static final String TEXT = "text";

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import sys.storage.harness.mutation.Mutant;
 
-/** Runs every mutant, and prints who killed it. */
+/** Runs every mutant and prints the check that killed it. */
 @Command(
     name = "mutants",
     mixinStandardHelpOptions = true,

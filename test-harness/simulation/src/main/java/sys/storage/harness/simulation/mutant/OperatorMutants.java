@@ -13,7 +13,7 @@ import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
-/** What the operator believes, and what it takes away. */
+/** Mutants of the operator's view of the cluster and of its rules for removing things. */
 final class OperatorMutants {
 
   private OperatorMutants() {}

@@ -11,7 +11,7 @@ import sys.storage.harness.mutation.Edit.CallsInstead;
 import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
-/** When a leader may answer a read without a log entry. */
+/** Mutants of the rules for when a leader may answer a read without a log entry. */
 final class ReadMutants {
 
   private ReadMutants() {}

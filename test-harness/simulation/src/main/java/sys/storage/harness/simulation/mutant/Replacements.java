@@ -59,7 +59,7 @@ public final class Replacements {
 
   // The log and its configurations.
 
-  /** Whether there is an entry, whatever its term. */
+  /** Whether the log has an entry at the index, ignoring the entry's term. */
   public static boolean isThere(RaftLog log, long index, long term) {
     return log.termAt(index) != RaftLog.UNKNOWN_TERM;
   }
@@ -69,7 +69,7 @@ public final class Replacements {
     return committed.isEmpty() ? log.configuration() : committed.getLast();
   }
 
-  /** Every configuration but the one that the log was born with is taken for a blank entry. */
+  /** Appends every configuration except the log's initial one as a blank entry. */
   public static void appendAsBlank(RaftLog log, Entry entry) {
     boolean changes = entry.kind() == Entry.Kind.CONFIGURATION && entry.index() > 1;
     log.append(
@@ -91,7 +91,7 @@ public final class Replacements {
     return logged.configuration().isJoint() ? 0 : logged.index();
   }
 
-  // Configurations and who counts.
+  // Configurations and quorums.
 
   public static SortedSet<MemberId> bothHalves(Configuration configuration) {
     var all = new TreeSet<>(configuration.voters());
@@ -123,7 +123,7 @@ public final class Replacements {
 
   private static final Map<NodeStorage, List<PersistBatch>> UNWRITTEN = new WeakHashMap<>();
 
-  /** Batches are written when the next ones come; the core hears at once that they are. */
+  /** Reports batches as written at once, but writes them only when the next batches arrive. */
   public static synchronized WriteResult writtenWithTheNext(
       NodeStorage storage, List<PersistBatch> batches) throws IOException {
     List<PersistBatch> before = UNWRITTEN.put(storage, batches);
@@ -135,13 +135,13 @@ public final class Replacements {
     return written.number() + waiting;
   }
 
-  /** A batch is lost where several share a write. */
+  /** Drops the last batch when several batches share a write. */
   public static WriteResult withoutTheLast(NodeStorage storage, List<PersistBatch> batches)
       throws IOException {
     return storage.write(batches.size() > 1 ? batches.subList(0, batches.size() - 1) : batches);
   }
 
-  /** Two writes where there was one. */
+  /** Splits one write in two: first the entries, then the hard state. */
   public static WriteResult entriesBeforeHardState(NodeStorage storage, List<PersistBatch> batches)
       throws IOException {
     var entries = new ArrayList<PersistBatch>();
@@ -174,7 +174,7 @@ public final class Replacements {
     return storage.write(hardStates);
   }
 
-  /** A disk that is formatted again has the identity that it had before. */
+  /** Gives a reformatted disk the same identity as before. */
   public static Object sameIncarnation(Supplier<UUID> drawn) {
     return new UUID(0, 0);
   }
@@ -183,7 +183,7 @@ public final class Replacements {
 
   private static final Map<Object, Map<Object, Object>> WAITING = new WeakHashMap<>();
 
-  /** A value takes its place in the owner's map when the next one of its key comes. */
+  /** Delays each put into the owner's map until the next put of the same key. */
   public static synchronized Object putWithTheNext(
       Map<Object, Object> map, Object key, Object value, Object owner) {
     Object before = WAITING.computeIfAbsent(owner, _ -> new HashMap<>()).put(key, value);
@@ -193,14 +193,14 @@ public final class Replacements {
     return value;
   }
 
-  /** The member does not ask whether it still leads. */
+  /** Allows a read without confirming that the member is still the leader. */
   public static CompletableFuture<Reply> readAtOnce(RaftMember member, boolean lease) {
     return CompletableFuture.completedFuture(new Reply.ReadReady(0, 0));
   }
 
   // Watches.
 
-  /** An answer does not say that more of its revision follows. */
+  /** Omits the fragment flag, which says that more events of the revision follow. */
   public static WatchResponse.Builder asWhole(WatchResponse.Builder answer, boolean fragment) {
     return answer;
   }
@@ -243,7 +243,7 @@ public final class Replacements {
 
   // What the operator sees.
 
-  /** Each learner for good is taken for one that is ready to vote. */
+  /** Treats each read replica as a learner that is ready to become a voter. */
   public static List<OrdinalState> ordinalsWithReadReplicas(Situation situation) {
     return Stream.concat(
             situation.desiredOrdinals().stream(),

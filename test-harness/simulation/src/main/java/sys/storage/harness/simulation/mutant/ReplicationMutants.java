@@ -12,7 +12,7 @@ import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
-/** What followers accept, what their answers mean, and what is committed. */
+/** Mutants of the rules for accepting entries, handling followers' responses and committing. */
 final class ReplicationMutants {
 
   private ReplicationMutants() {}

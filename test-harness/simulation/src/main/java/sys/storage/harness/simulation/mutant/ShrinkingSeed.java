@@ -12,15 +12,15 @@ import sys.storage.harness.simulation.shrink.Failure;
 import sys.storage.harness.simulation.shrink.Replay;
 
 /**
- * Runs a seed in the world of a mutant and makes the run small if it fails. It speaks to the
- * outside in the JDK's own types: a class of this project is another one there.
+ * Runs a seed inside a mutant's class loader, and shrinks the run if it fails. The result uses only
+ * JDK types, because this project's classes are different classes outside that loader.
  */
 public final class ShrinkingSeed implements LongFunction<Map<String, String>> {
 
-  /** What went wrong in the run. */
+  /** The key for the kind of failure of the original run. */
   public static final String KIND = "kind";
 
-  /** What goes wrong in the scenario when it is read from its text and played. */
+  /** The key for the kind of failure when the shrunk scenario is parsed from text and replayed. */
   public static final String AGAIN = "again";
 
   public static final String STEPS = "steps";

@@ -5,15 +5,15 @@ import java.util.function.LongFunction;
 import sys.storage.harness.mutation.Mutant;
 import sys.storage.harness.mutation.MutantWorld;
 
-/** The smallest run that notices a mutant. */
+/** Finds the smallest run that detects a mutant. */
 public final class ShrunkMutant {
 
   private ShrunkMutant() {}
 
   /**
-   * Runs seeds from 1 on until one notices the mutant, and makes its run small.
+   * Runs seeds from 1 upwards until one detects the mutant, and shrinks that run.
    *
-   * @return see {@link ShrinkingSeed}; empty when no seed notices it
+   * @return see {@link ShrinkingSeed}; empty if no seed detects the mutant
    */
   public static Map<String, String> of(Mutant mutant, long seeds) {
     LongFunction<Map<String, String>> world =

@@ -10,7 +10,7 @@ import sys.storage.harness.mutation.Edit.CallReplaced;
 import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Mutant;
 
-/** What standby clusters copy, and how they take over. */
+/** Mutants of how standby clusters copy a primary and take over from it. */
 final class StandbyMutants {
 
   private StandbyMutants() {}

@@ -9,7 +9,7 @@ import sys.storage.harness.mutation.Edit.CallGives;
 import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Mutant;
 
-/** What an entry does, wherever it is executed. */
+/** Mutants of the state machine, in which an entry must have the same effect on every member. */
 final class StateMutants {
 
   private StateMutants() {}

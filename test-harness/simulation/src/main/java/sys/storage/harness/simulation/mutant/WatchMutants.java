@@ -11,7 +11,7 @@ import sys.storage.harness.mutation.Edit.CallSkipped;
 import sys.storage.harness.mutation.Edit.Returns;
 import sys.storage.harness.mutation.Mutant;
 
-/** What clients see of the changes of others. */
+/** Mutants of how watches deliver changes to clients. */
 final class WatchMutants {
 
   private WatchMutants() {}

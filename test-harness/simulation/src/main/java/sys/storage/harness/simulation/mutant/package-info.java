@@ -1,7 +1,6 @@
 /**
- * The protocol broken on purpose: each mutant changes one thing in the bytecode of the product
- * while it is loaded, so that the product's own classes know nothing of it. The simulator must find
- * every one.
+ * Mutation tests of the protocol. Each mutant makes one change to the product's bytecode at load
+ * time, so the product's source contains no trace of it. The simulator must detect every mutant.
  */
 @NullMarked
 package sys.storage.harness.simulation.mutant;
