@@ -23,19 +23,17 @@ import org.jacoco.core.runtime.LoggerRuntime;
 import org.jacoco.core.runtime.RuntimeData;
 import sys.storage.harness.mutation.ChangingLoader;
 
-/** Runs seeds and says which branches of the core they took. */
+/** Runs seeds and reports which branches of the Raft core they covered. */
 public final class BranchCoverage {
 
-  /** Classes whose names begin so are measured. */
+  /** The name prefix of the classes that are measured. */
   private static final String MEASURED = "sys.storage.raft.core.";
 
   private static final String RUN = "sys.storage.harness.simulation.SeedRun";
   private static final String MODE = "sys.storage.raft.core.SafetyMode";
   private static final double ENOUGH_PERCENT = 90;
 
-  /**
-   * One seed in so many is played in the unsafe modes as well, which have branches of their own.
-   */
+  /** One seed in this many also runs in the unsafe modes, which have branches of their own. */
   private static final int UNSAFE_INTERVAL = 20;
 
   private final long first;
@@ -44,7 +42,7 @@ public final class BranchCoverage {
   private final PrintStream out;
 
   /**
-   * @param threads runs at a time
+   * @param threads the number of parallel runs
    */
   public BranchCoverage(long first, long seeds, int threads, PrintStream out) {
     this.first = first;
@@ -54,9 +52,9 @@ public final class BranchCoverage {
   }
 
   /**
-   * Prints the share, and what was not taken, by class.
+   * Prints the branch coverage, and the missed branches of each class.
    *
-   * @return whether the share is at least 90 % and no seed failed
+   * @return whether the coverage is at least 90 % and no seed failed
    */
   public boolean measure() throws IOException, InterruptedException {
     var runtime = new LoggerRuntime();

@@ -1,4 +1,4 @@
-/** Which branches of the core the simulation takes, by JaCoCo. */
+/** Measures the simulation's branch coverage of the Raft core with JaCoCo. */
 @NullMarked
 package sys.storage.harness.simulation.branches;
 
