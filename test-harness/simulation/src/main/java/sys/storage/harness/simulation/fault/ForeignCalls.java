@@ -52,7 +52,7 @@ final class ForeignCalls {
     var asked = new ArrayList<Step>();
     scene.leaderName().ifPresent(leader -> asked.add(transfer(leader, target)));
     if (draws.chance(0.2)) {
-      asked.addAll(List.copyOf(asked)); // Repeat while the first transfer is in progress.
+      asked.addAll(List.copyOf(asked)); // Repeat while the first is in progress.
     }
     return asked;
   }
