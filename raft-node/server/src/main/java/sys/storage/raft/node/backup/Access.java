@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.node.tls.NodeTls;
 
-/** Options by which members are reached: the files that members themselves have. */
+/** Options for calling the members' admin API. They name the same files that the members use. */
 final class Access {
 
   @Option(

@@ -19,14 +19,14 @@ import sys.storage.raft.node.snapshot.Pace;
 
 /**
  * Writes the committed log of a cluster to a store, a few seconds behind the cluster. After a
- * restart the archive continues behind its last file. It makes a backup when the store has none,
- * and when the members have compacted entries that the store lacks. Not thread-safe.
+ * restart, the archive continues after its last file. The archive takes a backup when the store has
+ * none, and when the members have compacted entries that the store lacks. Not thread-safe.
  */
 final class Archive {
 
   private static final Logger log = LoggerFactory.getLogger(Archive.class);
 
-  /** A file is written at this size, though its time has not come. */
+  /** A draft that reaches this size is written even if the interval has not elapsed. */
   private static final int MOST_BYTES = 8 << 20;
 
   private static final int BACKUP_MIB_PER_SECOND = 64;
@@ -53,13 +53,15 @@ final class Archive {
   private ArchivedLog.Draft draft = new ArchivedLog.Draft();
   private long begunNanos;
 
-  /** Up to where the log is in the store, or in the draft. */
+  /** The index of the last entry that is in the store or in the draft. */
   private long position;
 
   /**
-   * @param cluster begins the names of the folders
-   * @param members {@code http://host:port} of their admin APIs
-   * @param interval in which what has come is written
+   * The settings of an archive.
+   *
+   * @param cluster the prefix of the folder names
+   * @param members {@code http://host:port} of the members' admin APIs
+   * @param interval how often new entries are written to the store
    */
   record Options(String cluster, List<URI> members, Duration interval) {}
 
@@ -161,7 +163,7 @@ final class Archive {
     clusterId = Optional.empty();
     OptionalLong archived = files.open(Backup.folder(options.cluster, id));
     OptionalLong backup = files.newestBackup();
-    // Continuing behind a newer backup would leave a gap in the log before that backup.
+    // Continuing after a newer backup would leave a gap in the log before that backup.
     position =
         backup.isPresent()
             ? archived.orElse(backup.getAsLong())

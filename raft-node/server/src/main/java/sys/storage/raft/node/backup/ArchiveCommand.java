@@ -73,7 +73,7 @@ final class ArchiveCommand implements Callable<Integer> {
   private final CountDownLatch asked = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
 
-  /** Made by picocli, which sets the fields. */
+  /** Called by picocli, which then sets the fields. */
   private ArchiveCommand() {
     spec = CommandSpec.create();
     destination = new Destination();

@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.backup.store.BackupStore;
 
 /**
- * The files of an archived log. Small ones become a large one, and what no backup needs any more
- * goes. By one thread.
+ * Manages the files of an archived log. Merges small files into a large one, and deletes files that
+ * no backup needs any more. Not thread-safe.
  */
 final class ArchiveFiles {
 
@@ -36,10 +36,10 @@ final class ArchiveFiles {
   }
 
   /**
-   * Goes on with the files that are there.
+   * Continues with the files that are already in the store.
    *
    * @param backups the folder with the backups of the same cluster
-   * @return the last entry in them; empty when there is none
+   * @return the index of the last archived entry; empty when there is none
    */
   OptionalLong open(String backups) throws IOException {
     folder = backups;
@@ -49,7 +49,7 @@ final class ArchiveFiles {
         .max();
   }
 
-  /** Writes a file behind the others. */
+  /** Writes the draft as the next file of the log. */
   void add(ArchivedLog.Draft draft) throws IOException {
     ArchivedLog file = draft.write(store, ArchivedLog.folder(folder));
     if (!small.isEmpty() && small.getLast().last() + 1 != file.first()) {
@@ -77,7 +77,7 @@ final class ArchiveFiles {
     }
   }
 
-  /** The large file first: whoever reads meanwhile finds each entry at least once. */
+  /** Writes the merged file before deleting the small ones, so every entry is always in a file. */
   private void merge() throws IOException {
     var draft = new ArchivedLog.Draft();
     for (ArchivedLog file : small) {
@@ -96,7 +96,7 @@ final class ArchiveFiles {
     }
   }
 
-  /** What the oldest backup covers is of no use. */
+  /** Deletes the files that the oldest backup covers completely. No restore needs them. */
   private void deleteSurplus() throws IOException {
     OptionalLong oldest = Manifest.list(store, folder).stream().mapToLong(Manifest::index).min();
     if (oldest.isPresent()) {

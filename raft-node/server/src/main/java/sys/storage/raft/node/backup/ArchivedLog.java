@@ -19,14 +19,15 @@ import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.SavedSnapshot;
 
 /**
- * A file with consecutive entries of a log. Files may overlap: where an archive was interrupted, an
- * entry can be in two of them.
+ * A file with consecutive entries of a log. Files may overlap: if archiving was interrupted, an
+ * entry can be in two files.
  *
- * <p>Layout, big endian: magic (8), version (4); then records, each behind its kind (1): an entry
- * as the log has it, behind its length (4), or the time in milliseconds since 1970 (8) at which the
- * entry before was created; at the end SHA-256 of all that (32).
+ * <p>Layout, big endian, with sizes in bytes: magic (8), version (4), records, and the SHA-256 of
+ * all preceding bytes (32). Each record starts with its kind (1). An entry record holds a length
+ * (4) and the entry as the log encodes it. A time record holds the creation time of the preceding
+ * entry in milliseconds since 1970 (8).
  *
- * @param name with the folder and the first and the last index
+ * @param name the file name, which contains the folder and the first and last index
  */
 record ArchivedLog(String name, long first, long last) {
 
@@ -41,19 +42,19 @@ record ArchivedLog(String name, long first, long last) {
   private static final Comparator<ArchivedLog> ORDER =
       Comparator.comparingLong(ArchivedLog::first).thenComparingLong(ArchivedLog::last);
 
-  /** Takes the entries in order, each with the time at which the leader created it. */
+  /** Receives the entries in order, each with the time at which the leader created it. */
   interface Taker {
 
-    /** Returns whether to go on. */
+    /** Returns whether the reader should continue. */
     boolean take(Entry entry, Instant committed) throws IOException;
   }
 
-  /** The folder with the log of the cluster whose backups are in another one. */
+  /** Returns the folder of a cluster's log, given the folder of the cluster's backups. */
   static String folder(String backups) {
     return backups + "-log";
   }
 
-  /** Reads the name of a file; empty when it is none of ours. */
+  /** Parses a file name. Returns empty if the name is not that of an archived log file. */
   static Optional<ArchivedLog> parse(String name) {
     Matcher numbers = NAME.matcher(name);
     return numbers.matches()
@@ -63,16 +64,16 @@ record ArchivedLog(String name, long first, long last) {
         : Optional.empty();
   }
 
-  /** Lists the files of a folder by their first entries. */
+  /** Lists the log files of a folder, sorted by their first index. */
   static List<ArchivedLog> list(BackupStore store, String folder) throws IOException {
     return store.list(folder).stream().flatMap(name -> parse(name).stream()).sorted(ORDER).toList();
   }
 
   /**
-   * Reads the file.
+   * Passes the entries of the file to the taker.
    *
-   * @return whether the taker wants more
-   * @throws UnusableBackupException when it is damaged
+   * @return whether the taker wants more entries
+   * @throws UnusableBackupException when the file is damaged
    */
   boolean read(BackupStore store, Taker taker) throws IOException {
     byte[] bytes = bytes(store);
@@ -87,7 +88,7 @@ record ArchivedLog(String name, long first, long last) {
       } else {
         long newest = records.getLong();
         for (Entry entry : waiting) {
-          // The log has a clock of its own, which tells how much earlier an entry was.
+          // Log time tells how much older this entry is than the last one of its group.
           long earlier = waiting.getLast().logTimeMillis() - entry.logTimeMillis();
           if (!taker.take(entry, Instant.ofEpochMilli(newest - earlier))) {
             return false;
@@ -122,7 +123,7 @@ record ArchivedLog(String name, long first, long last) {
     return bytes;
   }
 
-  /** What will be a file. By one thread. */
+  /** Collects entries in memory until they are written as one file. Not thread-safe. */
   static final class Draft {
 
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -139,10 +140,10 @@ record ArchivedLog(String name, long first, long last) {
     }
 
     /**
-     * Adds entries that follow those before.
+     * Appends entries that follow the ones already added.
      *
-     * @param entries of one term
-     * @param lastCreated when the leader created the last of them
+     * @param entries entries of a single term
+     * @param lastCreated when the leader created the last of the entries
      */
     void add(List<Entry> entries, Instant lastCreated) {
       try {

@@ -22,12 +22,12 @@ import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.snapshot.SavedSnapshot;
 
-/** Takes a backup from a member, a follower if there is one, and puts it into a store. */
+/** Takes a backup from a member, preferably a follower, and writes the backup to a store. */
 final class Backup {
 
   private static final Logger log = LoggerFactory.getLogger(Backup.class);
 
-  /** Enough for S3, where a file has at most 10,000 parts. */
+  /** Large enough for S3, which allows at most 10,000 parts per file. */
   private static final int PART_BYTES = 16 << 20;
 
   private final MemberCalls calls;
@@ -41,20 +41,24 @@ final class Backup {
   }
 
   /**
-   * @param cluster begins the name of the folder
-   * @param name of the backup in it
-   * @param order identity of this order: a backup that was made for it before is the answer, one
-   *     that was made for another is left alone
-   * @param scheduled whether it may be deleted when its time is over
+   * A request for one backup.
+   *
+   * @param cluster the prefix of the folder name
+   * @param name the name of the backup within the folder
+   * @param order the idempotency key. An existing backup with the same key is returned as the
+   *     result. An existing backup with another key is never overwritten.
+   * @param scheduled whether the backup may be deleted when its retention expires
    */
   record Order(String cluster, String name, String order, boolean scheduled) {}
 
   private record Source(URI member, SnapshotOffer offer) {}
 
   /**
-   * @param members {@code http://host:port} of their admin APIs
-   * @return what stands beside the backup
-   * @throws IOException when no member provides a snapshot, or the store does not take it
+   * Takes the backup, unless the store already has the backup for this order.
+   *
+   * @param members {@code http://host:port} of the members' admin APIs
+   * @return the manifest of the backup
+   * @throws IOException when no member provides a snapshot, or the store rejects the backup
    */
   Manifest make(Order order, List<URI> members, Pace pace)
       throws IOException, InterruptedException {
@@ -74,7 +78,10 @@ final class Backup {
     return made;
   }
 
-  /** Clusters of one name get different folders: in two regions, or before and after a restore. */
+  /**
+   * Returns the folder for a cluster's backups. Clusters with the same name get different folders,
+   * for example in two regions, or before and after a restore.
+   */
   static String folder(String cluster, UUID id) {
     return cluster + "-" + id.toString().substring(0, 8);
   }
@@ -123,7 +130,7 @@ final class Backup {
     return HexFormat.of().formatHex(SavedSnapshot.newHash().digest(bytes));
   }
 
-  /** Clients talk to the leader: it is asked last. */
+  /** Asks the members for a snapshot. The leader is asked last because it is busy with clients. */
   private Source source(List<URI> members, Pace pace) throws IOException, InterruptedException {
     record Candidate(URI member, boolean leads) {}
     var candidates = new ArrayList<Candidate>();

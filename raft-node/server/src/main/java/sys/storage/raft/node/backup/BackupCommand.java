@@ -31,7 +31,7 @@ final class BackupCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger(BackupCommand.class);
   private static final int FAILED = 1;
 
-  /** More would not fit into what a container may leave. */
+  /** More names would not fit into the termination message of a container. */
   private static final int MOST_NAMES = 30;
 
   @Spec private CommandSpec spec;
@@ -95,7 +95,7 @@ final class BackupCommand implements Callable<Integer> {
           "Maximum rate in MiB per second at which the member writes its snapshot, and at which the snapshot is read. 0 means no limit. Default: ${DEFAULT-VALUE}")
   private int rate;
 
-  /** Made by picocli, which sets the fields. */
+  /** Called by picocli, which then sets the fields. */
   private BackupCommand() {
     spec = CommandSpec.create();
     destination = new Destination();
@@ -108,9 +108,9 @@ final class BackupCommand implements Callable<Integer> {
   }
 
   /**
-   * What whoever started it wants to know.
+   * The result that is reported to the caller of the command.
    *
-   * @param deleted names of backups whose time was over
+   * @param deleted the names of expired backups that were deleted
    */
   record Result(
       String name,
@@ -149,7 +149,7 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  /** The backup is good, whatever comes of the others. */
+  /** Deletes expired backups. A failure is only logged, because the new backup is still good. */
   private List<String> deleted(BackupStore store, Manifest made) {
     try {
       return scheduled ? new Retention(keepLast, keepDays).apply(store, made) : List.of();

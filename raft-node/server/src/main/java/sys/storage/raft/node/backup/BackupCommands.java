@@ -3,7 +3,7 @@ package sys.storage.raft.node.backup;
 import java.util.List;
 import picocli.CommandLine;
 
-/** The subcommands of this package. A node that only starts need not load them. */
+/** The subcommands of this package. A process that only starts a member need not load them. */
 public final class BackupCommands {
 
   private static final List<String> NAMES =
@@ -11,7 +11,7 @@ public final class BackupCommands {
 
   private BackupCommands() {}
 
-  /** Adds them where one may be meant. */
+  /** Adds the subcommands only if an argument names one of them. */
   public static void addTo(CommandLine program, String... arguments) {
     if (List.of(arguments).stream().anyMatch(NAMES::contains)) {
       program

@@ -36,7 +36,7 @@ final class Destination {
       description = "Region of the bucket. Default: ${DEFAULT-VALUE}")
   private String region = "";
 
-  /** Opens the store. Only here the classes for S3 are loaded, if at all. */
+  /** Opens the store. The S3 classes are loaded only here, and only for a bucket. */
   BackupStore open() throws StoreException {
     if (!store.startsWith(BUCKET)) {
       return new VolumeStore(Path.of(store));

@@ -14,21 +14,23 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.node.backup.store.BackupStore;
 
 /**
- * What is written beside a backup when all of it is there: a backup without it is none.
+ * The metadata file that is written next to a backup once all its data is stored. A backup without
+ * a manifest is incomplete.
  *
- * @param format of this record
- * @param name such as {@code demo-1b2c3d4e/monday}
- * @param order identity of the order that the backup was made for
- * @param clusterId the Raft cluster whose state it is
- * @param index log index that it stands for
- * @param takenAt by the clock of the machine that took it, such as {@code 2026-12-23T03:00:07Z}
- * @param scheduled whether it goes when its time is over
- * @param sizeBytes of the file
- * @param sha256 of the file
- * @param partBytes length of each part but the last
- * @param parts SHA-256 of each
- * @param stateHash of keys with their revisions, leases and users, as the member had them in its
- *     memory; absent in backups of earlier releases
+ * @param format the format version of the manifest
+ * @param name the folder and name of the backup, such as {@code demo-1b2c3d4e/monday}
+ * @param order the idempotency key of the request for the backup
+ * @param clusterId the Raft cluster whose state was backed up
+ * @param index the index of the last log entry that the backup includes
+ * @param takenAt the time of the backup by the clock of the process that took it, such as {@code
+ *     2026-12-23T03:00:07Z}
+ * @param scheduled whether the backup is deleted when its retention expires
+ * @param sizeBytes the size of the data file
+ * @param sha256 the SHA-256 of the data file
+ * @param partBytes the length of each part except the last
+ * @param parts the SHA-256 of each part
+ * @param stateHash the hash of the keys with their revisions, the leases and the users, computed
+ *     from the member's memory; absent in backups of earlier releases
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -50,7 +52,7 @@ record Manifest(
 
   static final int FORMAT = 1;
 
-  /** Ends the name of the file with the state. */
+  /** The suffix of the data file, which holds the state. */
   static final String DATA = ".snapshot";
 
   private static final String SUFFIX = ".json";
@@ -60,21 +62,21 @@ record Manifest(
     parts = List.copyOf(parts);
   }
 
-  /** Name of the file with this record. */
+  /** Returns the name of a backup's manifest file. */
   static String file(String backup) {
     return backup + SUFFIX;
   }
 
-  /** Whether a file is a record like this. */
+  /** Whether a file name is that of a manifest. */
   private static boolean isOne(String file) {
     return file.endsWith(SUFFIX);
   }
 
   /**
-   * Reads the record of a backup; empty when there is no whole backup of that name.
+   * Reads the manifest of a backup. Returns empty if there is no complete backup of that name.
    *
-   * @param file as {@link #file} names it
-   * @throws IOException when it cannot be read, or is of a later release
+   * @param file the name that {@link #file} returns
+   * @throws IOException when the manifest cannot be read, or has the format of a later release
    */
   static Optional<Manifest> read(BackupStore store, String file) throws IOException {
     OptionalLong size = store.size(file);
@@ -101,7 +103,7 @@ record Manifest(
     return Optional.of(found);
   }
 
-  /** Reads the records of all whole backups in a folder. */
+  /** Reads the manifests of all complete backups in a folder. */
   static List<Manifest> list(BackupStore store, String folder) throws IOException {
     var found = new ArrayList<Manifest>();
     for (String file : store.list(folder)) {
@@ -119,7 +121,7 @@ record Manifest(
     }
   }
 
-  /** Whether there is a checksum for each part of the file, and none too many. */
+  /** Whether the manifest has exactly one checksum for each part of the data file. */
   boolean hasAllParts() {
     return partBytes > 0 && parts.size() == Math.ceilDiv(sizeBytes, partBytes);
   }

@@ -25,7 +25,7 @@ import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.jetty.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
-/** Calls the admin API of members, as other members do. By one thread. */
+/** Calls the admin API of members in the same way as other members do. Not thread-safe. */
 final class MemberCalls implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -46,8 +46,10 @@ final class MemberCalls implements AutoCloseable {
   private final List<String> secrets;
 
   /**
-   * @param tls empty: plain text is spoken
-   * @param secrets of the admin API, tried in their order; none where it asks for none
+   * Starts the HTTP client.
+   *
+   * @param tls empty for plain text
+   * @param secrets the secrets of the admin API, tried in order; none if the API requires none
    */
   MemberCalls(Optional<NodeTls> tls, AdminSecrets secrets) throws IOException {
     this.tls = tls;
@@ -66,7 +68,7 @@ final class MemberCalls implements AutoCloseable {
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Call(String method, String path, String type, byte[] body, Duration limit) {}
 
-  /** A member that has answered, and not done it. */
+  /** Thrown when a member responds with an error status. */
   static final class Refused extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -83,7 +85,7 @@ final class MemberCalls implements AutoCloseable {
       return status == HttpStatus.NOT_FOUND_404 || status == HttpStatus.METHOD_NOT_ALLOWED_405;
     }
 
-    /** Whether the member has no longer what was asked for. */
+    /** Whether the member has already compacted the requested entries. */
     boolean isCompacted() {
       return status == HttpStatus.GONE_410;
     }
@@ -103,24 +105,24 @@ final class MemberCalls implements AutoCloseable {
     return call(member, new Call("GET", path, Bodies.JSON, new byte[0], LONGEST_POLL));
   }
 
-  /** Reads bytes, also when a connection breaks. */
+  /** Reads bytes, and retries if the connection breaks. */
   byte[] get(URI member, String path) throws IOException, InterruptedException {
     return again(member, new Call("GET", path, Bodies.JSON, new byte[0], LONGEST_CALL));
   }
 
-  /** Posts JSON, once. */
+  /** Posts JSON without retrying. */
   <T> T post(URI member, String path, Object body, Class<T> type)
       throws IOException, InterruptedException {
     byte[] json = Json.MAPPER.writeValueAsBytes(body);
     return Json.read(call(member, new Call("POST", path, Bodies.JSON, json, LONGEST_CALL)), type);
   }
 
-  /** Posts bytes, also when a connection breaks. */
+  /** Posts bytes, and retries if the connection breaks. */
   void post(URI member, String path, byte[] bytes) throws IOException, InterruptedException {
     var unused = again(member, new Call("POST", path, Bodies.BYTES, bytes, LONGEST_CALL));
   }
 
-  /** A connection may break: reading or writing a part once more does no harm. */
+  /** Retries after a broken connection. Reading or writing a part twice does no harm. */
   private byte[] again(URI member, Call call) throws IOException, InterruptedException {
     for (int left = TRIES - 1; ; left--) {
       try {

@@ -7,7 +7,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Options that say of which moment a state is to be. */
+/** Options that select the point in time to recover. */
 final class Moment {
 
   @Option(
@@ -25,10 +25,10 @@ final class Moment {
               + " the end of the log selects the end of the log.")
   private Optional<Instant> time = Optional.empty();
 
-  /** Made by picocli, which sets the fields. */
+  /** Called by picocli, which then sets the fields. */
   Moment() {}
 
-  /** For a caller that knows them. */
+  /** Creates the options from values instead of from a command line. */
   Moment(Optional<Long> revision, Optional<Instant> time) {
     this.revision = revision;
     this.time = time;
@@ -42,12 +42,12 @@ final class Moment {
     return time;
   }
 
-  /** Whether any was given: else a backup is taken as it is. */
+  /** Whether a revision or a time was given. Otherwise the backup is used without the log. */
   boolean isGiven() {
     return revision.isPresent() || time.isPresent();
   }
 
-  /** Whether a backup is of an earlier moment, or of this one. */
+  /** Whether the backup was taken at or before this point in time. */
   boolean isReachedFrom(Manifest backup) {
     return revision.filter(wanted -> backup.revision() > wanted).isEmpty()
         && time.filter(backup.taken()::isAfter).isEmpty();

@@ -17,15 +17,15 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateOptions;
 
 /**
- * The state of a cluster at one moment of the past: that of the backup before it, and what the
- * archived log did from there. It takes as much memory as a member. By one thread.
+ * The state of a cluster at a point in the past. The state is built by replaying the archived log
+ * on the last backup before that point. It needs as much memory as a member. Not thread-safe.
  */
 final class PastState implements AutoCloseable {
 
   private final KeyValueState state = new KeyValueState(StateOptions.DEFAULTS);
   private final Manifest backup;
 
-  /** The time of the newest entry that was executed; empty: that of the backup. */
+  /** The time of the last replayed entry; empty while the state is still that of the backup. */
   private Optional<Instant> reached = Optional.empty();
 
   private PastState(Manifest backup) {
@@ -33,11 +33,11 @@ final class PastState implements AutoCloseable {
   }
 
   /**
-   * Finds the backup to begin with, and goes on to the moment.
+   * Loads the backup to start from, and replays the log up to the moment.
    *
-   * @param name of a backup with its folder; if a moment is given, the folder is enough
-   * @param directory has room for a backup; what is written there is deleted
-   * @throws UnusableBackupException when that moment cannot be reached
+   * @param name the name of a backup with its folder; if a moment is given, the folder is enough
+   * @param directory a working directory with room for a backup; the temporary file is deleted
+   * @throws UnusableBackupException when the state at that moment cannot be recovered
    */
   static PastState at(BackupStore store, String name, Moment moment, Path directory)
       throws IOException, InterruptedException {
@@ -116,7 +116,10 @@ final class PastState implements AutoCloseable {
     }
   }
 
-  /** Entries between two backups were never archived: behind them only the later backup helps. */
+  /**
+   * Reports a gap: some entries between two backups were never archived. The log cannot be replayed
+   * across the gap, so only a later backup can recover a later state.
+   */
   private UnusableBackupException missing(BackupStore store, long next, Moment moment) {
     return new UnusableBackupException(
         "cannot recover %s: the archived log in %s has a gap between revision %d%s and entry %d"
@@ -129,7 +132,7 @@ final class PastState implements AutoCloseable {
 
   private boolean execute(Entry entry, Instant committed, Moment moment) throws IOException {
     if (entry.index() <= state.appliedIndex()) {
-      return true; // In two files.
+      return true; // Already applied: files may overlap.
     }
     if (moment.time().filter(committed::isAfter).isPresent()) {
       return false;

@@ -15,7 +15,7 @@ import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
-/** Reads one key as it was. */
+/** Prints the value that one key had in the past. */
 @Command(
     name = "read-backup",
     mixinStandardHelpOptions = true,
@@ -54,7 +54,7 @@ final class ReadBackupCommand implements Callable<Integer> {
   @Parameters(paramLabel = "KEY", description = "The key to read.")
   private String key;
 
-  /** Made by picocli, which sets the fields. */
+  /** Called by picocli, which then sets the fields. */
   private ReadBackupCommand() {
     spec = CommandSpec.create();
     destination = new Destination();

@@ -13,10 +13,10 @@ import picocli.CommandLine.Option;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.node.disk.DiskTrouble;
 
-/** Leaves word of what came of a run: for people, and for who has started it. */
+/** Reports the result of a command: as text for the user, and in a file for the calling program. */
 final class Report {
 
-  /** Kubernetes keeps this much of what a container leaves. */
+  /** Kubernetes keeps at most this many bytes of a container's termination message. */
   private static final int MAX_BYTES = 4096;
 
   @Option(

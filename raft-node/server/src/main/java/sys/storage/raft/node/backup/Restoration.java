@@ -14,12 +14,12 @@ import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.Pace;
 
 /**
- * Brings a backup to a blank node, which founds a new cluster with it. Ended anywhere, it can be
- * begun again: the node alone knows how far it is.
+ * Sends a backup to a blank member, which creates a new cluster from it. An interrupted restore can
+ * always be repeated, because only the member records the progress.
  */
 final class Restoration {
 
-  /** Longest part that a node takes. */
+  /** The largest part that a member accepts. */
   private static final int PART_BYTES = 1 << 20;
 
   private final MemberCalls calls;
@@ -28,8 +28,10 @@ final class Restoration {
   private final Path directory;
 
   /**
-   * @param moment of which the state is to be; none: that of the backup
-   * @param directory has room for the state twice, if there is a moment
+   * Prepares a restore.
+   *
+   * @param moment the point in time to recover; if none is given, the time of the backup
+   * @param directory a working directory; if a moment is given, it needs room for twice the state
    */
   Restoration(MemberCalls calls, BackupStore store, Moment moment, Path directory) {
     this.calls = calls;
@@ -39,10 +41,12 @@ final class Restoration {
   }
 
   /**
-   * @param name of a backup, or of any file that {@code etcdctl snapshot save} has written
-   * @param member {@code http://host:port} of the node's admin API
-   * @return whether it had happened before
-   * @throws IOException when the backup is damaged or cannot be read, or the node does not take it
+   * Sends the backup, and asks the member to restore it.
+   *
+   * @param name the name of a backup, or of any file that {@code etcdctl snapshot save} has written
+   * @param member {@code http://host:port} of the member's admin API
+   * @return whether the member had already been restored before this call
+   * @throws IOException when the backup is damaged or cannot be read, or the member rejects it
    */
   boolean bring(String name, URI member, AdminRequest.Restore request, Pace pace)
       throws IOException, InterruptedException {
@@ -64,7 +68,7 @@ final class Restoration {
       throws IOException, InterruptedException {
     Path file = Files.createTempFile(directory, "past", Manifest.DATA);
     try {
-      Files.delete(file); // It is written anew.
+      Files.delete(file); // Saving creates the file again.
       try (PastState past = PastState.at(store, name, moment, directory)) {
         past.save(file);
       }

@@ -9,25 +9,25 @@ import java.util.List;
 import sys.storage.raft.node.backup.store.BackupStore;
 
 /**
- * For how long scheduled backups are kept. One goes when no rule keeps it; the newest of a cluster
- * never does.
+ * The retention rules for scheduled backups. A backup is deleted when no rule keeps it. The newest
+ * backup of a cluster is never deleted.
  *
- * @param last how many of the newest are kept; 0: their number keeps none
- * @param days for how long one is kept; 0: its age keeps none
+ * @param last how many of the newest backups are kept; 0 disables this rule
+ * @param days how many days a backup is kept; 0 disables this rule
  */
 record Retention(int last, int days) {
 
-  /** Nothing is ever deleted. */
+  /** Whether both rules are disabled, in which case no backup is ever deleted. */
   boolean isForEver() {
     return last == 0 && days == 0;
   }
 
   /**
-   * Deletes what need not be kept beside a backup that was just made.
+   * Deletes the expired backups in the folder of a backup that was just taken.
    *
-   * @param newest is never deleted
-   * @return names of the backups that are gone
-   * @throws IOException when the store does not let us; the next run goes on
+   * @param newest the new backup, which is never deleted
+   * @return the names of the deleted backups
+   * @throws IOException when the store fails or refuses; the next run deletes the rest
    */
   List<String> apply(BackupStore store, Manifest newest) throws IOException {
     if (isForEver()) {
@@ -39,7 +39,7 @@ record Retention(int last, int days) {
             .toList();
     var gone = new ArrayList<String>();
     for (Manifest one : expired(found, newest.taken())) {
-      // The data first: where this ends halfway, the next run finds the record and goes on.
+      // Delete the data first. After an interruption, the next run finds the manifest and retries.
       store.delete(one.name() + Manifest.DATA);
       store.delete(Manifest.file(one.name()));
       gone.add(one.name());
@@ -48,7 +48,10 @@ record Retention(int last, int days) {
   }
 
   /**
-   * @param others all but the newest. Their order is that of the log: a clock may have been wrong
+   * Returns the backups that no rule keeps.
+   *
+   * @param others all backups but the newest. They are ranked by log index, because a clock may
+   *     have been wrong.
    */
   List<Manifest> expired(List<Manifest> others, Instant now) {
     return others.stream()

@@ -10,8 +10,8 @@ import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.snapshot.SavedSnapshot;
 
 /**
- * A snapshot of a member in the form that {@code etcdctl snapshot save} keeps ({@link
- * SavedSnapshot}), read from the member as fast as this is read, and no faster than allowed.
+ * Streams a member's snapshot in the format of {@code etcdctl snapshot save} ({@link
+ * SavedSnapshot}). Parts are fetched from the member on demand, within the rate limit.
  */
 final class SavedStream extends InputStream {
 
@@ -36,7 +36,7 @@ final class SavedStream extends InputStream {
     this.filling = SavedSnapshot.filling(offer.sizeBytes());
   }
 
-  /** Length of the whole. */
+  /** The length of the whole stream, including the padding and the hash. */
   long sizeBytes() {
     return offer.sizeBytes() + filling.length + hash.getDigestLength();
   }

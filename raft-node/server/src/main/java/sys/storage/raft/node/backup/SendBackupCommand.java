@@ -16,7 +16,7 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.Pace;
 
-/** Restores a backup to a node that runs and is blank. */
+/** Restores a backup to a running blank member. */
 @Command(
     name = "send-backup",
     mixinStandardHelpOptions = true,
@@ -88,7 +88,7 @@ final class SendBackupCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}")
   private Path directory;
 
-  /** Made by picocli, which sets the fields. */
+  /** Called by picocli, which then sets the fields. */
   private SendBackupCommand() {
     spec = CommandSpec.create();
     destination = new Destination();

@@ -15,7 +15,7 @@ final class SourceChoice {
 
   private final MemberCalls calls;
 
-  /** In the order in which they are asked: a member that fails moves to the end. */
+  /** The members in the order in which they are asked. A member that fails moves to the end. */
   private final List<URI> members;
 
   private final Set<URI> failed = new HashSet<>();

@@ -6,17 +6,17 @@ import java.util.OptionalLong;
 import sys.storage.raft.node.backup.store.BackupStore;
 
 /**
- * A backup in its store, which is read part by part and compared with what stands beside it.
+ * A backup in a store. The data is read part by part and checked against the manifest.
  *
- * @param file with the state
- * @param manifest what stands beside it; empty for a file that others have put there
+ * @param file the name of the data file
+ * @param manifest empty for a file that another tool has written
  */
 record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Manifest> manifest) {
 
-  /** Where nothing stands beside a file, and tells about its parts. */
+  /** The part size for a file that has no manifest to define its parts. */
   private static final int UNCHECKED_PART_BYTES = 16 << 20;
 
-  /** Takes the parts in order. */
+  /** Receives the parts in order. */
   interface Taker {
     void take(long offset, byte[] part) throws IOException, InterruptedException;
   }
@@ -24,8 +24,8 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
   /**
    * Finds a backup.
    *
-   * @param name of a backup, or of any file that {@code etcdctl snapshot save} has written
-   * @throws UnusableBackupException when it is not there, or damaged
+   * @param name the name of a backup, or of any file that {@code etcdctl snapshot save} has written
+   * @throws UnusableBackupException when the backup is missing or damaged
    */
   static StoredBackup find(BackupStore store, String name) throws IOException {
     Optional<Manifest> manifest = Manifest.read(store, Manifest.file(name));
@@ -49,9 +49,9 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
   }
 
   /**
-   * Reads all of it.
+   * Passes all parts of the data file to the taker.
    *
-   * @throws UnusableBackupException when a part is not as it was written
+   * @throws UnusableBackupException when the checksum of a part does not match the manifest
    */
   void read(Taker taker) throws IOException, InterruptedException {
     int partBytes = manifest.map(Manifest::partBytes).orElse(UNCHECKED_PART_BYTES);

@@ -14,8 +14,8 @@ import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.state.StateHash;
 
 /**
- * Restores a backup by the way that a new cluster takes, into a member that nobody can reach and
- * that is gone afterwards. So a backup is known to be good before anybody needs it.
+ * Verifies a backup before it is needed. The backup is restored into a temporary member, by the
+ * same code that restores a new cluster. The member has no ports and is deleted afterwards.
  */
 final class Trial {
 
@@ -25,7 +25,9 @@ final class Trial {
   private final Path directory;
 
   /**
-   * @param directory of the member: what is in it goes, before and afterwards
+   * Prepares a trial restore.
+   *
+   * @param directory the member's data directory, which is deleted before and after the trial
    */
   Trial(BackupStore store, Path directory) {
     this.store = store;
@@ -33,18 +35,19 @@ final class Trial {
   }
 
   /**
-   * What a backup holds.
+   * The contents of a restored backup.
    *
-   * @param compared whether its state was compared with what was recorded; if not, only its
-   *     checksums were
+   * @param compared whether the restored state was compared with the hash in the manifest; if not,
+   *     only the checksums were verified
    */
   record Found(long revision, long keys, boolean compared) {}
 
   /**
-   * Restores it.
+   * Restores the backup and verifies the restored state.
    *
-   * @throws UnusableBackupException when it is not there, or does not hold what was backed up
-   * @throws IOException when that could not be found out
+   * @throws UnusableBackupException when the backup is missing, or does not hold the state that was
+   *     backed up
+   * @throws IOException when the trial could not be completed
    */
   Found run(String backup) throws IOException, InterruptedException {
     clear();
@@ -73,7 +76,7 @@ final class Trial {
     }
   }
 
-  /** Returns whether anything was recorded. */
+  /** Checks the restored state against the manifest's hash. Returns false if there is no hash. */
   private static boolean compare(String backup, Optional<Manifest> manifest, TrialMember member)
       throws UnusableBackupException {
     Optional<String> expected = manifest.flatMap(Manifest::stateHash);

@@ -28,7 +28,10 @@ import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.StateOptions;
 import sys.storage.raft.node.storage.WriteResult;
 
-/** A node without ports: blank at first, then the only voter of a cluster that ends with it. */
+/**
+ * A temporary member without ports. The member starts blank, and then becomes the only voter of a
+ * cluster that exists only for the trial.
+ */
 final class TrialMember implements AutoCloseable {
 
   private static final String NAME = "trial";
@@ -76,7 +79,7 @@ final class TrialMember implements AutoCloseable {
     return node.arrivingBackup();
   }
 
-  /** Takes {@link #arrivingBackup} over: the next start founds a cluster with it. */
+  /** Adopts {@link #arrivingBackup}. The next start creates a cluster from that backup. */
   void restore(UUID clusterId) throws IOException {
     RaftNode.BootstrapResult result = node.restore(clusterId, 0, node.self());
     if (result != RaftNode.BootstrapResult.BORN) {
@@ -85,15 +88,15 @@ final class TrialMember implements AutoCloseable {
   }
 
   /**
-   * The hash of the state that the snapshot gave, before anything was added to it.
+   * Returns the hash of the state as loaded from the snapshot, before any later entry was applied.
    *
-   * @param index of the snapshot
+   * @param index the log index of the snapshot
    */
   Optional<StateHash> restoredHash(long index) {
     return node.member().flatMap(member -> member.stateHashes().ofSnapshot(index));
   }
 
-  /** Waits until it answers linearizable reads, as clients of a restored cluster would ask them. */
+  /** Waits until the member serves linearizable reads, as clients of a restored cluster expect. */
   void awaitLeadership() throws IOException, InterruptedException {
     RaftMember member =
         node.member()
@@ -106,7 +109,7 @@ final class TrialMember implements AutoCloseable {
           return;
         }
       } catch (ExecutionException | TimeoutException _) {
-        // It is asked again.
+        // The loop retries the read.
       }
       Thread.sleep(LOOK_AGAIN_MILLIS);
     }
@@ -131,7 +134,7 @@ final class TrialMember implements AutoCloseable {
     }
   }
 
-  /** No observer looks on. */
+  /** Ignores all events, because a trial needs no monitoring. */
   private static final class Unheard implements MemberListener {
 
     @Override
@@ -141,7 +144,7 @@ final class TrialMember implements AutoCloseable {
     public void written(List<PersistBatch> batches, WriteResult result, long nanos) {}
   }
 
-  /** Ends no process, which is to say what has failed. */
+  /** Records the first fatal error instead of exiting, so that the process can report the error. */
   private static final class Failures implements FatalErrors {
 
     private final CompletableFuture<String> first = new CompletableFuture<>();

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.node.backup.store.BackupStore;
 
-/** Restores a backup on trial. */
+/** Verifies a backup by restoring it into a temporary member. */
 @Command(
     name = "try-backup",
     mixinStandardHelpOptions = true,
@@ -45,7 +45,7 @@ final class TryBackupCommand implements Callable<Integer> {
               + " Default: ${DEFAULT-VALUE}")
   private Path directory;
 
-  /** Made by picocli, which sets the fields. */
+  /** Called by picocli, which then sets the fields. */
   private TryBackupCommand() {
     spec = CommandSpec.create();
     destination = new Destination();
@@ -55,10 +55,10 @@ final class TryBackupCommand implements Callable<Integer> {
   }
 
   /**
-   * What whoever started it wants to know.
+   * The result that is reported to the caller of the command.
    *
-   * @param good false when the backup itself is at fault, so that no other attempt would help
-   * @param text which says the same to people
+   * @param good false when the backup itself is at fault, so that a retry would not help
+   * @param text the result as a message for the user
    */
   record Result(String backup, boolean good, String text) {}
 

@@ -3,7 +3,7 @@ package sys.storage.raft.node.backup;
 import java.io.IOException;
 import java.io.Serial;
 
-/** Says that the backup itself is at fault, not the way to it: another attempt would not help. */
+/** Thrown when the backup itself is at fault, not the access to it. A retry would not help. */
 final class UnusableBackupException extends IOException {
 
   @Serial private static final long serialVersionUID = 1;

@@ -1,7 +1,7 @@
 /**
- * The program that carries backups between members and the place where they are kept. It runs
- * beside the members, never in them: {@code raft-node backup}, {@code raft-node send-backup} and
- * {@code raft-node try-backup}.
+ * The commands that copy backups between members and a backup store: {@code raft-node backup},
+ * {@code raft-node send-backup} and {@code raft-node try-backup}. They run as separate processes,
+ * never inside a member.
  */
 @NullMarked
 package sys.storage.raft.node.backup;

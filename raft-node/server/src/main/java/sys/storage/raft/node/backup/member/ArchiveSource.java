@@ -40,7 +40,7 @@ public final class ArchiveSource implements MemberListener {
   }
 
   /**
-   * Reads the committed entries behind an index.
+   * Reads the committed entries after an index.
    *
    * @param confirmed see {@link LogPage#confirmed}
    * @return empty when the next entry was compacted

@@ -10,8 +10,9 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.snapshot.HeldSnapshot;
 
 /**
- * The snapshots that are being read for backups. Each stays open, and so readable to its end, until
- * a minute after the last read, however many newer ones are saved meanwhile. Any thread.
+ * Keeps snapshots open while backups read them. Each snapshot stays open for at least a minute
+ * after the last read. It therefore stays readable even if the member saves newer snapshots.
+ * Thread-safe.
  */
 public final class HeldSnapshots {
 
@@ -29,7 +30,7 @@ public final class HeldSnapshots {
     }
   }
 
-  /** Takes care of a snapshot, and closes it in the end. */
+  /** Takes ownership of a snapshot, and closes the snapshot once it is idle. */
   public synchronized void hold(HeldSnapshot snapshot) throws IOException {
     Held before = held.put(snapshot.metadata().index(), new Held(snapshot));
     if (before != null) {
@@ -41,10 +42,10 @@ public final class HeldSnapshots {
   }
 
   /**
-   * Reads a part.
+   * Reads a part of a snapshot.
    *
-   * @param index of the snapshot
-   * @return empty when it is not held, or not any more
+   * @param index the log index of the snapshot
+   * @return empty when the snapshot was never held or has been closed
    */
   public synchronized Optional<byte[]> read(long index, long offset, int length)
       throws IOException {
@@ -66,7 +67,7 @@ public final class HeldSnapshots {
     }
   }
 
-  /** Returns whether any are left. */
+  /** Closes the idle snapshots. Returns whether any snapshots are still open. */
   private synchronized boolean closeUnread() {
     long now = System.nanoTime();
     held.values().removeIf(one -> now - one.readNanos >= IDLE.toNanos() && close(one));

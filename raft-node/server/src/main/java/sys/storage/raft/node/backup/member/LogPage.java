@@ -11,10 +11,12 @@ import java.util.UUID;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * The answer of {@code GET /admin/log/INDEX}: consecutive committed entries of one term.
+ * The response to {@code GET /admin/log/INDEX}: consecutive committed entries of one term.
  *
  * <p>Layout, big endian: cluster id (16), {@code complete} (1), {@code confirmed} (1), {@code
- * lastCreated} in milliseconds since 1970 (8), then each entry behind its length (4).
+ * lastCreated} in milliseconds since 1970 (8), then each entry, preceded by its length (4).
+ *
+ * @param complete the member has no committed entries after these
  *
  * @param complete the member has no committed entries behind these
  * @param confirmed the leader has confirmed that the member has every acknowledged write

@@ -11,7 +11,7 @@ import sys.storage.raft.node.snapshot.HeldSnapshot;
 import sys.storage.raft.node.snapshot.Pace;
 import sys.storage.raft.node.store.Store;
 
-/** Takes the snapshot that a backup is made of. */
+/** Takes the snapshot from which a backup is made. */
 public final class NewestSnapshot {
 
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -20,12 +20,12 @@ public final class NewestSnapshot {
   private NewestSnapshot() {}
 
   /**
-   * Saves a snapshot that has every write that was acknowledged before this call. Where no leader
-   * is left to tell, it has what this member knows: that may be all that there is.
+   * Saves a snapshot that includes every write acknowledged before this call. If no leader can
+   * confirm that, the snapshot holds this member's current state, which may be the only copy left.
    *
-   * @param mebibytesPerSecond limits the writing of the snapshot; or {@link Pace#UNLIMITED}
-   * @return its file, to be closed
-   * @throws CompletionException when it could not be written or read
+   * @param mebibytesPerSecond the rate limit for writing the snapshot, or {@link Pace#UNLIMITED}
+   * @return the open snapshot, which the caller must close
+   * @throws CompletionException when the snapshot could not be written or read
    */
   public static HeldSnapshot take(RaftMember member, Store store, int mebibytesPerSecond)
       throws InterruptedException {

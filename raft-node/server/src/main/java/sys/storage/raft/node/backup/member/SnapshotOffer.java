@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A snapshot that a member keeps open for whoever makes a backup of it.
+ * Describes a snapshot that a member keeps open so that a backup can read it.
  *
- * @param member name of the member
- * @param index log index that it stands for; names it in the next calls
- * @param revision of the newest change in it
- * @param stateHash of keys with their revisions, leases and users, from the memory of the member;
- *     absent in the offer of an earlier release
+ * @param member the name of the member
+ * @param index the last log index in the snapshot, which identifies the snapshot in later calls
+ * @param revision the revision of the newest change in the snapshot
+ * @param stateHash the hash of the keys with their revisions, the leases and the users, computed
+ *     from the member's memory; absent if the member runs an earlier release
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)

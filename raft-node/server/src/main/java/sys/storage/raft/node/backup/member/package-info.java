@@ -1,5 +1,6 @@
 /**
- * What a member does for backups: it hands its newest snapshot out, and takes one in as it is born.
+ * A member's side of backups. A member serves its newest snapshot for a backup, and its committed
+ * log for the archive.
  */
 @NullMarked
 package sys.storage.raft.node.backup.member;

@@ -5,48 +5,52 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Files by names like {@code demo-1b2c3d4e/monday.json}. A file is there whole, or not at all. By
- * one thread.
+ * Stores files under names like {@code demo-1b2c3d4e/monday.json}. A file becomes visible only when
+ * it is complete. Not thread-safe.
  */
 public interface BackupStore extends Closeable {
 
-  /** Begins a file, under a temporary name or none. */
+  /** Starts writing a file. Until finished, the file has a temporary name or no name. */
   Upload create(String name) throws StoreException;
 
   /**
-   * @return its size; empty when there is no such file
+   * Looks up the size of a file.
+   *
+   * @return the size in bytes; empty when there is no such file
    */
   OptionalLong size(String name) throws StoreException;
 
-  /** Reads a part of a file that is there. */
+  /** Reads a part of an existing file. */
   byte[] read(String name, long offset, int length) throws StoreException;
 
   /**
-   * @param directory the part of their names before the only slash
-   * @return names of the files in it, in order; none when it is not there
+   * Lists the files in a directory.
+   *
+   * @param directory the part of the file names before the only slash
+   * @return the sorted file names; empty when the directory does not exist
    */
   List<String> list(String directory) throws StoreException;
 
-  /** Deletes a file; nothing when it is not there. */
+  /** Deletes a file. Does nothing if the file does not exist. */
   void delete(String name) throws StoreException;
 
-  /** The store in a few words, for people. */
+  /** Returns a short description of the store for use in messages. */
   String describe();
 
   @Override
   void close();
 
-  /** A file that is being written. Closed before it is finished, it leaves nothing behind. */
+  /** A file that is being written. Closing an unfinished upload discards its data. */
   interface Upload extends Closeable {
 
     /**
-     * Appends a part; all but the last have the same length, of at least 5 MiB.
+     * Appends a part. All parts but the last must have the same length, of at least 5 MiB.
      *
-     * @param bytes not to be changed before this returns
+     * @param bytes must not be modified until this method returns
      */
     void write(byte[] bytes) throws StoreException;
 
-    /** Gives the file its name, durably. */
+    /** Makes the file durable and visible under its name. */
     void finish() throws StoreException;
 
     @Override

@@ -27,15 +27,15 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Backups in a bucket, below a prefix. Each part carries its MD5, which every store of this kind
- * checks; what was not finished is invisible.
+ * Stores backups in a bucket, under a prefix. Each part is sent with its MD5, which every
+ * S3-compatible store verifies. Unfinished uploads are invisible.
  */
 public final class BucketStore implements BackupStore {
 
   private static final Logger log = LoggerFactory.getLogger(BucketStore.class);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Without a byte. A part is sent again a few times by the client. */
+  /** How long the store may send no data. After this timeout, the S3 client retries a few times. */
   private static final Duration SILENCE = Duration.ofSeconds(60);
 
   private static final int NOT_FOUND = 404;
@@ -45,9 +45,11 @@ public final class BucketStore implements BackupStore {
   private final String prefix;
 
   /**
-   * @param prefix of the names, without a slash at its ends; may be empty
-   * @param endpoint of a store that is not AWS's own
-   * @param region any name will do where the store knows none
+   * The location of the backups.
+   *
+   * @param prefix the prefix of the object names, without a leading or trailing slash; may be empty
+   * @param endpoint the URL of a store other than AWS S3
+   * @param region the bucket's region; any name works for a store without regions
    */
   public record Options(String bucket, String prefix, Optional<URI> endpoint, String region) {}
 
@@ -65,7 +67,10 @@ public final class BucketStore implements BackupStore {
   }
 
   /**
-   * @param silence after which a store that sends no byte is asked again, and given up in the end
+   * Creates a store with a custom socket timeout.
+   *
+   * @param silence how long the store may send no data before a request is retried; the request
+   *     fails after the last retry
    */
   BucketStore(Options options, AwsCredentialsProvider credentials, Duration silence) {
     this.bucket = options.bucket();
@@ -74,9 +79,9 @@ public final class BucketStore implements BackupStore {
         S3Client.builder()
             .region(Region.of(options.region()))
             .credentialsProvider(credentials)
-            // Parts are sent as they are, and signed whole where no TLS protects them.
+            // Parts are sent without chunked encoding. Without TLS, each part is signed as a whole.
             .serviceConfiguration(it -> it.chunkedEncodingEnabled(false))
-            // Newer kinds of checksums are unknown to many stores.
+            // Many stores do not support the newer checksum algorithms.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .httpClientBuilder(
@@ -87,7 +92,7 @@ public final class BucketStore implements BackupStore {
     this.s3 = builder.build();
   }
 
-  /** Lets the store's own words through: its code and its message. */
+  /** Runs a call, and reports a failure with the store's own error code and message. */
   private <T> T told(Supplier<T> call) throws StoreException {
     try {
       return call.get();
@@ -120,7 +125,7 @@ public final class BucketStore implements BackupStore {
             return OptionalLong.of(
                 s3.headObject(it -> it.bucket(bucket).key(prefix + name)).contentLength());
           } catch (S3Exception e) {
-            // A bucket that does not exist says the same: listing it tells the two apart.
+            // A missing bucket also returns 404. Listing the bucket fails only in that case.
             if (e.statusCode() == NOT_FOUND) {
               var unused = s3.listObjectsV2(it -> it.bucket(bucket).prefix(prefix).maxKeys(1));
               return OptionalLong.empty();
@@ -176,7 +181,7 @@ public final class BucketStore implements BackupStore {
     }
   }
 
-  /** One call when there is one part; else an upload of many parts. */
+  /** Uploads a single part with one request, and several parts as a multipart upload. */
   private final class ObjectUpload implements Upload {
 
     private final String key;
@@ -222,7 +227,7 @@ public final class BucketStore implements BackupStore {
       parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
     }
 
-    /** A process that was killed has left parts, which cost money. */
+    /** Aborts earlier uploads of this key. A killed process leaves parts that cost money. */
     private void forgetUnfinished() throws StoreException {
       List<MultipartUpload> found =
           told(() -> s3.listMultipartUploads(it -> it.bucket(bucket).prefix(key)).uploads());

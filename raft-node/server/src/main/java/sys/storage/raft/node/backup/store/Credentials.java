@@ -7,8 +7,8 @@ import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsPro
 import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 
 /**
- * Finds who asks the store: the keys of a Secret, or the identity that the pod was given. Never
- * that of the machine, which all its programs share.
+ * Finds the credentials for the store: the keys from a Secret, or the pod's workload identity. The
+ * identity of the Kubernetes node is never used, because all its programs share that identity.
  */
 final class Credentials {
 

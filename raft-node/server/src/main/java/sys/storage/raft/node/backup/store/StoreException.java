@@ -3,7 +3,7 @@ package sys.storage.raft.node.backup.store;
 import java.io.IOException;
 import java.io.Serial;
 
-/** Says in the store's own words why it did not do something. */
+/** Thrown when an operation on the store fails. The message includes the store's own error. */
 public final class StoreException extends IOException {
 
   @Serial private static final long serialVersionUID = 1;

@@ -16,14 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.disk.DiskTrouble;
 
-/** Backups in a directory, most often of a volume. */
+/** Stores backups in a directory, usually on a mounted volume. */
 public final class VolumeStore implements BackupStore {
 
   private static final Logger log = LoggerFactory.getLogger(VolumeStore.class);
 
-  /**
-   * Ends the name of a file that is being written; one that a killed process has left is replaced.
-   */
+  /** The suffix of a file that is being written. A leftover of a killed process is overwritten. */
   private static final String PARTIAL = ".partial";
 
   /** One fsync of a whole backup would hold up the log of a member on the same disk. */
@@ -32,7 +30,9 @@ public final class VolumeStore implements BackupStore {
   private final Path root;
 
   /**
-   * @param root must exist: a volume that is not mounted is no place for a backup
+   * Opens the store.
+   *
+   * @param root must already exist, so that no backup is written when the volume is not mounted
    */
   public VolumeStore(Path root) throws StoreException {
     this.root = root;
@@ -91,7 +91,7 @@ public final class VolumeStore implements BackupStore {
           ByteBuffer buffer = ByteBuffer.allocate(length);
           try (FileChannel file = FileChannel.open(root.resolve(name))) {
             while (buffer.hasRemaining() && file.read(buffer, offset + buffer.position()) >= 0) {
-              // Until it is full, or the file ends.
+              // Read until the buffer is full or the file ends.
             }
           }
           return Arrays.copyOf(buffer.array(), buffer.position());
