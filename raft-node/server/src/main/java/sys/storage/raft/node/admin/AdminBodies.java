@@ -8,10 +8,10 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.ProblemException;
 
-/** Reads requests and writes answers of the admin API. */
+/** Reads the request bodies and writes the response bodies of the admin API. */
 final class AdminBodies {
 
-  /** Far more than a configuration of the greatest size. */
+  /** Far more than the largest configuration needs. */
   private static final int MAX_BYTES = 64 << 10;
 
   private AdminBodies() {}
@@ -27,7 +27,7 @@ final class AdminBodies {
     return request;
   }
 
-  /** Answers a call with what came of it, and with what the next call is to give. */
+  /** Responds with the result of a call, and with the values that the next call must pass. */
   static void write(Context ctx, Reported<?> reported) {
     ObjectNode answer = Json.MAPPER.valueToTree(reported.result());
     answer

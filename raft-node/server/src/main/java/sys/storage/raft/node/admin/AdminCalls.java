@@ -15,7 +15,7 @@ import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.NodeBusyException;
 
-/** How an admin call ends that the member could not carry out. */
+/** Turns failed admin calls into error responses. */
 public final class AdminCalls {
 
   private static final Logger log = LoggerFactory.getLogger(AdminCalls.class);
@@ -23,9 +23,10 @@ public final class AdminCalls {
   private AdminCalls() {}
 
   /**
-   * Waits for an answer.
+   * Waits for the result of a call.
    *
-   * @throws ProblemException the refusal; {@code outcome-unknown} when there is no answer in time
+   * @throws ProblemException when the member refuses the call; {@code outcome-unknown} when the
+   *     wait times out
    */
   static <T> T await(CompletableFuture<T> answer, Duration timeout) {
     try {
@@ -42,9 +43,9 @@ public final class AdminCalls {
   }
 
   /**
-   * What a call failed with, in words.
+   * Converts the failure of a call into an error response.
    *
-   * @param failure of its future
+   * @param failure the exception with which the call's future completed
    */
   public static ProblemException problem(Throwable failure) {
     Throwable cause = failure;
@@ -63,14 +64,14 @@ public final class AdminCalls {
     };
   }
 
-  /** The disk refused; the node goes on as it was. */
+  /** Logs a disk error and converts it into an error response. The member keeps running. */
   static ProblemException diskFailed(String what, IOException e) {
     log.error("{}: {}", what, e.toString());
     return ProblemException.diskFull(
         "%s: %s. Check the volume of this member".formatted(what, DiskTrouble.of(e)));
   }
 
-  /** A number from 0 in the path. */
+  /** Parses a path parameter as a non-negative integer. */
   static long number(Context ctx, String name) {
     return number(name, ctx.pathParam(name));
   }
@@ -82,7 +83,7 @@ public final class AdminCalls {
         return number;
       }
     } catch (NumberFormatException _) {
-      // Named below.
+      // Reported by the exception below.
     }
     throw ProblemException.badRequest(
         "%s '%s' is not a non-negative integer".formatted(name, text));

@@ -11,8 +11,9 @@ import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.node.http.ProblemException;
 
 /**
- * Lets through to the admin API who names its secret. The file is read at each call, so that a new
- * secret counts at once; while it cannot be read, those that it held last do.
+ * Admits only requests that carry a secret of the admin API. The secrets file is read on every
+ * call, so a new secret takes effect at once. While the file is unreadable, the secrets that were
+ * last read stay valid.
  */
 public final class AdminGate {
 
@@ -22,7 +23,10 @@ public final class AdminGate {
   private volatile AdminSecrets known = AdminSecrets.NONE;
 
   /**
-   * @param file with the secrets, one a line; empty: whoever reaches the port may call
+   * Creates the gate.
+   *
+   * @param file the file with the secrets, one per line; if absent, any client that reaches the
+   *     port may call the API
    */
   public AdminGate(Optional<Path> file) {
     this.file = file;
@@ -38,7 +42,7 @@ public final class AdminGate {
     }
   }
 
-  /** What other members are called with. */
+  /** Returns the current secrets, which this member also uses to call other members. */
   AdminSecrets secrets() {
     if (file.isPresent()) {
       try {
@@ -54,9 +58,9 @@ public final class AdminGate {
   }
 
   /**
-   * Looks at a request before its route does.
+   * Checks a request before its route handles it.
    *
-   * @throws ProblemException when it names no secret that holds
+   * @throws ProblemException when the request carries no valid secret
    */
   void check(Context request) {
     if (file.isEmpty()) {

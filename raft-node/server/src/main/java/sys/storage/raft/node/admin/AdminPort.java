@@ -14,11 +14,13 @@ public final class AdminPort implements AutoCloseable {
   private final HttpPort port;
 
   /**
-   * @param gate looks at each request first, whatever its route
-   * @param backups what is taken from here, and brought
-   * @param log what is archived of it
-   * @param faults what may be injected
-   * @param tls empty: the node speaks none
+   * Opens the port.
+   *
+   * @param gate checks every request before its route runs
+   * @param backups the routes that take and restore backups
+   * @param log the route that serves the log to the archive
+   * @param faults the routes for fault injection
+   * @param tls empty if the member does not use TLS
    */
   public AdminPort(
       RaftNode node,

@@ -17,10 +17,10 @@ import sys.storage.raft.node.member.RaftNode;
 /** The routes of the admin API: they read bodies, wait for the member, and write answers. */
 final class AdminRoutes {
 
-  /** A call is answered when its entry is committed, or after this. */
+  /** How long a call waits for its entry to be committed. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The longest wait that a caller may ask for, and then the call itself. */
+  /** The longest wait that a caller may request, plus the time for the call itself. */
   private static final Duration WAITING_TIMEOUT = Duration.ofSeconds(70);
 
   /** Time enough to write a large state to a slow volume. */
@@ -34,7 +34,7 @@ final class AdminRoutes {
     this.administration = administration;
   }
 
-  /** Takes a request and says when it is answered. */
+  /** Starts a request, and returns a future for its result. */
   private interface Call<R extends AdminRequest, T extends AdminResult>
       extends Function<R, CompletableFuture<Reported<T>>> {}
 
@@ -85,7 +85,7 @@ final class AdminRoutes {
     routes.post("/admin/" + name, ctx -> answer(ctx, type, timeout, call));
   }
 
-  /** A node in another mode refuses before it looks at the body. */
+  /** Adds an unsafe route. A member in another safety mode refuses before it reads the body. */
   private <R extends AdminRequest, T extends AdminResult> void unsafe(
       RoutesConfig routes, String name, SafetyMode mode, Class<R> type, Call<R, T> call) {
     routes.post(

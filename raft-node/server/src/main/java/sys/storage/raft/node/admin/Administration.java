@@ -7,8 +7,9 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.RaftNode;
 
 /**
- * The admin API without HTTP. Calls never block: what they return is completed by the member. A
- * refusal is a {@link sys.storage.raft.node.http.ProblemException}, thrown or in the future.
+ * The admin API without HTTP. Calls never block: they return futures that the member completes. A
+ * refusal is a {@link sys.storage.raft.node.http.ProblemException}, which is either thrown or fails
+ * the future.
  *
  * @param membership changes of the configuration
  * @param progress steps that wait for members
@@ -17,8 +18,10 @@ import sys.storage.raft.node.member.RaftNode;
 public record Administration(Membership membership, Progress progress, Upkeep upkeep) {
 
   /**
-   * @param addresses of the members' admin ports, {@code http://host:port}
-   * @param reachable whether there is a connection to the member
+   * Creates the admin API of a member.
+   *
+   * @param addresses returns the address of a member's admin port, {@code http://host:port}
+   * @param reachable whether there is a connection to a member
    */
   public Administration(
       RaftNode node,

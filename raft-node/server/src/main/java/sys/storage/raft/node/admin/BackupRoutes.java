@@ -26,12 +26,12 @@ import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.store.Store;
 
 /**
- * The routes by which a backup is taken from a member, and brought to a blank node. Both go part by
- * part: a call can be repeated, and the caller sets the pace.
+ * The routes that take a backup from a member and restore a backup to a blank member. Both transfer
+ * the data in parts, so the caller can repeat a call and controls the rate.
  */
 public final class BackupRoutes {
 
-  /** Longest part, of either way. */
+  /** The largest part, in either direction. */
   public static final int PART_BYTES = 1 << 20;
 
   private static final String RATE = "rate";
@@ -41,7 +41,9 @@ public final class BackupRoutes {
   private final HeldSnapshots held = new HeldSnapshots();
 
   /**
-   * @param store says when a follower knows all that was acknowledged
+   * Creates the routes.
+   *
+   * @param store tells when a follower has applied all acknowledged writes
    */
   public BackupRoutes(RaftNode node, Store store) {
     this.node = node;
@@ -130,7 +132,7 @@ public final class BackupRoutes {
         ctx, new AdminResult.NewCluster(isRestored(request), request.clusterId(), 0, 0));
   }
 
-  /** Whether it was before. */
+  /** Restores the backup. Returns true if an earlier call had already restored it. */
   private boolean isRestored(AdminRequest.Restore request) {
     return switch (restored(request)) {
       case BORN -> false;

@@ -18,20 +18,23 @@ import sys.storage.raft.node.fault.Faults;
 import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.ProblemException;
 
-/** Faults are injected, listed and ended; refused in a node that was not started for that. */
+/**
+ * The routes that inject, list and remove faults. A member that was started without fault injection
+ * refuses all these calls.
+ */
 public final class FaultRoutes {
 
   private static final String PATH = "/admin/faults";
 
-  /** More than the greatest number of rules, each of the greatest length. */
+  /** Enough for the maximum number of rules, each of the maximum length. */
   private static final int MAX_BYTES = 256 << 10;
 
   private final Optional<Injection> injection;
 
   /**
-   * Where faults are injected.
+   * The parts of a member that fault injection needs.
    *
-   * @param send messages of this node, by the way on which the faults are
+   * @param send sends this member's messages through the path to which the faults apply
    */
   public record Injection(
       Faults faults, MemberId self, Consumer<List<Message>> send, Fsync fsync) {}
@@ -43,13 +46,15 @@ public final class FaultRoutes {
   }
 
   /**
-   * @param injection empty: every call is refused
+   * Creates the routes.
+   *
+   * @param injection if empty, every call is refused
    */
   public FaultRoutes(Optional<Injection> injection) {
     this.injection = injection;
   }
 
-  /** A call of a node that injects faults. */
+  /** A handler that runs only when fault injection is enabled. */
   @FunctionalInterface
   private interface Call {
     void handle(Context ctx, Injection injection);

@@ -19,23 +19,24 @@ import sys.storage.raft.node.state.Rules;
 import sys.storage.raft.node.state.StateOptions;
 
 /**
- * The leader raises the cluster's feature level when every member, learners included, says in its
- * status that it knows the next one: so a rolling update to a new release ends by itself. Members
- * that do not answer may be of an older release, and are waited for.
+ * Raises the cluster's feature level, so that a rolling update to a new release completes
+ * automatically. The leader raises the level when every member, including learners, reports in its
+ * status that it supports the new level. The leader waits for members that do not answer, because
+ * they may run an older release.
  *
- * <p>It also writes its own limits of the history into the log, by which all members go.
+ * <p>The leader also writes its own history limits to the log. All members apply these limits.
  */
 public final class FeatureLevels implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(FeatureLevels.class);
 
   /**
-   * Looks are as many times as frequent while a higher level may be possible: a new cluster soon
-   * has the highest.
+   * Checks are this many times more frequent while the level can still rise. A new cluster
+   * therefore reaches the highest level quickly.
    */
   private static final int HASTE = 5;
 
-  /** What a release knows whose status has no levels. */
+  /** The level assumed for a release that reports no feature level in its status. */
   private static final int FIRST = 1;
 
   private final RaftNode node;
@@ -47,8 +48,10 @@ public final class FeatureLevels implements AutoCloseable {
   private String waitsFor = "";
 
   /**
-   * @param limits of the history, as this node is set
-   * @param interval between two looks at the members
+   * Creates the background check without starting it.
+   *
+   * @param limits the history limits configured on this member
+   * @param interval the time between two checks of the members
    */
   public FeatureLevels(
       RaftNode node,
@@ -63,7 +66,7 @@ public final class FeatureLevels implements AutoCloseable {
     this.interval = interval;
   }
 
-  /** Starts to look; ends with {@link #close}. */
+  /** Starts the periodic checks, which run until {@link #close}. */
   public void start() {
     Thread.ofVirtual().name("feature-levels").start(this::run);
   }
@@ -110,7 +113,7 @@ public final class FeatureLevels implements AutoCloseable {
       next = Math.min(next, known);
     }
     log.info("all members support feature level {}: it is now enabled", next);
-    // Lost with the leadership: the next one sees it.
+    // If a change of leader loses this entry, the next leader proposes the level again.
     var unused = member.changeRules(new Rules(next, limits));
   }
 
@@ -129,7 +132,10 @@ public final class FeatureLevels implements AutoCloseable {
     return true;
   }
 
-  /** After a change of settings, or of the leader while settings are changed. */
+  /**
+   * Replicates this leader's history limits if the cluster uses other limits. That happens after
+   * the settings change, or when the leader changes while new settings are rolled out.
+   */
   private void keepLimits(RaftMember member) {
     if (!state.historyLimits().equals(limits)) {
       log.info(
@@ -149,7 +155,7 @@ public final class FeatureLevels implements AutoCloseable {
     }
   }
 
-  /** The highest level that a member of this cluster knows; 0 when it does not answer. */
+  /** Returns the highest level that a peer supports; 0 if the expected peer does not answer. */
   private int highestLevel(RaftMember member, MemberId peer) throws InterruptedException {
     try {
       NodeStatus status = reports.read(peer, "/admin/status", NodeStatus.class);

@@ -20,14 +20,16 @@ import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 
-/** What all admin calls check first, and how a refusal is said. */
+/** The checks that all admin calls share, and the conversion of refusals into error responses. */
 final class MemberAccess {
 
   private final RaftNode node;
   private final Function<MemberId, String> addresses;
 
   /**
-   * @param addresses of the members' admin ports, {@code http://host:port}
+   * Creates the checks for the local member.
+   *
+   * @param addresses returns the address of a member's admin port, {@code http://host:port}
    */
   MemberAccess(RaftNode node, Function<MemberId, String> addresses) {
     this.node = node;
@@ -39,9 +41,9 @@ final class MemberAccess {
   }
 
   /**
-   * The member that this node is.
+   * Returns the running Raft member of this process.
    *
-   * @throws ProblemException when it is blank, removed or of another cluster
+   * @throws ProblemException when the member is blank, was removed or belongs to another cluster
    */
   RaftMember member(UUID clusterId) {
     String name = node.self().name();
@@ -65,16 +67,18 @@ final class MemberAccess {
   }
 
   /**
-   * What there is to say where no member runs.
+   * Explains why this process runs no Raft member: its data is a copy, or it is blank.
    *
-   * @param blank that is said of a blank node
+   * @param blank the message to return if the member is blank
    */
   String whyNoMember(String blank) {
     return node.copy().map(copy -> copy.text(node.self())).orElse(blank);
   }
 
   /**
-   * @param own the cluster that this node's data belong to
+   * Refuses a request that is meant for another cluster.
+   *
+   * @param own the cluster to which this member's data belongs
    */
   void checkCluster(UUID own, UUID clusterId) {
     if (!own.equals(clusterId)) {
@@ -98,9 +102,9 @@ final class MemberAccess {
   }
 
   /**
-   * Adds the member's state to what came of a call.
+   * Adds the member's current status to the result of a call.
    *
-   * @param result made of that state
+   * @param result builds the result from that status
    */
   static <T extends AdminResult> CompletableFuture<Reported<T>> report(
       RaftMember member, Function<CoreStatus, T> result) {
@@ -118,7 +122,7 @@ final class MemberAccess {
     }
   }
 
-  /** All voters of a configuration. */
+  /** Converts a request's list of voters into a set. Refuses duplicates and an empty list. */
   static SortedSet<MemberId> voters(List<Member> members) {
     var voters = new TreeSet<MemberId>();
     for (Member member : members) {

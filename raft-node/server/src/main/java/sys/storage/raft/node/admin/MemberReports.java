@@ -12,7 +12,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** What the admin API of other members says. Any thread; a call blocks for a second at most. */
+/** Reads from the admin API of other members. Thread-safe. A call blocks for at most a second. */
 public final class MemberReports {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -24,7 +24,9 @@ public final class MemberReports {
   private final AdminGate gate;
 
   /**
-   * @param gate knows the secrets, which are the same for all members
+   * Creates the client.
+   *
+   * @param gate provides the secrets, which are the same for all members
    */
   public MemberReports(PeerAddresses addresses, NodeHttpClient calls, AdminGate gate) {
     this.addresses = addresses;
@@ -33,7 +35,9 @@ public final class MemberReports {
   }
 
   /**
-   * @throws IOException when the member does not answer, refuses, or says what cannot be read
+   * Gets a JSON response from a member.
+   *
+   * @throws IOException when the member does not answer, refuses, or sends an unreadable response
    */
   <T> T read(MemberId member, String path, Class<T> type) throws IOException, InterruptedException {
     URI uri = addresses.admin(member).resolve(path);

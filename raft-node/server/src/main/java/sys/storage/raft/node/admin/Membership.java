@@ -24,9 +24,9 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 
 /**
- * Changes of the configuration. Each answer comes when the entry is committed.
+ * Changes the cluster's configuration. A call completes when its entry is committed.
  *
- * <p>The two unsafe changes go against the protocol, each in its own mode alone.
+ * <p>The two unsafe changes violate the protocol. Each is allowed only in its own safety mode.
  */
 public final class Membership {
 
@@ -40,7 +40,10 @@ public final class Membership {
     this.mode = mode;
   }
 
-  /** Makes a blank node the only voter of a new cluster, which lives when that voter leads it. */
+  /**
+   * Makes a blank member the only voter of a new cluster. The cluster is ready when that member is
+   * the leader and has committed the configuration.
+   */
   public CompletableFuture<Reported<AdminResult.Changed>> bootstrap(
       AdminRequest.Bootstrap request) {
     boolean alreadyDone = isBorn(request);
@@ -67,7 +70,7 @@ public final class Membership {
     return core.role() == Role.LEADER && core.configurationCommitted();
   }
 
-  /** Whether the node belonged to the cluster before. */
+  /** Bootstraps the member. Returns true if the member already belonged to this cluster. */
   private boolean isBorn(AdminRequest.Bootstrap request) {
     RaftNode node = access.node();
     return switch (bootstrapped(request)) {
@@ -148,7 +151,7 @@ public final class Membership {
     return change(request, request.expectedConfigurationIndex(), new MembershipChange.CommitNew());
   }
 
-  /** Goes to C(new) by one entry. */
+  /** Switches to C(new) with a single entry, without a joint configuration. */
   public CompletableFuture<Reported<AdminResult.Changed>> skipJoint(
       AdminRequest.UnsafeConfiguration request) {
     requireMode("configuration", SafetyMode.UNSAFE_NO_JOINT);
@@ -167,7 +170,10 @@ public final class Membership {
         .thenCompose(reply -> changed(member, reply, true));
   }
 
-  /** Imposes a list of voters on this node alone; answered when it is in force and durable here. */
+  /**
+   * Imposes a list of voters on this member only. The call completes when the list is in effect and
+   * durable on this member.
+   */
   public CompletableFuture<Reported<AdminResult.Changed>> impose(AdminRequest.UnsafePeers request) {
     requireMode("peers", SafetyMode.UNSAFE_EARLY_VOTE);
     var peers = new StaticPeers(MemberAccess.voters(request.voters()), request.operatorEpoch());
@@ -183,7 +189,10 @@ public final class Membership {
   }
 
   /**
-   * @param committed whether the answer says so; if not, the commit index tells
+   * Converts the core's reply into the result of the call.
+   *
+   * @param committed whether the reply implies that the configuration is committed; if not, the
+   *     commit index decides
    */
   private CompletableFuture<Reported<AdminResult.Changed>> changed(
       RaftMember member, Reply reply, boolean committed) {
@@ -208,8 +217,10 @@ public final class Membership {
   }
 
   /**
-   * @param call as the admin API names it
-   * @throws ProblemException when this node was started in another mode
+   * Refuses an unsafe call unless the member runs in the required safety mode.
+   *
+   * @param call the name of the call in the admin API
+   * @throws ProblemException when this member was started in another mode
    */
   void requireMode(String call, SafetyMode required) {
     if (mode != required) {

@@ -36,7 +36,7 @@ public final class Progress {
     this.reachable = reachable;
   }
 
-  /** Answers when all learners have caught up, or with how far they are when time is up. */
+  /** Completes when all learners have caught up. On a timeout, reports their progress so far. */
   public CompletableFuture<Reported<AdminResult.CatchUpProgress>> catchUp(
       AdminRequest.CatchUp request) {
     Duration patience = patience(request.timeoutMillis());
@@ -67,8 +67,9 @@ public final class Progress {
   }
 
   /**
-   * Tells removed members that they are. Answers when all know what they have to, or with those
-   * that do not yet when time is up.
+   * Tells the removed members about their removal. The call completes when the remaining members
+   * know that C(new) is committed and the removed members have confirmed their removal. Unreachable
+   * members are not waited for. On a timeout, the result lists the members that have not confirmed.
    */
   public CompletableFuture<Reported<AdminResult.LeaveProgress>> leaveJoint(
       AdminRequest.LeaveJoint request) {
@@ -144,7 +145,7 @@ public final class Progress {
     }
   }
 
-  /** Says who holds the committed C(new), who knows of its removal, and who is still awaited. */
+  /** Reports which members have confirmed C(new) or their own removal, and which have not. */
   private AdminResult.LeaveProgress left(CoreStatus core, MemberId self, Set<MemberId> removed) {
     var confirmed = new ArrayList<Member>();
     var waiting = new ArrayList<Member>();

@@ -5,8 +5,8 @@ import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.core.CoreStatus;
 
 /**
- * What came of a call, and what the next call is to give.
+ * The result of an admin call, with the values that the next call must pass.
  *
- * @param core of the member that acted, after it
+ * @param core the status of the member after it handled the call
  */
 public record Reported<T extends AdminResult>(T result, UUID clusterId, CoreStatus core) {}

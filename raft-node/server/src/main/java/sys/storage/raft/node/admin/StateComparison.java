@@ -20,8 +20,9 @@ import sys.storage.raft.node.member.Violations;
 import sys.storage.raft.node.state.StateHash;
 
 /**
- * The leader asks the others for the hashes of their state and compares them with its own at the
- * same index. It reports and changes nothing: what is right is for a person to decide.
+ * Detects members whose state has diverged. The leader asks the other members for their state
+ * hashes, and compares them with its own hash at the same index. The leader only reports a
+ * difference, because a person must decide which state is correct.
  */
 public final class StateComparison implements AutoCloseable {
 
@@ -40,7 +41,9 @@ public final class StateComparison implements AutoCloseable {
   record Hashes(UUID clusterId, UUID incarnation, List<AtIndex> hashes) {
 
     /**
-     * @param hash in hexadecimal: not every reader of JSON keeps 64 bits
+     * The state hash at one log index.
+     *
+     * @param hash in hexadecimal, because some JSON parsers lose precision on 64-bit numbers
      */
     record AtIndex(long index, String hash) {}
 
@@ -57,7 +60,9 @@ public final class StateComparison implements AutoCloseable {
   }
 
   /**
-   * @param interval between two comparisons
+   * Creates the comparison without starting it.
+   *
+   * @param interval the time between two comparisons
    */
   public StateComparison(
       RaftNode node, MemberReports reports, Violations violations, Duration interval) {
@@ -97,7 +102,7 @@ public final class StateComparison implements AutoCloseable {
   private void compare(RaftMember member, MemberId peer) {
     try {
       compare(member, peer, reports.read(peer, PATH, Hashes.class));
-    } catch (IOException | RuntimeException e) { // An answer without its fields, say.
+    } catch (IOException | RuntimeException e) { // For example, a response with missing fields.
       log.debug("no state hashes from {}: {}", peer.name(), e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

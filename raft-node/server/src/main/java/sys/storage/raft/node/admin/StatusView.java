@@ -20,7 +20,7 @@ import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.Violations;
 import sys.storage.raft.node.state.KeyValueState;
 
-/** A node's status as the wire shows it. Any thread. */
+/** Builds a member's status as the admin API returns it. Thread-safe. */
 public final class StatusView {
 
   private final RaftNode node;
@@ -30,14 +30,18 @@ public final class StatusView {
   private final Supplier<StandbyStatus> standby;
 
   /**
-   * @param safetyMode that the node was started with
+   * Creates the view for a member that uses no TLS and is not part of a standby.
+   *
+   * @param safetyMode the mode that the member was started with
    */
   public StatusView(RaftNode node, SafetyMode safetyMode, Violations violations) {
     this(node, safetyMode, violations, Optional::empty, () -> StandbyStatus.ORDINARY);
   }
 
   /**
-   * @param tls what the node speaks at the moment
+   * Creates the view.
+   *
+   * @param tls supplies the member's current TLS status
    */
   public StatusView(
       RaftNode node,
@@ -52,14 +56,14 @@ public final class StatusView {
     this.standby = standby;
   }
 
-  /** The status as of some milliseconds ago. */
+  /** Returns the status, which may be a few milliseconds old. */
   public NodeStatus status() {
     return node.member()
         .map(member -> of(member, member.status()))
         .orElseGet(() -> node.copy().map(this::copy).orElseGet(() -> blank(node.clusterId())));
   }
 
-  /** What the member was when the copy was made; it knows no leader and has no peers. */
+  /** Returns the status as of the time the data was copied, without a leader or peers. */
   private NodeStatus copy(CopiedData copy) {
     CoreStatus core = copy.status();
     return new NodeStatus(
@@ -87,7 +91,7 @@ public final class StatusView {
         Optional.of(new NodeStatus.Copy(copy.home(), copy.here())));
   }
 
-  /** The status at a moment. */
+  /** Builds the member's status from the given status of its Raft core. */
   public NodeStatus of(RaftMember member, CoreStatus core) {
     boolean removed = core.role() == Role.RETIRED;
     return new NodeStatus(

@@ -22,7 +22,8 @@ import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.snapshot.Pace;
 
 /**
- * Status, snapshots, the choice of the leader, and the way out when a majority is lost for good.
+ * The admin calls for status, snapshots, leadership transfer and recovery from the permanent loss
+ * of a majority.
  */
 public final class Upkeep {
 
@@ -41,7 +42,9 @@ public final class Upkeep {
   }
 
   /**
-   * @param linearizable answer only as the leader, which a majority has confirmed
+   * Returns the member's status.
+   *
+   * @param linearizable if true, the member answers only if a majority confirms it as the leader
    */
   public CompletableFuture<NodeStatus> status(boolean linearizable) {
     RaftNode node = access.node();
@@ -120,9 +123,9 @@ public final class Upkeep {
   }
 
   /**
-   * Lets this node alone go on, in a new cluster. Who asks for it has made sure that the others are
-   * gone; the node itself refuses as long as it hears anything of a leader. Answered when the
-   * decision is durable; the process ends then.
+   * Lets this member continue alone in a new cluster. The caller must have made sure that the other
+   * members are gone. The member refuses as long as it hears from a leader. The response is sent
+   * when the decision is durable. The process then exits.
    */
   public CompletableFuture<Reported<AdminResult.NewCluster>> forceNewCluster(
       AdminRequest.ForceNewCluster request) {
@@ -158,7 +161,10 @@ public final class Upkeep {
             });
   }
 
-  /** A copy has no part in the cluster that it leaves: no other member needs to be gone. */
+  /**
+   * Checks the request on a member that runs on copied data. A copy takes no part in the original
+   * cluster, so the other members need not be gone.
+   */
   private Reported<AdminResult.NewCluster> foundFromCopy(
       CopiedData copy, AdminRequest.ForceNewCluster request) {
     access.checkCluster(copy.clusterId(), request.clusterId());
@@ -172,8 +178,8 @@ public final class Upkeep {
   }
 
   /**
-   * Decides what {@link #forceNewCluster} has found possible. Blocks until the member has stopped:
-   * not for one of its lanes.
+   * Persists the decision that {@link #forceNewCluster} has validated. Blocks until the member has
+   * stopped, so it must not run on one of the member's lanes.
    */
   void decide(AdminRequest.ForceNewCluster request, AdminResult.NewCluster found) {
     if (found.alreadyDone()) {
@@ -191,8 +197,8 @@ public final class Upkeep {
   }
 
   /**
-   * A voter that asks for votes in vain has heard of no leader for an election timeout, so that no
-   * lease runs that it is part of.
+   * Requires that the member is a voter that is asking for votes. Such a voter has not heard from a
+   * leader for an election timeout, so no leader lease depends on that voter.
    */
   private void checkAlone(CoreStatus core, AdminRequest.ForceNewCluster request) {
     access.checkEpoch(core, request.operatorEpoch());

@@ -1,6 +1,6 @@
 /**
- * The admin API on port 9090: the five steps of a membership change, and what an operator must see
- * to decide on them.
+ * The admin API on port 9090: the five steps of a membership change, and the status that an
+ * operator needs to decide on each step.
  */
 @NullMarked
 package sys.storage.raft.node.admin;
