@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftBackup;
 
-/** Says whether there can be backups here. */
+/** Checks whether the backup controllers can run in this Kubernetes cluster. */
 public final class BackupControllers {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupControllers.class);
@@ -15,10 +15,10 @@ public final class BackupControllers {
   private BackupControllers() {}
 
   /**
-   * Whether the API server serves RaftBackups to us. An operator that was updated before
-   * definitions and rights goes on without them.
+   * Whether the operator can list RaftBackups. An operator that was updated before its CRDs and
+   * roles runs without backups.
    *
-   * @param namespace one of those that are watched; empty: all are
+   * @param namespace one of the watched namespaces; empty if all namespaces are watched
    */
   public static boolean arePossible(KubernetesClient client, String namespace) {
     try {

@@ -3,10 +3,10 @@ package sys.storage.raftcluster.operator.backup;
 import java.time.Instant;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** Takes figures about backups, for whoever draws them and is alarmed by them. */
+/** Receives the backup metrics that dashboards and alerts use. */
 public interface BackupFigures {
 
-  /** What is known of the backups of a RaftCluster; times are in seconds since 1970. */
+  /** The backup metrics of a RaftCluster. Times are in seconds since 1970. */
   enum Figure {
     NEWEST_BACKUP(
         "raftcluster_newest_backup_timestamp_seconds",
@@ -43,7 +43,7 @@ public interface BackupFigures {
 
   void set(String namespace, String cluster, Figure figure, long value);
 
-  /** Takes a time. */
+  /** Sets a metric whose value is a time. */
   default void set(RaftCluster cluster, Figure figure, Instant time) {
     set(
         cluster.getMetadata().getNamespace(),

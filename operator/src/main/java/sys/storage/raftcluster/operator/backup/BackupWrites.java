@@ -28,10 +28,10 @@ record BackupWrites(KubernetesClient client, InstantSource clock) {
   }
 
   /**
-   * Writes one condition, or takes it away; nothing when it is as it was.
+   * Sets or removes one condition. Writes nothing if the condition is unchanged.
    *
-   * @param before all that the resource has
-   * @param manager who owns this one, and no other
+   * @param before all current conditions of the resource
+   * @param manager the field manager, which must own this condition and no other
    */
   void condition(
       HasMetadata resource,

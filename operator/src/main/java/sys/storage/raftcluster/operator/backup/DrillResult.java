@@ -6,17 +6,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
 
 /**
- * What {@code raft-node try-backup} has found out.
+ * The result of {@code raft-node try-backup}.
  *
  * @param good false when the backup itself is at fault
- * @param text which says the same to people
+ * @param text the result as a message for the user
  */
 record DrillResult(boolean good, String text) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * @param words that its pod has left; empty when they only tell why nothing was found out
+   * Parses the result of a drill. Returns empty if the message only says why there is no result.
+   *
+   * @param words the termination message of the drill pod
    */
   static Optional<DrillResult> of(String words) {
     try {

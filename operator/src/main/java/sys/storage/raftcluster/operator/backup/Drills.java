@@ -21,13 +21,13 @@ import sys.storage.raftcluster.operator.report.Notice;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
- * Lets a pod restore the newest backup on trial, and says in the condition {@code BackupVerified}
- * what came of it. The pod goes last, when all is written down: an operator that is killed anywhere
- * before reads it again.
+ * Runs drills, in which a pod restores the newest backup as a test. The result is reported in the
+ * condition {@code BackupVerified}. The pod is deleted only after the result is recorded, so an
+ * operator that is killed earlier can read the result again.
  */
 final class Drills {
 
-  /** The condition of a RaftBackup that was tried. */
+  /** The condition of a RaftBackup that a drill has tested. */
   static final String VERIFIED = "Verified";
 
   private static final String MANAGER = "raftcluster-drills";
@@ -35,7 +35,7 @@ final class Drills {
   private static final String DAMAGED = "BackupDamaged";
   private static final String FAILED = "DrillFailed";
 
-  /** What a drill may end with. */
+  /** The condition reasons that a finished drill can have. */
   private static final Set<String> FOUND = Set.of(VERIFIED, DAMAGED, FAILED);
 
   private static final Duration DAY = Duration.ofDays(1);
@@ -45,7 +45,7 @@ final class Drills {
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(30);
   private static final Duration SOON = Duration.ofSeconds(5);
 
-  /** With the pauses between them, a kubelet takes five minutes for so many. */
+  /** With its restart back-off, the kubelet takes about five minutes for this many attempts. */
   private static final int TRIES = 6;
 
   private final Pods pods;
@@ -70,17 +70,19 @@ final class Drills {
     this.clock = clock;
   }
 
-  /** Ends what there is of drills: no cluster asks for them any more. */
+  /**
+   * Deletes the drill pod and removes the condition, because the cluster no longer wants drills.
+   */
   void end(RaftCluster cluster) {
     pod(cluster).ifPresent(pods::delete);
     report(cluster, Optional.empty());
   }
 
   /**
-   * Goes on with the drill of a cluster, or begins one that is due; repeatable.
+   * Continues the cluster's drill, or starts one that is due. Idempotent.
    *
-   * @param good backups that are whole, the newest first
-   * @return when to look again
+   * @param good the successful backups, newest first
+   * @return when to reconcile again
    */
   Instant work(RaftCluster cluster, List<RaftBackup> good) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
@@ -139,7 +141,7 @@ final class Drills {
     Optional<Condition> before = before(cluster);
     boolean bad = before.filter(it -> it.getStatus().equals("True")).isEmpty();
     if (bad && !last.get().backup().equals(good.getFirst().getMetadata().getName())) {
-      return now; // The one that was made in its place may be good.
+      return now; // A newer backup exists and may be good.
     }
     Instant at = last.get().at();
     return before.filter(it -> it.getReason().equals(FAILED)).isPresent()
@@ -148,7 +150,8 @@ final class Drills {
   }
 
   /**
-   * Begins one drill at a time for all clusters: no user waits for it, and members need the CPU.
+   * Starts a drill unless any cluster is already running one. Drills are not urgent, and the
+   * members need the CPU.
    */
   private synchronized Instant begin(RaftCluster cluster, RaftBackup newest, Instant now) {
     if (pods.isDrilling(namespaces)) {
@@ -159,7 +162,7 @@ final class Drills {
     return now.plus(LOOK_AGAIN);
   }
 
-  /** What is known of an earlier backup stands until this one is tried. */
+  /** Reports that a drill is running, unless the condition holds the result of an earlier drill. */
   private void reportTrying(RaftCluster cluster, String backup, Optional<String> trouble) {
     if (before(cluster).filter(it -> FOUND.contains(it.getReason())).isEmpty()) {
       String text = "a test restore of " + backup + " is in progress";
@@ -177,7 +180,7 @@ final class Drills {
     Optional<RaftBackup> tried =
         good.stream().filter(one -> one.getMetadata().getName().equals(name)).findFirst();
     if (tried.isEmpty()) {
-      pods.delete(pod); // The files of a deleted backup may have gone with it: that says nothing.
+      pods.delete(pod); // The backup was deleted, so a failure would prove nothing.
       return now.plus(SOON);
     }
     PodProgress progress = PodProgress.of(pod);
@@ -224,7 +227,7 @@ final class Drills {
     return found;
   }
 
-  /** Empty while another try may succeed. */
+  /** Returns the condition for a failed drill; empty while another attempt may succeed. */
   private static Optional<Condition> failed(
       PodProgress progress, Pod pod, String name, Optional<String> words, Instant now) {
     boolean late =
@@ -248,7 +251,7 @@ final class Drills {
         : Optional.empty();
   }
 
-  /** Once for each change: that the same holds for another day is no news. */
+  /** Publishes an event only when the result changes, not for every drill with the same result. */
   private void tell(RaftCluster cluster, Condition now) {
     boolean known =
         before(cluster).filter(old -> old.getReason().equals(now.getReason())).isPresent();

@@ -6,16 +6,18 @@ import java.util.Optional;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * When a RaftCluster had its last drill, and with which RaftBackup. The RaftCluster keeps it: the
- * RaftBackup may be deleted.
+ * The time of a RaftCluster's last drill, and the RaftBackup that the drill tested. Both are stored
+ * on the RaftCluster, because the RaftBackup may be deleted.
  */
 record LastDrill(Instant at, String backup) {
 
-  /** The annotation with it, such as {@code 2026-12-23T04:00:07Z demo-20261223-0300}. */
+  /** The annotation, with a value such as {@code 2026-12-23T04:00:07Z demo-20261223-0300}. */
   static final String ANNOTATION = "storage.sys/last-drill";
 
   /**
-   * @param now a clock that was ahead has left a time to come: that counts for nothing
+   * Reads the annotation of a cluster.
+   *
+   * @param now the current time. A later time is ignored, because a clock that was ahead wrote it.
    */
   static Optional<LastDrill> of(RaftCluster cluster, Instant now) {
     return Optional.ofNullable(cluster.getMetadata().getAnnotations())
@@ -31,7 +33,7 @@ record LastDrill(Instant at, String backup) {
           ? Optional.empty()
           : Optional.of(new LastDrill(Instant.parse(parts[0]), parts[1]));
     } catch (DateTimeException e) {
-      return Optional.empty(); // Others have altered it.
+      return Optional.empty(); // The value was edited and is invalid.
     }
   }
 

@@ -19,8 +19,8 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
- * Keeps a pod that archives the log of a cluster, and says in the condition {@code LogArchived}
- * whether it does. The pod ends by itself when it gets nowhere for half a minute.
+ * Maintains the pod that archives the log of a cluster. The condition {@code LogArchived} reports
+ * whether archiving works. The pod exits after failing for half a minute.
  */
 final class LogArchive {
 
@@ -42,15 +42,15 @@ final class LogArchive {
   }
 
   /**
-   * Sees to the pod; repeatable.
+   * Creates, replaces or deletes the archive pod as needed. Idempotent.
    *
-   * @return when to look again; empty: nothing is archived
+   * @return when to reconcile again; empty if the cluster's log is not archived
    */
   Optional<Instant> work(RaftCluster cluster) {
     BackupSpec wanted = cluster.getSpec().backup();
     Optional<Pod> found =
         pods.find(cluster.getMetadata().getNamespace(), BackupPods.archiveNameFor(cluster));
-    // A cluster that hibernates writes nothing, and none of its members would answer.
+    // A hibernating cluster writes nothing, and none of its members would answer.
     if (!wanted.archive() || !wanted.destination().asked() || cluster.getSpec().replicas() == 0) {
       found.ifPresent(pods::delete);
       report(cluster, Optional.empty());
@@ -70,7 +70,7 @@ final class LogArchive {
     return Optional.of(clock.instant().plus(NEXT_LOOK));
   }
 
-  /** What a pod is there for: others may have added to the rest. */
+  /** The image and arguments. Other fields are not compared, because others may add to them. */
   private static List<String> does(Pod pod) {
     Container container = pod.getSpec().getContainers().getFirst();
     return Stream.concat(Stream.of(container.getImage()), container.getArgs().stream()).toList();

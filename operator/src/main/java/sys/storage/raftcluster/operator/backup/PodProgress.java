@@ -11,27 +11,35 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How far a pod is that carries a backup. Its kubelet starts it again where it fails. */
+/**
+ * The progress of a backup, restore, drill or archive pod. The kubelet restarts its container after
+ * a failure.
+ */
 sealed interface PodProgress {
 
   /**
-   * @param message what it has left
+   * The pod has succeeded.
+   *
+   * @param message the container's termination message
    */
   record Done(String message) implements PodProgress {}
 
   /**
-   * @param trouble why it did not get on so far, in its own words or those of Kubernetes
-   * @param failures how often it has ended in vain
+   * The pod has not finished yet.
+   *
+   * @param trouble why the pod has not succeeded so far, as reported by the container or by
+   *     Kubernetes
+   * @param failures how often the container has failed
    */
   record Trying(Optional<String> trouble, int failures) implements PodProgress {}
 
-  /** Kubernetes has ended it, and starts it no more: another pod may get further. */
+  /** Kubernetes has terminated the pod and will not restart it. A new pod may succeed. */
   record Lost(String why) implements PodProgress {}
 
-  /** What picocli says to a command that a release does not know. */
+  /** Part of picocli's error message for a command that the release does not have. */
   String UNKNOWN_COMMAND = "Unmatched argument";
 
-  /** What a kubelet says of a container that had more memory than its limit. */
+  /** The reason that the kubelet reports for a container that exceeded its memory limit. */
   String OUT_OF_MEMORY = "OOMKilled";
 
   static PodProgress of(Pod pod) {
@@ -82,7 +90,10 @@ sealed interface PodProgress {
         .filter(words -> !words.isEmpty());
   }
 
-  /** Whoever is killed for its memory leaves no word, or one of something else. */
+  /**
+   * Returns why the container terminated. The termination message of an OOM-killed container is
+   * ignored, because it is either missing or unrelated to the kill.
+   */
   private static Optional<String> message(ContainerStateTerminated end) {
     return OUT_OF_MEMORY.equals(end.getReason())
         ? Optional.of(OUT_OF_MEMORY + ": the container exceeded its memory limit")

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
-/** The pods that carry backups, at the API server. */
+/** Finds, creates and deletes the backup, restore, drill and archive pods. */
 record Pods(KubernetesClient client) {
 
   private static final int CONFLICT = 409;
 
-  /** Listed, since the operator may not get single pods. */
+  /** Finds a pod by listing, because the operator has no permission to get single pods. */
   Optional<Pod> find(String namespace, String name) {
     return client
         .pods()
@@ -25,9 +25,9 @@ record Pods(KubernetesClient client) {
   }
 
   /**
-   * Whether a backup is being restored on trial anywhere.
+   * Whether any cluster has a drill pod.
    *
-   * @param namespaces that the operator may look into; empty: all
+   * @param namespaces the namespaces that the operator may read; empty means all
    */
   boolean isDrilling(Set<String> namespaces) {
     return namespaces.isEmpty()
@@ -37,7 +37,7 @@ record Pods(KubernetesClient client) {
             .anyMatch(found -> !found.getItems().isEmpty());
   }
 
-  /** Creates it, unless another pass has. */
+  /** Creates the pod, unless another pass has already created it. */
   void create(Pod pod) {
     try {
       client.resource(pod).create();

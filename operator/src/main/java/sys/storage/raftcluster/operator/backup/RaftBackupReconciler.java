@@ -38,15 +38,16 @@ import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Ownership;
 
 /**
- * Makes each RaftBackup once, by a pod. The pod's name and the store decide what has happened: an
- * operator that is killed anywhere makes no second one.
+ * Runs a pod that takes the backup for each RaftBackup. The pod's name and the contents of the
+ * store record the progress. An operator that is killed at any point therefore never takes a second
+ * backup.
  */
 public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
 
   /** The controller's name. */
   public static final String NAME = "raftbackup";
 
-  /** The one condition: whether the backup is whole. */
+  /** The only condition that this controller sets: whether the backup is complete. */
   static final String COMPLETE = "Complete";
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftBackupReconciler.class);
@@ -54,7 +55,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
   private static final Duration AT_ONCE = Duration.ofMillis(1);
 
-  /** With the pauses between them, a kubelet takes five minutes for so many. */
+  /** With its restart back-off, the kubelet takes about five minutes for this many attempts. */
   private static final int TRIES = 6;
 
   private static final PatchContext APPLY =
@@ -140,7 +141,8 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
           "no destination: set spec.destination, or spec.backup.destination of RaftCluster %s"
               .formatted(name));
     }
-    // Written down before there is a pod: whoever finds that may know nothing else.
+    // Record the destination before creating the pod. A later pass that finds the pod may have no
+    // other way to learn the destination.
     if (before.destination().asked()) {
       pods.create(new BackupPods(cluster, destination).toMake(backup));
     }
@@ -166,7 +168,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     return switch (PodProgress.of(pod)) {
       case PodProgress.Done(String message) -> whole(backup, before, message);
       case PodProgress.Lost(String why) -> {
-        pods.delete(pod); // The next pass makes another one.
+        pods.delete(pod); // The next pass creates a new pod.
         yield trying(before, why);
       }
       case PodProgress.Trying(var trouble, int failures) when failures >= TRIES ->
@@ -221,7 +223,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
         conditions(before, "True", "Whole", "the backup is complete"));
   }
 
-  /** The files of these are gone from the store. */
+  /** Deletes the RaftBackups whose files the backup pod has deleted from the store. */
   private void forget(RaftBackup backup, JsonNode deleted) {
     Set<String> names = new HashSet<>();
     deleted.forEach(name -> names.add(name.asText()));

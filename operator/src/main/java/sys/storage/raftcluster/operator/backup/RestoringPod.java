@@ -14,8 +14,9 @@ import sys.storage.raftcluster.api.RestoreSpec;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
- * Lets a pod bring a backup to the first node of a new cluster. The node alone knows how far that
- * is, and takes nothing once it has data: whoever ends anywhere, the next pass goes on.
+ * Runs a pod that sends a backup to the first member of a new cluster. Only the member records the
+ * progress, and it accepts no backup once it has data. The next pass can therefore continue after
+ * the operator, the pod or the member stops at any point.
  */
 public final class RestoringPod {
 
@@ -30,11 +31,11 @@ public final class RestoringPod {
   private record Source(DestinationSpec destination, String name) {}
 
   /**
-   * Sees to the pod; repeatable.
+   * Creates or replaces the restore pod as needed. Idempotent.
    *
-   * @param node that was found blank: a pod for another disk is replaced
-   * @param clusterId of the cluster that it is to found
-   * @return what keeps the backup from being restored, as far as is known
+   * @param node the member that was found blank; a pod that targets another disk is replaced
+   * @param clusterId the ID of the cluster that the member will create
+   * @return the problem that blocks the restore, if one is known
    */
   public Optional<String> work(
       RaftCluster cluster, MemberId node, UUID clusterId, long operatorEpoch) {
@@ -60,7 +61,9 @@ public final class RestoringPod {
   }
 
   /**
-   * @param wanted whether it brings that backup to that disk
+   * Checks an existing restore pod, and deletes the pod if it cannot complete the restore.
+   *
+   * @param wanted whether the pod sends the desired backup to the desired disk
    */
   private Optional<String> look(Pod pod, boolean wanted) {
     return switch (PodProgress.of(pod)) {
@@ -69,7 +72,8 @@ public final class RestoringPod {
         pods.delete(pod);
         yield Optional.of(why);
       }
-      // The node is blank: what a pod has done was for another disk, or its node has lost it.
+      // The member is still blank. Either the pod targets another disk, or the member has lost the
+      // restored data.
       case PodProgress.Done _, PodProgress.Trying _ -> {
         pods.delete(pod);
         yield Optional.empty();
@@ -77,7 +81,7 @@ public final class RestoringPod {
     };
   }
 
-  /** The next operator lets the pod of the one before go on. */
+  /** The pod's arguments without the epoch, so that a new operator keeps its predecessor's pod. */
   private static List<String> words(Pod pod) {
     return pod.getSpec().getContainers().getFirst().getArgs().stream()
         .filter(word -> !word.startsWith(BackupPods.OPERATOR_EPOCH))

@@ -11,13 +11,13 @@ import java.time.ZonedDateTime;
 import java.util.Optional;
 import sys.storage.raftcluster.api.BackupSpec;
 
-/** The times at which backups, or the drills with them, are due. */
+/** The times at which backups or drills are due. */
 record Schedule(ExecutionTime times, ZoneId zone) {
 
   /**
    * Reads {@code spec.backup.schedule}.
    *
-   * @throws IllegalArgumentException when it is no schedule; the message says what to write
+   * @throws IllegalArgumentException when the schedule is invalid; the message says how to fix it
    */
   static Schedule of(BackupSpec backup) {
     return of("schedule", backup.schedule(), backup.timeZone());
@@ -26,7 +26,7 @@ record Schedule(ExecutionTime times, ZoneId zone) {
   /**
    * Reads {@code spec.backup.drill}.
    *
-   * @throws IllegalArgumentException when it is no schedule; the message says what to write
+   * @throws IllegalArgumentException when the schedule is invalid; the message says how to fix it
    */
   static Schedule ofDrill(BackupSpec backup) {
     return of("drill", backup.drill(), backup.timeZone());
@@ -48,7 +48,7 @@ record Schedule(ExecutionTime times, ZoneId zone) {
     }
   }
 
-  /** The latest time that has come; empty when there was none. */
+  /** Returns the latest scheduled time at or before {@code now}; empty when there is none. */
   Optional<Instant> latest(Instant now) {
     ZonedDateTime here = now.atZone(zone);
     return times.isMatch(here.withSecond(0).withNano(0))
@@ -56,7 +56,7 @@ record Schedule(ExecutionTime times, ZoneId zone) {
         : times.lastExecution(here).map(ZonedDateTime::toInstant);
   }
 
-  /** The next time; empty when there is none. */
+  /** Returns the next scheduled time after {@code now}; empty when there is none. */
   Optional<Instant> next(Instant now) {
     return times.nextExecution(now.atZone(zone)).map(ZonedDateTime::toInstant);
   }

@@ -42,15 +42,15 @@ import sys.storage.raftcluster.operator.report.Notice;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
- * Creates a RaftBackup whenever one is due, and says in the condition {@code BackedUp} how the
- * newest ones ended. Its name is made of the time that was due, so that it is created once.
+ * Creates a RaftBackup whenever one is due. The condition {@code BackedUp} reports the result of
+ * the newest backup. A RaftBackup's name contains its due time, so each is created only once.
  */
 public final class ScheduledBackups implements Reconciler<RaftCluster> {
 
   /** The controller's name. */
   public static final String NAME = "raftcluster-backups";
 
-  /** Until when backups were seen to: what is due later is missing. */
+  /** Annotation with the time up to which the schedule was handled. Later backups are still due. */
   static final String SEEN_TO = "storage.sys/backups-seen-to";
 
   private static final DateTimeFormatter STAMP =
@@ -69,8 +69,10 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   private final InstantSource clock;
 
   /**
-   * @param namespaces that the operator looks after; empty: all
-   * @param events takes what people are to be told
+   * Creates the controller.
+   *
+   * @param namespaces the namespaces that the operator manages; empty means all
+   * @param events publishes Kubernetes events for users
    */
   public ScheduledBackups(
       KubernetesClient client,
@@ -161,8 +163,8 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   }
 
   /**
-   * When the backup is due that comes after the newest good one; before the first attempt of a
-   * schedule nothing is.
+   * Returns when the first backup after the newest successful one is due. No backup is overdue
+   * before the schedule's first attempt.
    */
   private static Optional<Instant> due(
       Schedule schedule, Optional<Instant> newest, List<RaftBackup> backups, Instant now) {
@@ -190,7 +192,9 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
         cluster, BackupWrites.conditions(cluster), RaftClusterStatus.BACKED_UP, condition, NAME);
   }
 
-  /** The pod that has brought the backup is deleted when the cluster lives. */
+  /**
+   * Whether the cluster is still being restored. Deletes the restore pod once the cluster exists.
+   */
   private boolean isBeingRestored(RaftCluster cluster) {
     if (!cluster.getSpec().restoreFrom().asked()) {
       return false;
@@ -209,8 +213,8 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   }
 
   /**
-   * Creates the latest backup that is due; earlier ones that were missed are left out. A new
-   * schedule begins now.
+   * Creates the latest backup that is due, and skips earlier ones that were missed. A new schedule
+   * starts at the current time.
    */
   private void makeDue(RaftCluster cluster, Schedule schedule, Instant now) {
     Optional<Instant> seenTo = seenTo(cluster).filter(time -> !time.isAfter(now));
@@ -222,14 +226,17 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
     }
   }
 
-  /** A clock that was ahead has left a time to come: nothing would be due until then. */
+  /**
+   * Reads the time up to which the schedule was handled. The caller ignores a future time, which a
+   * clock that was ahead has written. Otherwise no backup would be due until that time.
+   */
   private static Optional<Instant> seenTo(RaftCluster cluster) {
     try {
       return Optional.ofNullable(cluster.getMetadata().getAnnotations())
           .map(annotations -> annotations.get(SEEN_TO))
           .map(Instant::parse);
     } catch (DateTimeException e) {
-      return Optional.empty(); // Others have altered it.
+      return Optional.empty(); // The value was edited and is invalid.
     }
   }
 

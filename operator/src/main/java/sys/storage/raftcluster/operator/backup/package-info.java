@@ -1,4 +1,4 @@
-/** Backups: made on demand and by schedule, and brought to new clusters. */
+/** Takes backups on demand and on a schedule, and restores them into new clusters. */
 @NullMarked
 package sys.storage.raftcluster.operator.backup;
 
