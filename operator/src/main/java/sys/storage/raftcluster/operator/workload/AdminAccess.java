@@ -15,21 +15,23 @@ import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** What stands in the Secret that opens the admin API of a cluster's members. */
+/** The contents of the Secret that grants access to the admin API of a cluster's members. */
 public final class AdminAccess {
 
-  /** The key that people and programs read. */
+  /** The key with the current secret, which users and client programs read. */
   public static final String CURRENT = "secret";
 
-  /** The key that members read: all secrets that they take, one a line, the current one first. */
+  /** The key that members read: all accepted secrets, one per line, the current one first. */
   static final String ACCEPTED = "accepted";
 
-  /** The order that the secret was replaced for last. */
+  /** Annotation with the rotation request for which the secret was last replaced. */
   private static final String ORDER = "storage.sys/rotation";
 
   private static final String SINCE = "storage.sys/rotated-at";
 
-  /** A running pod sees a new secret within two minutes or so: both are good for longer. */
+  /**
+   * How long the old secret stays valid. A running pod sees a new secret within about 2 minutes.
+   */
   private static final Duration OVERLAP = Duration.ofMinutes(10);
 
   private static final int RANDOM_BYTES = 32;
@@ -37,7 +39,7 @@ public final class AdminAccess {
 
   private AdminAccess() {}
 
-  /** What members take, as the Secret says; nothing when it was spoiled. */
+  /** Returns the secrets that members accept; none if the Secret's contents are invalid. */
   public static AdminSecrets secrets(Secret found) {
     return SecretTexts.read(found, ACCEPTED)
         .flatMap(AdminAccess::parse)
@@ -46,8 +48,8 @@ public final class AdminAccess {
   }
 
   /**
-   * Puts the secrets in: those that are there, or a new one where there is none or another is
-   * ordered.
+   * Fills in the secrets. Keeps the existing ones, and generates a new secret if there is none or a
+   * rotation was requested.
    */
   static void fill(Secret wanted, RaftCluster cluster, Optional<Secret> found, Instant now) {
     Map<String, String> notes = found.map(it -> it.getMetadata().getAnnotations()).orElse(Map.of());
@@ -87,7 +89,7 @@ public final class AdminAccess {
     wanted.getMetadata().setAnnotations(annotations);
   }
 
-  /** Says what differs, and never a secret. */
+  /** Describes how the Secrets differ, without revealing a secret. */
   public static Optional<String> difference(Secret wanted, Secret found) {
     return wanted.getData().entrySet().stream()
             .allMatch(entry -> entry.getValue().equals(found.getData().get(entry.getKey())))
@@ -103,7 +105,7 @@ public final class AdminAccess {
     try {
       return Instant.parse(since).plus(OVERLAP).isAfter(now);
     } catch (DateTimeException e) {
-      return false; // Others have altered it.
+      return false; // The value was edited and is invalid.
     }
   }
 
@@ -111,7 +113,7 @@ public final class AdminAccess {
     try {
       return Optional.of(AdminSecrets.of(lines)).filter(it -> !it.values().isEmpty());
     } catch (IllegalArgumentException e) {
-      return Optional.empty(); // Others have altered it.
+      return Optional.empty(); // The value was edited and is invalid.
     }
   }
 

@@ -27,21 +27,22 @@ import sys.storage.raftcluster.api.RestoreSpec;
 import sys.storage.raftcluster.api.RetentionSpec;
 
 /**
- * The pods that carry backups between members and the place where they are kept: so members need
- * neither its credentials nor its volume, nor memory for it. They run the image of the members.
+ * Builds the pods that copy backups between members and the backup store. Because separate pods do
+ * this work, members need no credentials, volume or memory for the store. The pods run the members'
+ * image.
  */
 public final class BackupPods {
 
   /** Names the RaftBackup or the RaftCluster that a pod works for. */
   public static final String LABEL = "storage.sys/backup";
 
-  /** Is on the pods that restore a backup on trial, and names that. */
+  /** The label of drill pods. Its value is the name of the RaftBackup under test. */
   public static final String DRILL = "storage.sys/drill";
 
-  /** Is on the RaftBackups that the operator has made by a schedule. */
+  /** The label of RaftBackups that the operator has created from a schedule. */
   public static final String SCHEDULED = "storage.sys/scheduled";
 
-  /** Begins the word that names the epoch of the operator. */
+  /** The prefix of the argument that holds the operator epoch. */
   public static final String OPERATOR_EPOCH = "--operator-epoch=";
 
   private static final String STORE = "store";
@@ -61,7 +62,9 @@ public final class BackupPods {
   private final DestinationSpec destination;
 
   /**
-   * @param destination where the backup is kept
+   * Prepares the pods of one cluster.
+   *
+   * @param destination where the backup is stored
    */
   public BackupPods(RaftCluster cluster, DestinationSpec destination) {
     this.cluster = cluster;
@@ -79,7 +82,7 @@ public final class BackupPods {
     return cluster.getMetadata().getName() + "-restore";
   }
 
-  /** Name of the pod that restores a backup on trial. */
+  /** Name of the pod that restores a backup as a test. */
   public static String drillNameFor(RaftCluster cluster) {
     return cluster.getMetadata().getName() + "-drill";
   }
@@ -114,7 +117,7 @@ public final class BackupPods {
         .toList();
   }
 
-  /** The pod that archives the log, which goes on until it is deleted. */
+  /** The pod that archives the log. It runs until it is deleted. */
   public Pod toArchive() {
     var words = new ArrayList<String>();
     words.add("archive");
@@ -129,11 +132,11 @@ public final class BackupPods {
   }
 
   /**
-   * The pod that brings a backup to a blank node.
+   * The pod that sends a backup to a blank member.
    *
-   * @param backup name in the destination
-   * @param node that was found blank
-   * @param clusterId of the cluster that it is to found
+   * @param backup the name of the backup in the destination
+   * @param node the member that was found blank
+   * @param clusterId the ID of the cluster that the member will create
    */
   public Pod toRestore(String backup, MemberId node, UUID clusterId, long operatorEpoch) {
     var words = new ArrayList<String>();
@@ -155,7 +158,7 @@ public final class BackupPods {
     return pod(nameFor(cluster), cluster, words, memberWithoutVote(/* callsMembers= */ true));
   }
 
-  /** The pod that restores a backup on trial: it reaches no member. */
+  /** The pod that restores a backup as a test. It does not contact any member. */
   public Pod toTry(RaftBackup backup) {
     var words = new ArrayList<String>();
     words.add("try-backup");
@@ -171,10 +174,10 @@ public final class BackupPods {
   }
 
   /**
-   * What a pod may take.
+   * The access and resources that a pod needs.
    *
-   * @param callsMembers whether it has what members ask of their callers
-   * @param memory variables that divide its memory
+   * @param callsMembers whether the pod gets the credentials for the members' admin API
+   * @param memory the environment variables that divide the pod's memory
    */
   private record Needs(boolean callsMembers, ResourceRequirements resources, List<EnvVar> memory) {}
 
@@ -210,8 +213,8 @@ public final class BackupPods {
   }
 
   /**
-   * Allows a pod that executes the log as much memory as a member, since both hold the same data.
-   * The request is small: where a Kubernetes node runs short, this pod is the first to go.
+   * Allows a pod that replays the log as much memory as a member, since both hold the same data.
+   * The request is small, so this pod is evicted first when a Kubernetes node runs low on memory.
    */
   private Needs memberWithoutVote(boolean callsMembers) {
     ResourceRequirements members = cluster.getSpec().resources();
@@ -252,8 +255,8 @@ public final class BackupPods {
 
   private Pod pod(String name, HasMetadata owner, List<String> words, Needs needs) {
     var labels = new LinkedHashMap<>(cluster.getSpec().labels());
-    // That of the members, which a network policy may ask for; but not the label that services
-    // find.
+    // Use the members' name label, which a network policy may require. Omit the label that the
+    // Services select.
     labels.put("app.kubernetes.io/name", "raft-node");
     labels.put("app.kubernetes.io/managed-by", "raftcluster-operator");
     labels.put(LABEL, owner.getMetadata().getName());
@@ -352,7 +355,7 @@ public final class BackupPods {
     if (needs.callsMembers) {
       environment.add(value("RAFT_ADMIN_SECRETS", ADMIN_DIRECTORY + "/" + AdminAccess.ACCEPTED));
     }
-    // A pod without credentials is not to have those of its machine.
+    // A pod without credentials must not fall back to those of its Kubernetes node.
     environment.add(value("AWS_EC2_METADATA_DISABLED", "true"));
     environment.addAll(needs.memory);
     environment.addAll(NodeMemory.jvmOptions(environment));

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * Which RaftCluster a claim belongs to. An annotation says so, and never an owner reference: the
- * garbage collector takes what has an owner, in a foreground deletion before the operator has read
- * whether the user wants to keep it, and also when the definition of the resource is deleted. The
- * operator alone deletes claims.
+ * Records which RaftCluster a claim belongs to. An annotation is used, never an owner reference, so
+ * that only the operator deletes claims. The garbage collector would delete an owned claim in a
+ * foreground deletion, before the operator has read whether the user wants to keep the claim. The
+ * garbage collector would also delete the claim when the CRD is deleted.
  */
 public final class ClaimOwner {
 
@@ -25,7 +25,7 @@ public final class ClaimOwner {
 
   private ClaimOwner() {}
 
-  /** Whether the claim belongs to this very RaftCluster; former releases made it an owner. */
+  /** Whether the claim belongs to this RaftCluster. Earlier releases used an owner reference. */
   public static boolean isOwned(RaftCluster cluster, PersistentVolumeClaim claim) {
     String uid = cluster.getMetadata().getUid();
     return uid.equals(claim.getMetadata().getAnnotations().get(MARK))
@@ -33,9 +33,9 @@ public final class ClaimOwner {
             .anyMatch(owner -> owner.getUid().equals(uid));
   }
 
-  /** Whether the claim is older than the RaftCluster, which has not taken it over. */
+  /** Whether the claim is older than the RaftCluster and has not been adopted by it. */
   public static boolean isInherited(RaftCluster cluster, PersistentVolumeClaim claim) {
-    // RFC 3339 in UTC, both written by the API server: they compare as texts.
+    // The API server writes both times as RFC 3339 in UTC, so they compare as strings.
     return !isOwned(cluster, claim)
         && claim
                 .getMetadata()
@@ -44,13 +44,13 @@ public final class ClaimOwner {
             < 0;
   }
 
-  /** Whether the garbage collector would take the claim with another object. */
+  /** Whether the garbage collector would delete the claim together with another object. */
   public static boolean isCollected(PersistentVolumeClaim claim) {
     return claim.getMetadata().getOwnerReferences().stream()
         .anyMatch(owner -> NEVER.contains(owner.getKind()));
   }
 
-  /** Whether owner and labels of a claim are as its RaftCluster wants them. */
+  /** Whether a claim has the owners, labels and annotations that its RaftCluster requires. */
   public static boolean isAsWanted(RaftCluster cluster, PersistentVolumeClaim claim) {
     ObjectMeta metadata = claim.getMetadata();
     return !isCollected(claim)
@@ -59,7 +59,7 @@ public final class ClaimOwner {
         && metadata.getAnnotations().entrySet().containsAll(annotations(cluster).entrySet());
   }
 
-  /** What a merge patch of the claim's metadata says to bring that about. */
+  /** Returns the merge patch that gives the claim's metadata the desired state. */
   public static Map<String, Object> patch(RaftCluster cluster, PersistentVolumeClaim claim) {
     var labels = new HashMap<String, @Nullable String>(labels(cluster));
     labels.put(Labels.INSTANCE, null); // In a merge patch, null removes.

@@ -15,9 +15,9 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 
 /**
- * What claims are made from. A StatefulSet's templates cannot be changed: what they say stands, and
- * the operator brings each claim up to date by itself. Only another storage class, which is allowed
- * as long as no volume exists, is worth another StatefulSet.
+ * Builds the StatefulSet's claim templates. These templates are immutable, so existing ones are
+ * kept and the operator updates each claim directly. The StatefulSet is recreated only for a new
+ * storage class, which is allowed as long as no volume exists.
  */
 public final class ClaimTemplates {
 
@@ -34,8 +34,8 @@ public final class ClaimTemplates {
   }
 
   /**
-   * Whether a claim that has no volume yet was made from a former template, with another storage
-   * class. Nothing is lost with it.
+   * Whether an unbound claim was created from an earlier template with another storage class.
+   * Deleting such a claim loses no data.
    */
   public static boolean isOutdated(
       RaftCluster cluster, Optional<StatefulSet> set, PersistentVolumeClaim claim) {
@@ -44,7 +44,7 @@ public final class ClaimTemplates {
     }
     String wanted = cluster.getSpec().storageClassName();
     return wanted.isEmpty()
-        // The API server has written the default class into it: only its age tells.
+        // The API server has filled in the default class, so only the claim's age can tell.
         ? set.map(found -> found.getMetadata().getCreationTimestamp())
             .filter(made -> claim.getMetadata().getCreationTimestamp().compareTo(made) < 0)
             .isPresent()
@@ -82,7 +82,7 @@ public final class ClaimTemplates {
         .build();
   }
 
-  /** What a new volume is to be. */
+  /** The desired spec of a new claim. */
   static PersistentVolumeClaimSpec wanted(RaftCluster cluster) {
     RaftClusterSpec spec = cluster.getSpec();
     var claim =

@@ -19,22 +19,23 @@ import java.util.Optional;
 import java.util.TreeMap;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** The objects that carry one cluster. */
+/** Builds the Kubernetes objects that make up one cluster. */
 public final class DesiredObjects {
 
-  /** Digest of everything that the operator wants of the object, apart from its size. */
+  /** Annotation with the digest of the desired object, excluding its size. */
   public static final String DIGEST = "storage.sys/digest";
 
   /**
-   * The generation of the RaftCluster that the StatefulSet was last written for. Each pass brings
-   * it up to date before it does anything else, and so changes the version of the StatefulSet: what
-   * a former pass decided for an older wish, and is still on its way, is then refused.
+   * Annotation with the RaftCluster generation that the StatefulSet was last written for. Each pass
+   * updates this annotation first, which changes the StatefulSet's resource version. The API server
+   * then rejects any delayed write that an earlier pass decided on for an older spec.
    */
   public static final String GENERATION = "storage.sys/raftcluster-generation";
 
   /**
-   * When the StatefulSet was last written. Its controller tries to create a pod that was refused
-   * ever more seldom, up to every 17 minutes; a change of the StatefulSet makes it try at once.
+   * Annotation with the time at which the StatefulSet was last written. The StatefulSet controller
+   * retries a rejected pod with a back-off of up to 17 minutes. A change to the StatefulSet makes
+   * the controller retry at once.
    */
   public static final String WRITTEN = "storage.sys/written";
 
@@ -43,13 +44,15 @@ public final class DesiredObjects {
   private final Optional<StatefulSet> existing;
   private final boolean tls;
 
-  /** The objects of a cluster whose members speak plain text. */
+  /** Prepares the objects of a cluster whose members do not use TLS. */
   public DesiredObjects(RaftCluster cluster, Optional<StatefulSet> existing) {
     this(cluster, existing, false);
   }
 
   /**
-   * @param existing the StatefulSet that is there: its claim template cannot be changed any more
+   * Prepares the objects of a cluster.
+   *
+   * @param existing the current StatefulSet, whose claim template is immutable
    * @param tls whether new pods get a certificate
    */
   public DesiredObjects(RaftCluster cluster, Optional<StatefulSet> existing, boolean tls) {
@@ -63,7 +66,7 @@ public final class DesiredObjects {
   public HasMetadata build(ManagedObject piece, int replicas, int maxUnavailable) {
     HasMetadata object = plain(piece, replicas, maxUnavailable);
     String digest = Digest.of(plain(piece, 0, 0));
-    // In order: what is written is compared as text.
+    // Sorted, because the written object is compared as text.
     var annotations = new TreeMap<>(cluster.getSpec().annotations());
     annotations.put(DIGEST, digest);
     if (piece == ManagedObject.STATEFUL_SET) {
@@ -79,9 +82,9 @@ public final class DesiredObjects {
   }
 
   /**
-   * The Secret as it should be, with its secrets.
+   * Returns the desired admin Secret, including its secrets.
    *
-   * @param found the one that is there: what members know stays good
+   * @param found the existing Secret, so that the secrets that members know stay valid
    */
   public Secret adminSecret(Optional<Secret> found, Instant now) {
     var secret = (Secret) build(ManagedObject.ADMIN_SECRET, 0, 0);
@@ -89,7 +92,7 @@ public final class DesiredObjects {
     return secret;
   }
 
-  /** One more Secret of the cluster, without data. */
+  /** Returns an additional Secret of the cluster, without data. */
   public Secret secret(String name) {
     Secret secret = plain(name);
     var annotations = new TreeMap<>(cluster.getSpec().annotations());
@@ -125,7 +128,7 @@ public final class DesiredObjects {
         .withType("ClusterIP")
         .withClusterIP("None")
         .withSelector(Labels.selector(names.cluster()))
-        // A learner or a starting member is not ready, and its peers must find it all the same.
+        // Peers must be able to resolve a learner or a starting member, which is not ready.
         .withPublishNotReadyAddresses(true)
         .withSessionAffinity("None")
         .withPorts(port("peer", Ports.PEER), port("admin", Ports.ADMIN))
@@ -133,7 +136,7 @@ public final class DesiredObjects {
         .build();
   }
 
-  /** Leads to the pods that are ready. */
+  /** Builds a Service that routes only to ready pods. */
   private HasMetadata serviceForClients(String name, Map<String, String> selector) {
     return new ServiceBuilder()
         .withMetadata(metadata(name))
@@ -159,7 +162,7 @@ public final class DesiredObjects {
         .build();
   }
 
-  /** The cluster's own labels win: objects are found by them. */
+  /** The operator's labels override the user's, because the operator finds objects by them. */
   private Map<String, String> labels() {
     var labels = new LinkedHashMap<>(cluster.getSpec().labels());
     labels.putAll(Labels.of(names.cluster()));
@@ -175,7 +178,7 @@ public final class DesiredObjects {
         .build();
   }
 
-  /** The Service finds this port by its number: pods of earlier releases do not name it. */
+  /** The Service targets this port by number, because pods of earlier releases do not name it. */
   private static ServicePort etcdPort() {
     return new ServicePortBuilder(port("etcd", Ports.ETCD))
         .withTargetPort(new IntOrString(Ports.ETCD))

@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** A short text that is the same exactly for the same wanted object. */
+/** A short hash that changes whenever the desired object changes. */
 public final class Digest {
 
   private static final KubernetesSerialization JSON = new KubernetesSerialization();

@@ -11,23 +11,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether an object is what it should be.
+ * Compares an existing object with the desired one.
  *
- * <p>Everything wanted must be there with the same value; what the API server or others added is
- * theirs, also in lists whose items have names. That something is <em>no longer</em> wanted shows
- * in the digest.
+ * <p>Every desired field must be present with the same value. Fields that the API server or others
+ * added are ignored, and so are added items in lists whose items have names. A field that is <em>no
+ * longer</em> desired is detected through the digest.
  */
 public final class Drift {
 
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
   private static final Set<String> QUANTITIES = Set.of("requests", "limits");
 
-  /** Others' entries in them would change what is selected. */
+  /** Fields in which extra entries count as drift, because they change what is selected. */
   private static final Set<String> SELECTORS = Set.of("selector", "matchLabels");
 
-  /**
-   * The fields by which the API server tells the items of a list apart; other lists have one owner.
-   */
+  /** The fields by which the API server identifies list items. Other lists have a single owner. */
   private static final Map<String, List<String>> KEYS =
       Map.of(
           "ownerReferences", List.of("uid"),
@@ -93,7 +91,10 @@ public final class Drift {
     return Optional.empty();
   }
 
-  /** An empty text is a value that pods may lack; empty lists and maps ask for nothing. */
+  /**
+   * Counts the entries that affect a selector. An empty string counts, because pods may lack that
+   * value. Empty lists and maps require nothing, so they do not count.
+   */
   private static long size(Object found) {
     return found instanceof Map<?, ?> map
         ? map.values().stream()
@@ -139,7 +140,7 @@ public final class Drift {
     return Optional.empty();
   }
 
-  /** The API server leaves such values out. */
+  /** Whether a value is empty, false or zero. The API server omits such values. */
   private static boolean isZero(Object value) {
     return switch (value) {
       case Map<?, ?> map -> map.isEmpty();
@@ -150,7 +151,7 @@ public final class Drift {
     };
   }
 
-  /** The API server writes 1024Mi as 1Gi. */
+  /** Compares quantities by amount, because the API server rewrites 1024Mi as 1Gi. */
   private static boolean sameQuantity(Object wanted, Object found) {
     try {
       return wanted instanceof String a
@@ -160,7 +161,7 @@ public final class Drift {
                   .compareTo(Quantity.parse(b).getNumericalAmount())
               == 0;
     } catch (IllegalArgumentException e) {
-      return false; // Not quantities: then they are the texts that differ.
+      return false; // The values are not quantities, and they differ as text.
     }
   }
 

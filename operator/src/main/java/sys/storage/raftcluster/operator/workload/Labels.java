@@ -15,33 +15,36 @@ public final class Labels {
   public static final String CLUSTER = "storage.sys/cluster";
 
   /**
-   * What Argo CD takes for its own mark: it deletes an object that has it, no owner, and no file.
+   * The label by which Argo CD tracks its objects. Argo CD deletes an object that has this label
+   * but no owner and no manifest.
    */
   public static final String INSTANCE = "app.kubernetes.io/instance";
 
-  /** Is on pods whose members speak TLS: Prometheus sees labels, and no volumes. */
+  /** The label of pods whose members use TLS. Prometheus can see labels, but not volumes. */
   static final String TLS = "storage.sys/tls";
 
   private Labels() {}
 
-  /** What a selector matches: never changes, as a StatefulSet's selector is immutable. */
+  /**
+   * The selector for a cluster's objects. It never changes: StatefulSet selectors are immutable.
+   */
   public static Map<String, String> selector(String cluster) {
     return Map.of(CLUSTER, cluster);
   }
 
-  /** What a selector matches that is to leave read replicas out. */
+  /** The selector for a cluster's pods, excluding read replicas. */
   public static Map<String, String> voters(RaftCluster cluster) {
     String name = cluster.getMetadata().getName();
-    // Where there are none, the selector stays what it has always been.
+    // Without read replicas, the selector stays the same as in earlier releases.
     return cluster.getSpec().readReplicas() == 0 ? selector(name) : instance(name, name);
   }
 
-  /** What a selector matches that is for read replicas alone. */
+  /** The selector for a cluster's read replicas. */
   static Map<String, String> readReplicas(Names names) {
     return instance(names.cluster(), names.readReplicas());
   }
 
-  /** The order enters the digest of an object, and {@code Map.of} has another order in each JVM. */
+  /** Sorted, because the order affects the digest and {@code Map.of} orders differently per JVM. */
   private static Map<String, String> instance(String cluster, String instance) {
     return new TreeMap<>(Map.of(CLUSTER, cluster, INSTANCE, instance));
   }
@@ -59,7 +62,7 @@ public final class Labels {
     return labels;
   }
 
-  /** Labels of a claim, which may outlive its cluster: nothing by which tools prune. */
+  /** The labels of a claim. A claim may outlive its cluster, so it has no label for pruning. */
   static Map<String, String> ofClaim(String cluster) {
     var labels = new LinkedHashMap<String, String>();
     labels.put("app", "raft-kv");

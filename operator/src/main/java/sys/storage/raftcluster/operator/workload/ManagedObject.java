@@ -1,16 +1,16 @@
 package sys.storage.raftcluster.operator.workload;
 
-/** The objects that carry a cluster, in the order in which they are created. */
+/** The objects that make up a cluster, in the order in which they are created. */
 public enum ManagedObject {
-  /** Opens the admin API: each pod reads it. */
+  /** Holds the secrets of the admin API. Every pod reads this Secret. */
   ADMIN_SECRET,
-  /** Headless: gives each pod a name, also before it is ready. */
+  /** The headless Service that gives each pod a DNS name, even before the pod is ready. */
   PEER_SERVICE,
-  /** What clients use: ready pods only. */
+  /** The Service for clients, which routes only to ready pods. */
   CLIENT_SERVICE,
   DISRUPTION_BUDGET,
   STATEFUL_SET,
-  /** Leads to the read replicas. */
+  /** The Service that routes to the read replicas. */
   READ_SERVICE,
   /** The StatefulSet of the read replicas. */
   READ_REPLICAS;

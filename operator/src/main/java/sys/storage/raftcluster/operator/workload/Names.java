@@ -3,10 +3,10 @@ package sys.storage.raftcluster.operator.workload;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
-/** Names of the objects of one cluster, and the way back from a pod's name to its ordinal. */
+/** Builds the names of one cluster's objects, and parses ordinals from pod and claim names. */
 public record Names(String cluster) {
 
-  /** The container of the node; whatever else is in a pod was added by others. */
+  /** The member's container. Any other container in the pod was added by others. */
   public static final String CONTAINER = "raft-node";
 
   private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,8}");
@@ -27,7 +27,7 @@ public record Names(String cluster) {
     return cluster + "-client";
   }
 
-  /** The StatefulSet of the read replicas, and the Service that leads to them. */
+  /** The StatefulSet of the read replicas, and the Service that routes to them. */
   public String readReplicas() {
     return cluster + "-read";
   }
@@ -37,7 +37,7 @@ public record Names(String cluster) {
     return cluster + "-raft-admin";
   }
 
-  /** The Secret that members mount to speak TLS. */
+  /** The Secret that members mount to use TLS. */
   public String tlsSecret() {
     return cluster + "-raft-tls";
   }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Divides the memory limit of a node's container: heap for requests and for what is on its way,
- * memory for keys and values, and the rest for the JVM itself. Without a limit the image's defaults
- * hold, and the pod says nothing.
+ * Divides the memory limit of a member's container. The heap holds requests and data in transit.
+ * Direct memory holds keys and values. The rest is for the JVM itself. Without a limit, the pod
+ * sets no variables and the image's defaults apply.
  */
 final class NodeMemory {
 
@@ -19,7 +19,7 @@ final class NodeMemory {
   static final String DATA = "RAFT_DIRECT_MEMORY";
 
   /**
-   * Options that the {@code java} of the image reads; {@code bin/raft-node} reads the two above.
+   * The variable that the image's {@code java} reads. {@code bin/raft-node} reads the two above.
    */
   static final String JVM = "JDK_JAVA_OPTIONS";
 
@@ -28,12 +28,14 @@ final class NodeMemory {
   private static final long LARGEST_HEAP = 1024;
   private static final long SMALLEST_DATA = 64;
 
-  /** Compiled code, classes, stacks of threads and buffers of connections. */
+  /** MiB reserved for compiled code, classes, thread stacks and connection buffers. */
   private static final long JVM_ITSELF = 128;
 
   private NodeMemory() {}
 
-  /** Variables by which a limit reaches the node; a user's own win. */
+  /**
+   * Returns the variables that pass the limit to the member. The user's variables take priority.
+   */
   static List<EnvVar> environment(ResourceRequirements resources, List<EnvVar> users) {
     var environment = new ArrayList<EnvVar>();
     OptionalLong limit = limit(resources);
@@ -48,7 +50,10 @@ final class NodeMemory {
     return environment;
   }
 
-  /** Empty also for a text that is no quantity: the API server refuses the pods, and says why. */
+  /**
+   * Returns the memory limit in bytes; empty if it is unset or not a valid quantity. The API server
+   * rejects pods with an invalid limit and reports the reason.
+   */
   static OptionalLong limit(ResourceRequirements resources) {
     Quantity limit = resources.getLimits() == null ? null : resources.getLimits().get("memory");
     try {
@@ -61,9 +66,9 @@ final class NodeMemory {
   }
 
   /**
-   * Options for the JVM of the image, where {@link #HEAP} or {@link #DATA} are set.
+   * Returns the options for the image's JVM if {@link #HEAP} or {@link #DATA} is set.
    *
-   * @param environment of the container so far
+   * @param environment the container's variables so far
    */
   static List<EnvVar> jvmOptions(List<EnvVar> environment) {
     var options = new StringBuilder("@/app/jvm.options");

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Fields of an object that a user or a program has set, as the API server remembers them in {@code
- * managedFields}: a tree whose keys are {@code f:name} for a field, and {@code k:{"name":"x"}} for
- * the item of a list with such a name.
+ * The fields of an object that one field manager has set, as the API server records them in {@code
+ * managedFields}. The keys of the tree are {@code f:name} for a field, and {@code k:{"name":"x"}}
+ * for the list item with that name.
  */
 record OwnedFields(Map<?, ?> tree) {
 
@@ -21,9 +21,9 @@ record OwnedFields(Map<?, ?> tree) {
   private static final String ITEM = "k:";
 
   /**
-   * What one manager has applied.
+   * Returns the fields that one manager has applied.
    *
-   * @return empty when the API server knows of nothing that it has
+   * @return empty when the API server has no record of an apply by that manager
    */
   static Optional<OwnedFields> appliedBy(String manager, ObjectMeta metadata) {
     return metadata.getManagedFields().stream()
@@ -33,7 +33,7 @@ record OwnedFields(Map<?, ?> tree) {
         .map(OwnedFields::of);
   }
 
-  /** What all others have set, each by itself. */
+  /** Returns the fields of all other managers, one element per {@code managedFields} entry. */
   static List<OwnedFields> ofOthers(String manager, ObjectMeta metadata) {
     return metadata.getManagedFields().stream()
         .filter(entry -> !manager.equals(entry.getManager()))
@@ -55,7 +55,7 @@ record OwnedFields(Map<?, ?> tree) {
     return new OwnedFields(found);
   }
 
-  /** The part of an object, or of another of the same kind, that these fields name. */
+  /** Extracts these fields from an object, which may be any object of the same kind. */
   Map<String, Object> of(Map<?, ?> object) {
     var part = new LinkedHashMap<String, Object>();
     object.forEach(
@@ -96,7 +96,7 @@ record OwnedFields(Map<?, ?> tree) {
     return items;
   }
 
-  /** Whether others have set a field of the object that is not among these. */
+  /** Whether another manager has set a field of the object that is not among these fields. */
   boolean lacks(OwnedFields others, Object object) {
     return !tree.isEmpty()
         && others.tree.entrySet().stream()
@@ -113,7 +113,7 @@ record OwnedFields(Map<?, ?> tree) {
             && new OwnedFields(own).lacks(new OwnedFields(below), value));
   }
 
-  /** What an object has under a key of such a tree. */
+  /** Returns the object's value for a key of a {@code managedFields} tree. */
   private static Optional<?> value(String key, Object object) {
     if (key.startsWith(FIELD) && object instanceof Map<?, ?> map) {
       return Optional.ofNullable(map.get(key.substring(FIELD.length())));

@@ -9,15 +9,15 @@ import sys.storage.raftcluster.api.RaftCluster;
 /** Tells a cluster's own objects from those of others. */
 public final class Ownership {
 
-  /** Whose fields of an object are the operator's. */
+  /** The field manager name under which the operator writes objects. */
   public static final String FIELD_MANAGER = "raftcluster-operator";
 
   private Ownership() {}
 
   /**
-   * Whether the object has a name that the cluster needs, and is not the cluster's. Each of the
-   * marks that the operator sets may have been taken off: one is enough. An object that was
-   * restored from a backup has no owner.
+   * Whether the object has a name that the cluster needs but does not belong to the cluster. Any
+   * one of the operator's marks is enough, because the others may have been removed. For example,
+   * an object that was restored from a backup has no owner.
    */
   public static boolean isForeign(RaftCluster cluster, HasMetadata object) {
     ObjectMeta metadata = object.getMetadata();
@@ -33,7 +33,7 @@ public final class Ownership {
     return controlled || !marked;
   }
 
-  /** Whether an object belongs to another one of the same kind. */
+  /** Whether the object has an owner of the given kind with a different UID. */
   public static boolean isOfAnother(HasMetadata object, String kind, String uid) {
     return object.getMetadata().getOwnerReferences().stream()
         .anyMatch(owner -> owner.getKind().equals(kind) && !owner.getUid().equals(uid));

@@ -6,8 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where the node of a pod looks for its peers. Templates of earlier releases name the namespace,
- * and a backup is restored word for word: its pods would look for the members of the original.
+ * Detects a pod whose member looks for its peers in another namespace. Templates of earlier
+ * releases contain the namespace as a literal. When such a template is restored into another
+ * namespace, its pods would look for the members of the original cluster.
  */
 public final class PeerNamespace {
 
@@ -16,9 +17,9 @@ public final class PeerNamespace {
   private PeerNamespace() {}
 
   /**
-   * The namespace that is named, when it is another one.
+   * Returns the namespace of the peers if it differs from the pod's namespace.
    *
-   * @param here that of the pod
+   * @param here the pod's namespace
    */
   public static Optional<String> elsewhere(PodSpec pod, String here) {
     return pod.getContainers().stream()

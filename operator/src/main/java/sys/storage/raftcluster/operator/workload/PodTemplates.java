@@ -24,10 +24,10 @@ import java.util.List;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 
-/** The pod of one node: one container that gets everything from its environment. */
+/** Builds the pod template of a member: one container, configured by environment variables. */
 final class PodTemplates {
 
-  /** Time that a probe gives a node on a busy machine to answer. */
+  /** How long a probe waits for a member on a busy Kubernetes node to answer. */
   private static final int SLOW_ANSWER_SECONDS = 5;
 
   /** Name of the volume, and with it the prefix of the claims. */
@@ -38,10 +38,10 @@ final class PodTemplates {
 
   private static final String DATA_DIRECTORY = "/data";
 
-  /** For the JVM's own files, by which its tools find it. */
+  /** The volume for the JVM's temporary files, through which JDK tools find the process. */
   private static final String TEMPORARY = "tmp";
 
-  /** Tells the cluster autoscaler that the volume does not tie the pod to its machine. */
+  /** Tells the cluster autoscaler that the volume does not tie the pod to its Kubernetes node. */
   private static final String SCRATCH_VOLUMES =
       "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
@@ -70,7 +70,7 @@ final class PodTemplates {
             .withTerminationGracePeriodSeconds(30L)
             .withDnsPolicy("ClusterFirst")
             .withSchedulerName("default-scheduler")
-            // Nodes never speak to the API server.
+            // Members never call the API server.
             .withAutomountServiceAccountToken(false)
             .withEnableServiceLinks(false)
             .withSecurityContext(
@@ -91,7 +91,7 @@ final class PodTemplates {
             .withKey(AdminAccess.ACCEPTED)
             .withPath(AdminAccess.ACCEPTED)
             .endItem()
-            // A pod starts without it, with its admin API closed until the Secret is back.
+            // A pod can start without the Secret. Its admin API is closed until the Secret is back.
             .withOptional(true)
             .endSecret()
             .endVolume()
@@ -136,12 +136,12 @@ final class PodTemplates {
         .withMountPath(ADMIN_DIRECTORY)
         .withReadOnly(true)
         .endVolumeMount()
-        // Recovery of a long log may take its time, as long as it is alive it is left alone.
+        // Recovering a long log takes time. A member is not restarted as long as it is alive.
         .withStartupProbe(probe("/health/live", 1, SLOW_ANSWER_SECONDS, 600))
         .withLivenessProbe(probe("/health/live", 10, 10, 30))
         .withReadinessProbe(probe("/health/ready", 1, SLOW_ANSWER_SECONDS, 2))
         .withTerminationMessagePath("/dev/termination-log")
-        // The last lines of its log say why a node did not start: they go into a condition.
+        // The last log lines say why a member did not start. The operator puts them in a condition.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .withSecurityContext(
             spec.securityContext().equals(new SecurityContext())
@@ -177,13 +177,14 @@ final class PodTemplates {
     RaftClusterSpec spec = cluster.getSpec();
     var environment = new ArrayList<EnvVar>();
     environment.add(field("RAFT_NAME", "metadata.name"));
-    // Resolved when the container starts: it is true in a pod that a backup brings back elsewhere.
+    // Resolved when the container starts, so it is also correct after a restore into another
+    // namespace.
     environment.add(field("RAFT_PLACE", "metadata.namespace"));
     environment.add(value("RAFT_DATA_DIR", DATA_DIRECTORY));
     environment.add(
         value(
             PEER_HOST,
-            // Completed by the pod's search domains, whatever the cluster's own domain is.
+            // The pod's DNS search domains complete this name for any cluster domain.
             "{name}.%s.$(RAFT_PLACE).svc".formatted(names.peerService())));
     environment.add(
         value("RAFT_ELECTION_TIMEOUT_MILLIS", Integer.toString(spec.electionTimeoutMs())));
@@ -221,10 +222,13 @@ final class PodTemplates {
   }
 
   /**
-   * Readiness is asked for once a second: a member is served, or left out, soon after it is ready
-   * or not. Liveness has its time: a node that answers slowly is busy, a restart makes its machine
-   * busier still, and all members on it would end at the same moment. A node whose disk fails or
-   * that has lost a thread ends by itself; only one that has not answered for five minutes hangs.
+   * Builds an HTTP probe. Readiness is probed every second, so that the Service adds or removes a
+   * member promptly.
+   *
+   * <p>The liveness probe is lenient, because a slow member is usually just busy. A restart would
+   * add load to its Kubernetes node, and all members on that Kubernetes node would restart at once.
+   * A member exits by itself when its disk fails or a thread dies. A member therefore counts as
+   * hung only after five minutes without an answer.
    */
   private static Probe probe(String path, int seconds, int timeout, int failures) {
     return new ProbeBuilder()

@@ -1,6 +1,6 @@
 package sys.storage.raftcluster.operator.workload;
 
-/** Ports of a node. */
+/** The ports of a member. */
 public final class Ports {
 
   /** Key-value API, health and metrics. */
@@ -12,7 +12,7 @@ public final class Ports {
   /** Raft messages between members. */
   public static final int PEER = 9000;
 
-  /** What the operator asks. */
+  /** The admin API, which the operator calls. */
   public static final int ADMIN = 9090;
 
   private Ports() {}

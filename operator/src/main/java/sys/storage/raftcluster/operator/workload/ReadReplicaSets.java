@@ -19,8 +19,9 @@ import java.util.stream.Stream;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * The StatefulSet of the read replicas. Its pods are those of the voters, but for what makes them
- * replaceable: each has a volume that comes and goes with it, and Kubernetes rolls them by itself.
+ * Builds the StatefulSet of the read replicas. Their pods differ from the voters' pods only in
+ * being replaceable. Each volume is created and deleted with its pod, and Kubernetes performs the
+ * rolling updates.
  */
 final class ReadReplicaSets {
 
@@ -29,17 +30,20 @@ final class ReadReplicaSets {
   private ReadReplicaSets() {}
 
   /**
-   * @param voters the template that the voters run by: an update of the operator restarts neither
+   * Builds the StatefulSet.
+   *
+   * @param voters the voters' current pod template, so that an operator update restarts neither
+   *     voters nor read replicas
    */
   static StatefulSet build(
       RaftCluster cluster, Names names, ObjectMeta metadata, PodTemplateSpec voters) {
-    // A cluster that hibernates has no leader to follow.
+    // A hibernating cluster has no leader to follow.
     int replicas = cluster.getSpec().replicas() == 0 ? 0 : cluster.getSpec().readReplicas();
     return new StatefulSetBuilder()
         .withMetadata(metadata)
         .withNewSpec()
         .withReplicas(replicas)
-        // The voters find a read replica as they find each other.
+        // The voters resolve a read replica through the same Service as they resolve each other.
         .withServiceName(names.peerService())
         .withPodManagementPolicy("Parallel")
         .withNewUpdateStrategy()
@@ -97,7 +101,7 @@ final class ReadReplicaSets {
         .build();
   }
 
-  /** Readers are everywhere: so are the replicas, as far as there is room. */
+  /** Spreads the replicas where capacity allows, because reading clients may run anywhere. */
   private static TopologySpreadConstraint spread(Names names, String key) {
     return new TopologySpreadConstraintBuilder()
         .withMaxSkew(1)

@@ -9,21 +9,25 @@ import java.util.TreeMap;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * The pod template that members run by. A new operator may make another one from the same resource;
- * to write it would restart every member of every cluster, for nothing that a user asked for, and
- * once more for the new image. So the template stays as it was rolled out until the user asks for a
- * roll, and the operator's own changes come with that one.
+ * The pod template that members currently use. A new operator release may build a different
+ * template from the same resource. Writing that template would restart every member of every
+ * cluster without a user's request, and the new image would then restart them again. The template
+ * therefore stays unchanged until the user causes a rolling update. That update includes the
+ * operator's own changes.
  *
- * @param template what new pods are made from
- * @param wish digest of the template that this operator would make
- * @param former the template as text, where it is not the one that this operator would make
+ * @param template the template from which new pods are created
+ * @param wish the digest of the template that this operator would build
+ * @param former the template as text, if it differs from the one that this operator would build
  */
 record RolledTemplate(PodTemplateSpec template, String wish, Optional<String> former) {
 
-  /** Digest of what the template was asked to be, by the operator that wrote it. */
+  /** Annotation with the digest of the template that the writing operator would have built. */
   static final String WISH = "storage.sys/pod-template-wish";
 
-  /** The template in use, where it is that of another operator: others may alter the real one. */
+  /**
+   * Annotation with the template in use, if another operator release built it. The copy is needed
+   * because others may modify the StatefulSet's actual template.
+   */
   static final String TEMPLATE = "storage.sys/pod-template";
 
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
@@ -40,7 +44,7 @@ record RolledTemplate(PodTemplateSpec template, String wish, Optional<String> fo
             text ->
                 new RolledTemplate(
                     JSON.unmarshal(text, PodTemplateSpec.class), wish, Optional.of(text)))
-        // It was restored from a backup of another namespace.
+        // Discard a template that was restored from a backup of another namespace.
         .filter(
             former ->
                 PeerNamespace.elsewhere(
@@ -50,8 +54,8 @@ record RolledTemplate(PodTemplateSpec template, String wish, Optional<String> fo
   }
 
   /**
-   * Whether nothing else has been asked for since the StatefulSet was written: by this operator, or
-   * by another one for the same generation of the resource.
+   * Whether the user has requested no other template since the StatefulSet was written. That holds
+   * if this operator would build the same template, or the resource's generation is unchanged.
    */
   private static boolean isWanted(RaftCluster cluster, StatefulSet set, String wish) {
     Map<String, String> annotations = set.getMetadata().getAnnotations();
@@ -69,8 +73,8 @@ record RolledTemplate(PodTemplateSpec template, String wish, Optional<String> fo
   }
 
   /**
-   * What another operator has applied; empty when others have altered that since, as it can not be
-   * told any more then.
+   * Returns the template that another operator release has applied. Returns empty if others have
+   * modified those fields since, because the original can then no longer be reconstructed.
    */
   private static Optional<String> applied(StatefulSet set, Map<?, ?> newest) {
     return OwnedFields.appliedBy(Ownership.FIELD_MANAGER, set.getMetadata())
@@ -88,7 +92,7 @@ record RolledTemplate(PodTemplateSpec template, String wish, Optional<String> fo
     return JSON.convertValue(template, Map.class);
   }
 
-  /** What the StatefulSet says of its template. */
+  /** Returns the StatefulSet annotations that describe its template. */
   Map<String, String> annotations() {
     var annotations = new TreeMap<String, String>();
     annotations.put(WISH, wish);

@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Base64;
 import java.util.Optional;
 
-/** The texts that stand in a Secret. */
+/** Reads and encodes the text values of a Secret. */
 public final class SecretTexts {
 
   private SecretTexts() {}
@@ -18,7 +18,7 @@ public final class SecretTexts {
           .map(data -> data.get(key))
           .map(value -> new String(Base64.getDecoder().decode(value), UTF_8));
     } catch (IllegalArgumentException e) {
-      return Optional.empty(); // The API server lets nothing else in than Base64.
+      return Optional.empty(); // The API server accepts only Base64.
     }
   }
 

@@ -7,8 +7,9 @@ import java.util.Optional;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * The StatefulSet. {@code Parallel}: a member must be able to start while another does not. {@code
- * OnDelete}: the operator restarts pods itself, when Raft can spare them.
+ * Builds the members' StatefulSet. It uses {@code Parallel} because a member must be able to start
+ * while another cannot. It uses {@code OnDelete} because the operator restarts each pod itself,
+ * when Raft can spare that member.
  */
 final class StatefulSets {
 
@@ -33,7 +34,7 @@ final class StatefulSets {
         .withRevisionHistoryLimit(10)
         .withMinReadySeconds(0)
         .withNewOrdinals(0)
-        // Claims belong to the RaftCluster: whoever deletes the StatefulSet deletes no disk.
+        // Claims belong to the RaftCluster, so deleting the StatefulSet must not delete any disk.
         .withNewPersistentVolumeClaimRetentionPolicy()
         .withWhenDeleted("Retain")
         .withWhenScaled("Retain")

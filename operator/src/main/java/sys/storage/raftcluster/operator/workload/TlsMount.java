@@ -6,10 +6,10 @@ import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 
-/** What a pod has more when its member speaks TLS. */
+/** Adds the volume and the variable that a pod needs when its member uses TLS. */
 public final class TlsMount {
 
-  /** Names the directory to the node. */
+  /** The variable that tells the member where the TLS files are. */
   static final String VARIABLE = "RAFT_TLS_DIR";
 
   private static final String VOLUME = "tls";

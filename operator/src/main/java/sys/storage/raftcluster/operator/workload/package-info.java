@@ -1,7 +1,7 @@
 /**
- * The Kubernetes objects that carry a cluster, as pure functions of the resource: names, labels,
- * services, disruption budget, StatefulSet. Every default of the API server is written out, so that
- * what is wanted can be compared with what is there.
+ * The Kubernetes objects that make up a cluster, as pure functions of the resource: names, labels,
+ * services, disruption budget, StatefulSet. Every default of the API server is set explicitly, so
+ * that desired objects can be compared with existing ones.
  */
 @NullMarked
 package sys.storage.raftcluster.operator.workload;
