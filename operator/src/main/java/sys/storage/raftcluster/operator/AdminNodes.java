@@ -17,13 +17,13 @@ import sys.storage.raftcluster.operator.observe.Nodes;
 import sys.storage.raftcluster.operator.tls.MemberFiles;
 import sys.storage.raftcluster.operator.workload.Ports;
 
-/** Nodes at their pods' addresses, over HTTP, and over TLS where a pod has a certificate. */
+/** Calls members at their pods' addresses: over TLS if the pod has a certificate, else HTTP. */
 public final class AdminNodes implements Nodes, AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
 
-  /** A client that is idle for longer belongs to a former certificate. */
+  /** An HTTP client that is idle for longer than this belongs to a replaced certificate. */
   private static final Duration IDLE = Duration.ofMinutes(5);
 
   private final HttpClient http = builder().build();
@@ -38,7 +38,7 @@ public final class AdminNodes implements Nodes, AutoCloseable {
     this.port = port;
   }
 
-  /** What a client trusts and shows: each cluster has its own. */
+  /** The authorities that an HTTP client trusts and the certificate it presents, per cluster. */
   private record Authorization(
       List<X509Certificate> authorities, Optional<X509Certificate> identity) {
 
@@ -57,7 +57,7 @@ public final class AdminNodes implements Nodes, AutoCloseable {
         .followRedirects(HttpClient.Redirect.NEVER);
   }
 
-  /** The nodes of one cluster. */
+  /** The members of one cluster. */
   private record Cluster(
       HttpClient plain,
       Optional<HttpClient> tls,

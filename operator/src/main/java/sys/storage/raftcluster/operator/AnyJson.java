@@ -14,16 +14,17 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a value for missing when the client's model has no place for it. The API server keeps any
- * JSON in some fields where the model knows objects alone, such as {@code managedFields} of a pod
- * template: one such value would keep the operator from reading all StatefulSets.
+ * Treats a JSON value as missing when it does not fit the Kubernetes client's model. The API server
+ * accepts any JSON in some fields where the model allows only objects, such as {@code
+ * managedFields} of a pod template. One such value would prevent the operator from reading any
+ * StatefulSet.
  */
 final class AnyJson extends DeserializationProblemHandler {
 
   static ObjectMapper mapper() {
     var mapper = new ObjectMapper();
     mapper.addHandler(new AnyJson());
-    // An empty text is no problem that a handler is asked about.
+    // Jackson does not call the problem handler for an empty string.
     mapper
         .coercionConfigFor(LogicalType.POJO)
         .setAcceptBlankAsEmpty(true)

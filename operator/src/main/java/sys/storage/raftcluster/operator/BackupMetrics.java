@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import sys.storage.raftcluster.operator.backup.BackupFigures;
 
-/** Figures about the backups of each cluster. Any thread. */
+/** Exports the backup metrics of each cluster. Thread-safe. */
 final class BackupMetrics implements BackupFigures {
 
-  /** Clusters that are there are looked at more often. */
+  /** A metric that is not updated for this long is removed. Existing clusters update more often. */
   private static final Duration DELETED_AFTER = Duration.ofMinutes(30);
 
   private final Map<Key, Known> known = new ConcurrentHashMap<>();
@@ -24,6 +24,8 @@ final class BackupMetrics implements BackupFigures {
   private record Known(Gauge gauge, AtomicLong value, AtomicLong seenNanos) {}
 
   /**
+   * Creates the metrics.
+   *
    * @param nanos a monotonic clock
    */
   BackupMetrics(MeterRegistry registry, LongSupplier nanos) {

@@ -32,11 +32,11 @@ import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
 
-/** Reads the objects that carry a cluster. */
+/** Reads the Kubernetes objects that make up a cluster. */
 record ClusterObjects(
     RaftCluster cluster, Context<RaftCluster> context, Memory memory, InstantSource clock) {
 
-  /** The objects as the watches have shown them so far. */
+  /** Returns the objects from the informer caches. */
   KubernetesObjects cached() {
     Collection<Pod> pods = context.getSecondaryResources(Pod.class);
     return KubernetesObjects.of(
@@ -50,10 +50,12 @@ record ClusterObjects(
   }
 
   /**
-   * What a decision hangs on is read from the API server: the pods, the claims that they run on,
-   * and the budget, since a joint change begins only when it is low enough. The other objects are
-   * written with the version that was seen, so that an old one is refused; one that no watch has
-   * shown may be there all the same, without the labels that the watches ask for.
+   * Reads the objects that decisions depend on from the API server. These are the pods, their
+   * claims and the disruption budget, which must be low enough before a joint change begins.
+   *
+   * <p>The other objects may come from the cache. They are written with the cached resource
+   * version, so a stale write is rejected. An object that is missing from the cache is read from
+   * the API server, because it may exist without the labels that the watches select.
    */
   KubernetesObjects fresh() {
     Map<ManagedObject, HasMetadata> pieces = pieces(this::read);
@@ -85,12 +87,12 @@ record ClusterObjects(
             PrimarySecret.access(cluster, secret));
   }
 
-  /** What the cluster is made of apart from pods and claims, as the API server has it now. */
+  /** Reads the cluster's objects, except pods and claims, from the API server. */
   Collection<HasMetadata> carrying() {
     return pieces((type, name) -> get(type, name)).values();
   }
 
-  /** A claim whose label a user has taken off is found by the pod that runs on it. */
+  /** Adds claims whose label a user has removed. They are found through the pods that use them. */
   private Collection<PersistentVolumeClaim> withUnlabelled(
       Collection<PersistentVolumeClaim> labelled, Collection<Pod> pods) {
     var names = new Names(cluster.getMetadata().getName());
@@ -109,7 +111,7 @@ record ClusterObjects(
     return all;
   }
 
-  /** A pod that the StatefulSet lacks may be there without its label. */
+  /** Adds pods that the StatefulSet is missing but that exist without the cluster's label. */
   private Collection<Pod> withMissing(
       Collection<Pod> pods, Map<ManagedObject, HasMetadata> pieces) {
     var names = new Names(cluster.getMetadata().getName());
@@ -161,7 +163,9 @@ record ClusterObjects(
   }
 
   /**
-   * @param field of the object that the events are about
+   * Lists the events about an object.
+   *
+   * @param field the field of the involved object to match
    */
   private List<Event> events(String field, String value) {
     return context
@@ -182,7 +186,7 @@ record ClusterObjects(
     var names = new Names(cluster.getMetadata().getName());
     Map<ManagedObject, HasMetadata> pieces = new EnumMap<>(ManagedObject.class);
     for (ManagedObject piece : ManagedObject.values()) {
-      // Most clusters have no read replicas: a watch shows soon enough what is left of them.
+      // Most clusters have no read replicas. The cache shows leftover objects soon enough.
       boolean leftOver = piece.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
       Finder how = leftOver ? this::cached : finder;
       how.find(typeOf(piece), names.of(piece)).ifPresent(object -> pieces.put(piece, object));
@@ -199,7 +203,9 @@ record ClusterObjects(
     };
   }
 
-  /** Secrets are not watched: the operator need not be allowed to list those of others. */
+  /**
+   * Finds a cached object. Secrets are not watched, so the operator needs no right to list them.
+   */
   private Optional<? extends HasMetadata> cached(Class<? extends HasMetadata> type, String name) {
     if (type == Secret.class) {
       return memory.secrets().last(cluster.getMetadata().getUid());

@@ -6,17 +6,17 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Map;
 
 /**
- * Whether an annotation comes from a file that a user or a program applies: a deployment from Git
- * or a chart puts it back whenever it is gone. One that was set by {@code kubectl annotate} does
- * not come back.
+ * Detects whether an annotation comes from a manifest that a user or a program applies. A
+ * deployment from Git or from a chart restores such an annotation whenever it is removed. An
+ * annotation that was set by {@code kubectl annotate} is not restored.
  */
 final class Declared {
 
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   /**
-   * Helm writes it into every object of a chart, and so do the programs that have Helm in them.
-   * Each writes under its own name, and only some of them by a server-side apply.
+   * Helm and the programs that embed Helm set this annotation on every object of a chart. Each uses
+   * its own field manager name, and only some use server-side apply.
    */
   private static final String HELM_RELEASE = "meta.helm.sh/release-name";
 

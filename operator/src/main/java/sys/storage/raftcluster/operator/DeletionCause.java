@@ -6,22 +6,26 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** Why a RaftCluster is marked as deleted. Only a user's wish may cost disks. */
+/** Why a RaftCluster is marked as deleted. Disks are deleted only at a user's request. */
 enum DeletionCause {
   /** A user deletes this cluster. */
   USER,
 
-  /** A user deletes the resource alone, and all that it has is to stay. */
+  /** A user deletes only the resource, and wants to keep all objects that it owns. */
   ORPHANED,
 
-  /** The definition of the resource is being deleted, which marks every RaftCluster. */
+  /** The CRD is being deleted, which marks every RaftCluster as deleted. */
   DEFINITION;
 
-  /** The finalizer of {@code kubectl delete --cascade=orphan}, until everything is released. */
+  /**
+   * The finalizer that {@code kubectl delete --cascade=orphan} sets until all objects are orphaned.
+   */
   private static final String ORPHAN = "orphan";
 
   /**
-   * @param owned the objects that the cluster made, as they are at this moment
+   * Determines why the cluster is being deleted.
+   *
+   * @param owned the current state of the objects that were created for the cluster
    */
   static DeletionCause of(
       RaftCluster cluster, Collection<? extends HasMetadata> owned, KubernetesClient client) {
@@ -34,7 +38,7 @@ enum DeletionCause {
     return owned.isEmpty() ? ORPHANED : DEFINITION;
   }
 
-  /** The garbage collector was quicker than the operator: its finalizer has gone already. */
+  /** Whether the garbage collector has already orphaned the objects and removed its finalizer. */
   private static boolean isReleased(
       RaftCluster cluster, Collection<? extends HasMetadata> objects) {
     String uid = cluster.getMetadata().getUid();
@@ -45,8 +49,9 @@ enum DeletionCause {
   }
 
   /**
-   * While a definition goes, the API server offers no verb to create what it defines. Every user
-   * may read that; the definition itself only who has rights in the whole cluster.
+   * Whether the CRD is being deleted. During that time, API discovery lists no create verb for the
+   * resource. Every user may read the discovery data, but reading the CRD needs cluster-wide
+   * rights.
    */
   private static boolean isDefinitionDeleted(KubernetesClient client) {
     APIResourceList resources =

@@ -16,16 +16,17 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * An operator that ends may be deleted together with the namespace of its clusters, and then no
- * other comes: their finalizers would hold the namespace for ever. Kubernetes deletes pods first,
- * so that the operator can still take them off; the disks go with the namespace in any case.
+ * Removes finalizers in terminating namespaces when the operator shuts down. The operator may be
+ * deleted together with the namespace of its clusters. No other operator starts then, so the
+ * finalizers would block the namespace forever. Kubernetes deletes pods first, so the operator can
+ * still remove the finalizers. The disks are deleted with the namespace in any case.
  */
 record DyingNamespaces(KubernetesClient client, Set<String> watched, String finalizer) {
 
   private static final Logger LOG = LoggerFactory.getLogger(DyingNamespaces.class);
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-  /** Takes the finalizer off each RaftCluster whose namespace is being deleted. */
+  /** Removes the finalizer from each RaftCluster whose namespace is being deleted. */
   void release() {
     try {
       clusters().stream()
@@ -55,7 +56,7 @@ record DyingNamespaces(KubernetesClient client, Set<String> watched, String fina
     return all;
   }
 
-  /** Tries to create an object, without effect: the API server refuses it in such a namespace. */
+  /** Detects a terminating namespace by a dry-run create, which the API server rejects there. */
   private boolean isDying(String namespace) {
     try {
       var unused =

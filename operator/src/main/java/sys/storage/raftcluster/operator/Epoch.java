@@ -8,21 +8,21 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.operator.act.OperatorEpoch;
 
 /**
- * The operator epoch of this process: how often the leader-election Lease has changed hands. It is
- * read once, when the first call is made, which is after this process has become leader; a process
- * that loses the Lease ends. So an operator that was paused while another took over has the older
- * epoch, and nodes refuse it.
+ * The operator epoch of this process, derived from how often the leader-election Lease has changed
+ * hands. The epoch is read once, at the first call, which happens after this process has become
+ * leader. A process that loses the Lease exits. An operator that was paused while another took over
+ * therefore has the older epoch, and members refuse its calls.
  *
- * <p>A Lease that was deleted, or one in another namespace, counts from the beginning. Whoever
- * holds the Lease then goes above what the nodes know; a process that only thinks that it does,
- * does not.
+ * <p>A recreated Lease, or a Lease in another namespace, starts counting again. The holder of the
+ * Lease then raises its epoch above the one that the members know. A process that wrongly believes
+ * it holds the Lease does not raise its epoch.
  */
 final class Epoch implements OperatorEpoch {
 
   private static final Logger LOG = LoggerFactory.getLogger(Epoch.class);
   private static final long UNKNOWN = 0;
 
-  /** Two operators with a Lease each would outbid each other for ever. */
+  /** Without a limit, two operators with separate Leases would raise their epochs forever. */
   private static final int MOST_RAISES = 5;
 
   private final KubernetesClient client;
@@ -33,7 +33,9 @@ final class Epoch implements OperatorEpoch {
   private int raises;
 
   /**
-   * @param identity by which this process holds the Lease
+   * Creates the epoch without reading the Lease yet.
+   *
+   * @param identity the identity under which this process holds the Lease
    */
   Epoch(KubernetesClient client, String namespace, String lease, String identity) {
     this.client = client;
@@ -43,7 +45,9 @@ final class Epoch implements OperatorEpoch {
   }
 
   /**
-   * @throws IllegalStateException when there is no such Lease, although this process leads
+   * Returns the epoch, and reads the Lease on the first call.
+   *
+   * @throws IllegalStateException when the Lease does not exist, although this process is leader
    */
   @Override
   public synchronized long getAsLong() {

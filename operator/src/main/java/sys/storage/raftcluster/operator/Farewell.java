@@ -17,9 +17,10 @@ import sys.storage.raftcluster.operator.observe.Workload;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
- * What is done before a deleted RaftCluster goes: its claims are deleted, unless it says {@code
- * retainStorage} now, also while it sleeps or is paused, or no user has deleted it. The garbage
- * collector takes the rest, and never a claim: none has an owner.
+ * Cleans up before a deleted RaftCluster disappears. The claims are deleted, unless the spec
+ * currently sets {@code retainStorage} or the deletion was not requested by a user. This also
+ * applies to a hibernating or paused cluster. The garbage collector deletes the other objects. It
+ * never deletes a claim, because claims have no owner.
  */
 final class Farewell {
 
@@ -28,7 +29,7 @@ final class Farewell {
   private static final int CLIENT_ERRORS = 400;
   private static final int SERVER_ERRORS = 500;
 
-  /** After this time every API server knows that the definition was deleted before. */
+  /** The wait before claims are deleted. By then every API server knows if the CRD was deleted. */
   private static final Duration REFLECTION = Duration.ofSeconds(2);
 
   private final KubernetesWrites kubernetes;
@@ -40,10 +41,10 @@ final class Farewell {
   }
 
   /**
-   * Makes what changes are due.
+   * Performs the next cleanup step.
    *
-   * @return whether nothing was left to do: only then may the resource go. A StatefulSet of which
-   *     the controller has an older version may still make a claim
+   * @return whether nothing was left to do. Only then may the resource disappear, because a
+   *     controller with a stale copy of the StatefulSet may still create a claim.
    */
   boolean isOver(RaftCluster cluster, DeletionCause cause, KubernetesObjects objects) {
     return switch (cause) {
@@ -55,7 +56,7 @@ final class Farewell {
             cluster.getMetadata().getNamespace(),
             cluster.getMetadata().getName());
         kubernetes.orphan(cluster);
-        yield false; // The garbage collector lets go of everything first.
+        yield false; // The garbage collector must orphan the objects first.
       }
       case USER ->
           cluster.getSpec().retainStorage()
@@ -64,7 +65,9 @@ final class Farewell {
     };
   }
 
-  /** Those that a former release gave an owner. */
+  /**
+   * Removes owner references that an earlier release put on claims. Returns true if it found any.
+   */
   private boolean freesClaims(RaftCluster cluster, KubernetesObjects objects) {
     List<ObservedClaim> due = claims(objects, ObservedClaim::collected);
     due.forEach(claim -> kubernetes.ownClaim(cluster, claim.name(), claim.version()));
@@ -88,7 +91,9 @@ final class Farewell {
         .toList();
   }
 
-  /** Stops the pods first: a StatefulSet that makes pods makes claims too, which would be left. */
+  /**
+   * Scales the StatefulSet to zero first. Otherwise it could create claims that are left behind.
+   */
   private boolean stopsPods(RaftCluster cluster, Workload workload) {
     Optional<String> version = workload.version(ManagedObject.STATEFUL_SET);
     if (version.isEmpty() || workload.replicas().filter(it -> it > 0).isEmpty()) {

@@ -19,7 +19,9 @@ final class HealthPort implements AutoCloseable {
   private final HttpServer server;
 
   /**
-   * @throws IOException when the address is taken
+   * Starts the server.
+   *
+   * @throws IOException when the address is in use
    */
   HealthPort(InetSocketAddress address, BooleanSupplier healthy, Supplier<String> metrics)
       throws IOException {

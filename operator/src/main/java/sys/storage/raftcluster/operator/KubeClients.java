@@ -21,35 +21,38 @@ public final class KubeClients {
 
   private static final int REPETITIONS = 2;
 
-  /** Half of the time in which the Lease must be renewed. */
+  /** Half of the time within which the Lease must be renewed. */
   private static final int REQUEST_TIMEOUT_MILLIS = 5_000;
 
-  /** One for all clients: to learn the Kubernetes model takes seconds of processor time. */
+  /** Shared by all clients, because loading the Kubernetes model takes seconds of CPU time. */
   private static final KubernetesSerialization SERIALIZATION =
       new KubernetesSerialization(AnyJson.mapper(), true);
 
   private KubeClients() {}
 
   /**
-   * Makes clients of the configuration in the environment: {@code KUBECONFIG}, {@code
-   * ~/.kube/config}, or the pod's own.
+   * Creates a client from the configuration in the environment: {@code KUBECONFIG}, {@code
+   * ~/.kube/config}, or the pod's service account.
    */
   public static KubernetesClient fromEnvironment() {
     return impatient(Config.autoConfigure(null));
   }
 
   /**
-   * @param kubeconfig text of a kubeconfig
+   * Creates a client from a kubeconfig.
+   *
+   * @param kubeconfig the contents of the kubeconfig file
    */
   public static KubernetesClient fromKubeconfig(String kubeconfig) {
     return impatient(Config.fromKubeconfig(kubeconfig));
   }
 
   /**
-   * Every request ends soon: a pass that failed is made anew, from what is true then. By default
-   * the client would repeat a request for two minutes, the renewal of the Lease too, and an
-   * operator that is cut off would believe for as long that it holds it. A few repetitions there
-   * must be: an API server that has just learned a new definition answers 429 for a second.
+   * Creates a client whose requests fail quickly, because a failed pass is repeated with fresh
+   * data. By default the client retries a request for two minutes, including the renewal of the
+   * Lease. A disconnected operator would believe for that long that it holds the Lease. A few
+   * retries are still needed, because the API server responds with 429 for a second after a CRD is
+   * installed.
    */
   static KubernetesClient impatient(Config config) {
     config.setRequestRetryBackoffLimit(REPETITIONS);
@@ -58,8 +61,9 @@ public final class KubeClients {
   }
 
   /**
-   * The client refuses to start when any exception from the proxy has a wildcard, as curl and
-   * others know it, and takes {@code .corp.example} for {@code *.corp.example}.
+   * Removes wildcards from the no-proxy list. The client refuses to start if an entry has a
+   * wildcard, although curl and other tools accept wildcards. The client treats {@code
+   * .corp.example} as {@code *.corp.example}.
    */
   private static Config withPlainExceptions(Config config) {
     if (config.getNoProxy() == null) {
@@ -80,12 +84,12 @@ public final class KubeClients {
     return config;
   }
 
-  /** The client of the configuration, with its own timeouts. */
+  /** Creates a client that keeps the timeouts of the configuration. */
   public static KubernetesClient of(Config config) {
     return builder(config).build();
   }
 
-  /** With the configuration, which is told the kind of its key where it does not know. */
+  /** Returns a client builder, after setting the key algorithm if the key is an EC key. */
   public static KubernetesClientBuilder builder(Config config) {
     if (isEllipticCurve(clientKey(config))) {
       config.setClientKeyAlgo("EC");
@@ -95,7 +99,7 @@ public final class KubeClients {
         .withKubernetesSerialization(SERIALIZATION);
   }
 
-  /** The client takes every key for RSA unless it is told; k3s and others use elliptic curves. */
+  /** Detects an EC key, as used by k3s and others. The client assumes RSA unless told otherwise. */
   static boolean isEllipticCurve(String pem) {
     if (pem.contains("BEGIN EC PRIVATE KEY")) {
       return true;

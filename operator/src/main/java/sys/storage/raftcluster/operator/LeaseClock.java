@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees a Lease whose holder is gone and whose stamp lies in the future, because a clock was wrong
- * when it was written. The election of the Kubernetes client compares the stamp with its own clock,
- * and would wait until then. Here a Lease counts as abandoned when it has not changed for as long
- * as it lasts, by a clock that only runs forward.
+ * Frees an abandoned Lease whose renew time is in the future because a clock was wrong. The leader
+ * election of the Kubernetes client compares the renew time with its own clock, and would wait
+ * until that time. This class treats a Lease as abandoned when it has not changed for the lease
+ * duration, measured by a monotonic clock.
  */
 final class LeaseClock {
 
@@ -50,10 +50,10 @@ final class LeaseClock {
   }
 
   /**
-   * Looks once; to be called every few seconds until this process has the Lease.
+   * Checks the Lease once. Call this every few seconds until this process holds the Lease.
    *
-   * @param monotonicNanos the time of a clock that only runs forward
-   * @return whether this process still stands by
+   * @param monotonicNanos the current time of a monotonic clock
+   * @return whether this process is still standing by
    */
   boolean isWaitedFor(long monotonicNanos) {
     try {

@@ -46,14 +46,14 @@ public final class Main implements Callable<Integer> {
   private static final int MAX_PORT = 65_535;
   private static final String LOG_FORMAT = "RAFT_OPERATOR_LOG_FORMAT";
 
-  /** Also for a second after the definition was applied. */
+  /** The API server also returns this status for a second after the CRD is applied. */
   private static final int TOO_MANY_REQUESTS = 429;
 
   private static final int NOT_FOUND = 404;
   private static final String UNKNOWN =
       "the RaftCluster CRD is not installed: run kubectl apply --server-side -k manifests/crd";
 
-  /** Less than the start probe of the manifests allows. */
+  /** Shorter than the time that the startup probe in the manifests allows. */
   private static final Duration API_PATIENCE = Duration.ofSeconds(50);
 
   @Option(
@@ -179,7 +179,7 @@ public final class Main implements Callable<Integer> {
           command.commandLine(),
           "--health-port %d is outside 0..%d".formatted(healthPort, MAX_PORT));
     }
-    // The log is set up before the flags are read.
+    // Logging is set up before the flags are parsed.
     String logFormat = System.getenv().getOrDefault(LOG_FORMAT, "text");
     if (!List.of(SettingLimits.LOG_FORMATS.split(", ")).contains(logFormat)) {
       throw new ParameterException(
@@ -216,11 +216,12 @@ public final class Main implements Callable<Integer> {
   }
 
   /**
-   * An operator that starts while the API server is away waits for it: to end at once would make
-   * the kubelet wait longer each time.
+   * Waits for an unavailable API server at startup. Exiting at once would make the kubelet back off
+   * longer each time.
    *
-   * @return false when the operator is told to stop before
-   * @throws KubernetesClientException when it is away for too long, or refuses us
+   * @return false when the operator is told to stop while it waits
+   * @throws KubernetesClientException when the API server stays unavailable for too long, or
+   *     refuses the operator
    */
   private static boolean apiAnswers(KubernetesClient client, CountDownLatch stop)
       throws InterruptedException {
@@ -247,7 +248,7 @@ public final class Main implements Callable<Integer> {
     }
   }
 
-  /** Without the definition the watch would fail with a 404. */
+  /** Checks that the CRD is installed. Without the CRD, the watch would fail with a 404. */
   private static void requireDefinition(KubernetesClient client) {
     try {
       client

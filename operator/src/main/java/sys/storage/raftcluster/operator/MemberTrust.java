@@ -25,8 +25,8 @@ import sys.storage.raftcluster.operator.tls.MemberFiles;
 import sys.storage.raftcluster.operator.tls.TrustStores;
 
 /**
- * Trusts the authorities of one cluster, and each member under its own name. The operator calls
- * pods by address, which no certificate is for.
+ * Trusts the authorities of one cluster, and verifies each member against its own host name. The
+ * operator calls pods by IP address, which no certificate covers.
  */
 final class MemberTrust extends X509ExtendedTrustManager {
 
@@ -44,7 +44,7 @@ final class MemberTrust extends X509ExtendedTrustManager {
             .orElseThrow();
   }
 
-  /** What speaks with the members, and shows them what it has. */
+  /** Creates the TLS context for calls to members, with the client certificate if there is one. */
   SSLContext context(MemberAccess access) throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
     KeyManager[] identity =
@@ -63,7 +63,9 @@ final class MemberTrust extends X509ExtendedTrustManager {
   }
 
   /**
-   * @param current the name of each pod, by its address
+   * Sets the host names that the members' certificates must cover.
+   *
+   * @param current the host name of each pod, keyed by its IP address
    */
   void expect(Map<String, String> current) {
     hosts =

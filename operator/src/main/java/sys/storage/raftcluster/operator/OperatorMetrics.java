@@ -21,7 +21,7 @@ public final class OperatorMetrics {
 
   private final BackupMetrics backups = new BackupMetrics(registry, System::nanoTime);
 
-  /** The Prometheus text. */
+  /** Returns the metrics in the Prometheus text format. */
   public String scrape() {
     backups.forgetDeleted();
     return registry.scrape();

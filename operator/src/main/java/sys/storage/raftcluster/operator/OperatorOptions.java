@@ -13,7 +13,7 @@ import java.util.Set;
 public record OperatorOptions(
     Set<String> namespaces, String leaseName, String leaseNamespace, long epoch) {
 
-  /** Alone, in all namespaces. */
+  /** Watches all namespaces, without leader election. */
   public static final OperatorOptions DEFAULTS = new OperatorOptions(Set.of(), "", "", 1);
 
   public OperatorOptions {

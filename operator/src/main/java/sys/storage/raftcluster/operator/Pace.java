@@ -6,8 +6,8 @@ import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Reason;
 
 /**
- * How soon to look again: quickly while something is under way, seldom at rest. Events of
- * Kubernetes bring the next pass forward; no pass waits for anything itself.
+ * Chooses the delay until the next pass: short during a change, long when the cluster is idle.
+ * Kubernetes events trigger the next pass earlier. A pass never waits for anything itself.
  */
 final class Pace {
 
@@ -17,16 +17,19 @@ final class Pace {
   private static final Duration AT_REST = Duration.ofSeconds(2);
 
   /**
-   * A change that has taken long may take a little longer. Looking on costs operator and API server
-   * more processor time than anything else: of many clusters that are born at once, on a small
-   * machine, none would come to an end.
+   * The delay is the elapsed time of the change divided by this number, because a long change can
+   * tolerate a little more delay. Polling is the largest CPU cost of the operator and the API
+   * server. Without this back-off, many clusters created at once on a small machine would never
+   * finish starting.
    */
   private static final int WAITED_PART = 16;
 
   private Pace() {}
 
   /**
-   * @param underWay how long the present change has taken so far
+   * Returns the delay until the next pass.
+   *
+   * @param underWay how long the current change has taken so far
    */
   static Duration after(Action action, Outcome outcome, Duration underWay) {
     return switch (outcome) {

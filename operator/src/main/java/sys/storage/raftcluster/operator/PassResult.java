@@ -4,5 +4,5 @@ import java.time.Duration;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 
-/** What one pass decided, what came of it, and when to come back at the latest. */
+/** The action that one pass chose, its outcome, and the longest delay until the next pass. */
 public record PassResult(Action action, Outcome outcome, Duration comeBackAfter) {}

@@ -35,16 +35,16 @@ import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
- * The door between the Java Operator SDK and {@link Reconciliation}. Everything but the claims is
- * owned by the resource; a finalizer lets {@link Farewell} decide what becomes of them when it is
- * deleted.
+ * Connects the Java Operator SDK to {@link Reconciliation}. The resource owns all objects except
+ * the claims. When the resource is deleted, a finalizer lets {@link Farewell} decide what happens
+ * to the claims.
  */
 public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cleaner<RaftCluster> {
 
   /** The controller's name, also in the configuration of the SDK. */
   public static final String NAME = "raftcluster";
 
-  /** Holds a deleted RaftCluster until {@link Farewell} is over. */
+  /** Keeps a deleted RaftCluster until {@link Farewell} has finished. */
   static final String FINALIZER = "raftclusters.storage.sys/finalizer";
 
   private static final int CONFLICT = 409;
@@ -52,11 +52,11 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
   private static final Duration AT_ONCE = Duration.ofMillis(20);
   private static final Duration SOON = Duration.ofSeconds(1);
 
-  /** In which the controllers of Kubernetes have seen a change. */
+  /** The time that Kubernetes controllers need to see a change. */
   private static final Duration CONTROLLERS = Duration.ofMillis(200);
 
   /**
-   * Seconds of each minute in which a pass reads from the API server itself; at rest a pass comes
+   * The seconds of each minute during which a pass bypasses the caches. An idle cluster has a pass
    * every two seconds.
    */
   private static final int FRESH_SECONDS = 3;
@@ -107,10 +107,12 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
   }
 
   /**
-   * At rest the caches are enough, but for once a minute: a watch may be dead and not know it.
-   * Whatever is done or reported is decided on fresh reads: a cache may lag behind our own last
-   * status, or not yet show that the pass before has deleted a pod, and a second one would be
-   * restarted beside it.
+   * Runs one pass. An idle cluster is checked against the caches, except once a minute, because a
+   * watch may have died unnoticed.
+   *
+   * <p>Every action and status update is based on fresh reads. A cache may lag behind the
+   * operator's last status update. A cache may also still show a pod that the previous pass
+   * deleted, and the operator would then restart a second pod at the same time.
    */
   @Override
   public UpdateControl<RaftCluster> reconcile(RaftCluster cached, Context<RaftCluster> context)
@@ -131,7 +133,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
     return UpdateControl.<RaftCluster>noUpdate().rescheduleAfter(pass(cluster, context));
   }
 
-  /** Not all clusters in the same second. */
+  /** Whether this pass must bypass the caches. The UID spreads the clusters over the minute. */
   private boolean mustReadAfresh(RaftCluster cluster) {
     long second = clock.instant().getEpochSecond() + cluster.getMetadata().getUid().hashCode();
     return Math.floorMod(second, 60) < FRESH_SECONDS;
@@ -189,7 +191,9 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
   }
 
   /**
-   * @param difference what was to be repaired; null when the object was as it should be
+   * Records the outcome of an attempt to repair an object.
+   *
+   * @param difference the drift that was to be repaired; null when the object had none
    */
   private void remember(
       RaftCluster cluster, Enum<?> piece, @Nullable String difference, Outcome outcome) {
@@ -212,7 +216,9 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
                     clock.instant()));
   }
 
-  /** The resource goes when its claims are as it wants them at this moment, paused or not. */
+  /**
+   * Releases the resource once its claims match its current spec, even if the cluster is paused.
+   */
   @Override
   public DeleteControl cleanup(RaftCluster cached, Context<RaftCluster> context) {
     RaftCluster cluster = context.getClient().resource(cached).get();

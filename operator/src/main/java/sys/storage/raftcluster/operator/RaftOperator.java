@@ -42,7 +42,7 @@ public final class RaftOperator implements AutoCloseable {
   private static final double RETRY_FACTOR = 2;
   private static final long LEASE_LOOK_SECONDS = 2;
 
-  /** Less than what the grace period of the manifests leaves after {@link #STOP_TIMEOUT}. */
+  /** Shorter than what remains of the manifests' grace period after {@link #STOP_TIMEOUT}. */
   private static final long LAST_DEED_SECONDS = 3;
 
   /** The identity by which this process holds the Lease. */
@@ -61,7 +61,9 @@ public final class RaftOperator implements AutoCloseable {
   private final OperatorOptions options;
 
   /**
-   * @param client stays the caller's, to be closed after the operator
+   * Creates the operator without starting it.
+   *
+   * @param client remains owned by the caller, which must close it after the operator
    */
   public RaftOperator(KubernetesClient client, Nodes nodes, OperatorOptions options) {
     this.client = client;
@@ -106,7 +108,7 @@ public final class RaftOperator implements AutoCloseable {
   }
 
   /**
-   * Returns when the operator watches, or stands by for the Lease.
+   * Returns once the operator is watching, or is standing by for the Lease.
    *
    * @throws io.javaoperatorsdk.operator.OperatorException when the API cannot be watched
    */
@@ -141,7 +143,7 @@ public final class RaftOperator implements AutoCloseable {
     return metrics;
   }
 
-  /** Another operator may act by now: this one ends before it does anything more. */
+  /** Exits at once after the Lease is lost, because another operator may already be acting. */
   private void leadsNoMore() {
     if (!closing.get()) {
       LOG.warn("{} has lost the Lease and is exiting", identity);
@@ -176,14 +178,14 @@ public final class RaftOperator implements AutoCloseable {
           LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(options.leaseName())
               .withLeaseNamespace(options.leaseNamespace())
               .withIdentity(identity)
-              // It would also end a process that is stopping, before its last deed.
+              // The SDK would also exit during a shutdown, before finalizers are released.
               .withExitOnStopLeading(false)
               .withLeaderCallbacks(new LeaderCallbacks(() -> {}, this::leadsNoMore, _ -> {}))
               .build());
     }
   }
 
-  /** Anything but a new status, which is our own. */
+  /** Whether an update needs a pass. Status updates do not, because the operator writes them. */
   static boolean concernsUs(RaftCluster now, RaftCluster before) {
     return !Objects.equals(now.getMetadata().getGeneration(), before.getMetadata().getGeneration())
         || !Objects.equals(now.getMetadata().getFinalizers(), before.getMetadata().getFinalizers())
@@ -197,7 +199,7 @@ public final class RaftOperator implements AutoCloseable {
     configure(overrider, RaftClusterReconciler.NAME, options);
     overrider
         .withFinalizer(RaftClusterReconciler.FINALIZER)
-        // By default only a new generation counts, and annotations would be seen late.
+        // By default only a new generation triggers a pass, so annotations would be seen late.
         .withGenerationAware(false)
         .withOnUpdateFilter(RaftOperator::concernsUs)
         .withReconciliationMaxInterval(LONGEST_SILENCE);

@@ -30,8 +30,9 @@ import sys.storage.raftcluster.operator.report.Notices;
 import sys.storage.raftcluster.operator.report.StatusReport;
 
 /**
- * One pass: observe, plan, act, report. It remembers nothing from one pass to the next, and may be
- * killed anywhere. One pass of a cluster at a time; other clusters in parallel.
+ * Runs one pass: observe, plan, act, report. No state is kept between passes, so the operator may
+ * be killed at any point. Passes of one cluster run one at a time. Passes of different clusters run
+ * in parallel.
  */
 public final class Reconciliation {
 
@@ -44,7 +45,9 @@ public final class Reconciliation {
   private final Supplier<UUID> identities;
 
   /**
-   * @param identities draws the identity of a new Raft cluster
+   * Creates the reconciliation.
+   *
+   * @param identities generates the ID of a new Raft cluster
    */
   public Reconciliation(
       NodeObserver observer,
@@ -60,7 +63,9 @@ public final class Reconciliation {
   }
 
   /**
-   * @param cluster the resource as the API server has it now, not as a cache remembers it
+   * Decides on one action, carries it out and reports the outcome.
+   *
+   * @param cluster the resource as freshly read from the API server, not from a cache
    */
   public PassResult pass(RaftCluster cluster, KubernetesObjects objects)
       throws InterruptedException {
@@ -79,17 +84,17 @@ public final class Reconciliation {
   }
 
   /**
-   * Looks without acting.
+   * Checks a cluster without acting.
    *
-   * @param cluster as a cache remembers it, and so the objects
-   * @return what was found, when there is nothing to do and nothing to report; else {@link #pass}
-   *     has to decide on what the API server has now
+   * @param cluster the cached resource; the objects are cached too
+   * @return the result if there is nothing to do or report; otherwise empty, and {@link #pass} must
+   *     decide on fresh reads
    */
   public Optional<PassResult> atRest(RaftCluster cluster, KubernetesObjects objects)
       throws InterruptedException {
     RaftClusterStatus status = statusOf(cluster);
     if (status.phase() != Phase.READY && status.phase() != Phase.HIBERNATED) {
-      return Optional.empty(); // It would be looked at twice.
+      return Optional.empty(); // A full pass follows, so do not observe twice.
     }
     if (Records.isNotReplicating(status) && cluster.getSpec().replicaOf().asked()) {
       return Optional.empty(); // The user may be correcting the Secret, which is not watched.
@@ -110,8 +115,8 @@ public final class Reconciliation {
   }
 
   /**
-   * Writes into the status why a pass ended halfway, unless that stands there already. The rest of
-   * the status stays as old as it is, and says so by its generation.
+   * Records in the status why a pass failed, unless the status already says so. The rest of the
+   * status is not updated, and its observed generation shows that.
    */
   public void confess(RaftCluster cluster, RuntimeException failure) {
     RaftClusterStatus before = statusOf(cluster);
@@ -148,8 +153,8 @@ public final class Reconciliation {
   }
 
   /**
-   * A new step, and the start of a change, stand in the status before they are taken: whoever
-   * watches sees each step, and an operator that dies in it has left word.
+   * Records a new step, or the start of a change, in the status before acting. Watchers then see
+   * every step, and the record survives if the operator dies during the step.
    */
   private RaftCluster announce(Circumstances intention) {
     boolean nothingToDo =

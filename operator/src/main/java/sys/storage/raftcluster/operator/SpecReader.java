@@ -12,7 +12,7 @@ import sys.storage.raftcluster.operator.plan.Desired;
 import sys.storage.raftcluster.operator.plan.RateLimit;
 import sys.storage.raftcluster.operator.workload.Names;
 
-/** Reads a resource's wishes. */
+/** Reads the desired state from a resource's spec and annotations. */
 final class SpecReader {
 
   private SpecReader() {}
@@ -28,7 +28,10 @@ final class SpecReader {
   }
 
   /**
-   * @throws IllegalArgumentException when a value that the API server should have refused is there
+   * Returns the desired state of a cluster.
+   *
+   * @throws IllegalArgumentException when the spec has a value that the API server should have
+   *     rejected
    */
   static Desired of(RaftCluster cluster) {
     RaftClusterSpec spec = cluster.getSpec();

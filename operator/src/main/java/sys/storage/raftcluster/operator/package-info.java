@@ -1,7 +1,7 @@
 /**
  * The operator: a program that observes a RaftCluster, plans one action, carries it out and
- * reports. This room holds the loop itself and the program around it; the four steps live in the
- * rooms {@code observe}, {@code plan}, {@code act} and {@code report}.
+ * reports. This package holds the loop and the program around it. The four steps are in the
+ * packages {@code observe}, {@code plan}, {@code act} and {@code report}.
  */
 @NullMarked
 package sys.storage.raftcluster.operator;
