@@ -72,7 +72,7 @@ public final class ApiServerWrites implements KubernetesWrites {
         new ObjectMetaBuilder()
             .withName(read.getMetadata().getName())
             .withNamespace(read.getMetadata().getNamespace())
-            // Refused when the resource has changed since: what was decided may not hold any more.
+            // The write fails if the resource has changed, because the decision may be stale.
             .withResourceVersion(read.getMetadata().getResourceVersion())
             .build());
     wanted.setStatus(status);
@@ -118,14 +118,14 @@ public final class ApiServerWrites implements KubernetesWrites {
         throw e;
       }
       LOG.warn("recreating {}: {}", wanted.getMetadata().getName(), e.getMessage());
-      // What hangs on the object stays: the next StatefulSet takes the pods over as they run.
+      // Orphan the dependents, so that the next StatefulSet adopts the running pods.
       delete(wanted, version.get(), "Orphan");
     }
   }
 
   private void requireVersion(HasMetadata wanted, Optional<String> version) {
     if (version.isEmpty() && client.resource(wanted).get() != null) {
-      // An apply that names no version would overwrite what has been created since.
+      // An apply without a resource version would overwrite an object that was created meanwhile.
       throw new KubernetesClientException("the object was created concurrently", CONFLICT, null);
     }
     version.ifPresent(wanted.getMetadata()::setResourceVersion);
@@ -206,7 +206,8 @@ public final class ApiServerWrites implements KubernetesWrites {
   }
 
   /**
-   * Deletes by UID: a name may by now belong to another object (pravega #312 lost a live claim so).
+   * Deletes by UID, because the name may now belong to another object. Deleting by name lost a live
+   * claim in pravega #312.
    */
   private void delete(RaftCluster cluster, String kind, String name, String uid) {
     delete(

@@ -26,14 +26,14 @@ import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
-/** Carries out one action. Never waits for anything but the answer to its one call. */
+/** Carries out one action. Waits for nothing but the response to that action's call. */
 public final class Executor {
 
   private static final int CONFLICT = 409;
   private static final int CLIENT_ERRORS = 400;
   private static final int SERVER_ERRORS = 500;
 
-  /** In the sentence of a node of an earlier release, which has no field for it. */
+  /** Finds the epoch in the error text of an earlier release, which has no field for the epoch. */
   private static final Pattern KNOWN_EPOCH = Pattern.compile("is older than ([0-9]{1,18})");
 
   private final KubernetesWrites kubernetes;
@@ -41,7 +41,9 @@ public final class Executor {
   private final OperatorEpoch epoch;
 
   /**
-   * @param epoch the operator epoch, by which nodes refuse an operator of the past
+   * Creates the executor.
+   *
+   * @param epoch the operator epoch, by which members refuse a stale operator
    */
   public Executor(KubernetesWrites kubernetes, Nodes nodes, OperatorEpoch epoch) {
     this.kubernetes = kubernetes;
@@ -50,8 +52,10 @@ public final class Executor {
   }
 
   /**
-   * @param read the objects that the decision was made of: one that has changed since is not
-   *     written
+   * Carries out the action and returns its outcome.
+   *
+   * @param read the objects on which the decision was based; an object that has changed since is
+   *     not written
    */
   public Outcome execute(RaftCluster cluster, Workload read, Action action) {
     return switch (action) {
@@ -197,7 +201,7 @@ public final class Executor {
         () -> kubernetes.apply(cluster, piece, replicas, maxUnavailable, read.version(piece)));
   }
 
-  /** Over when the node is not blank any more. */
+  /** Advances the restore. The restore is finished only when the member is no longer blank. */
   private Outcome restore(RaftCluster cluster, Action.Addressee node, MemberId member) {
     var troubles = new ArrayList<String>();
     Outcome written =
@@ -229,8 +233,8 @@ public final class Executor {
   }
 
   /**
-   * The change is over when no member that can be reached is left to confirm, by the leader's
-   * knowledge or by the operator's own.
+   * The change is finished when the leader or the operator knows that every reachable member has
+   * confirmed it.
    */
   private Outcome leave(boolean allKnow, Answer<AdminResult.LeaveProgress> answer) {
     return answer instanceof Answer.Ok<AdminResult.LeaveProgress>(var progress)
@@ -290,7 +294,9 @@ public final class Executor {
   }
 
   /**
-   * @param refusal the reason that is given when the API server refuses
+   * Runs a write to Kubernetes and converts its result into an outcome.
+   *
+   * @param refusal the reason to report when the API server refuses the write
    */
   private static Outcome write(Runnable write, String refusal) {
     try {
@@ -305,11 +311,11 @@ public final class Executor {
             ? new Outcome.TryAgain("the namespace is being deleted")
             : new Outcome.Failed(refusal, text(e));
       }
-      throw e; // No API server, no status either: the framework tries again later.
+      throw e; // The status cannot be written either. The framework retries later.
     }
   }
 
-  /** Everything in it goes, this resource too: nothing is wrong. */
+  /** Whether the namespace is terminating. That is no failure: the RaftCluster is deleted too. */
   private static boolean isOfDyingNamespace(KubernetesClientException e) {
     return e.getStatus() != null
         && e.getStatus().getDetails() != null

@@ -11,8 +11,8 @@ import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
- * Every write that the operator makes to Kubernetes. Each may be repeated without harm. A failure
- * is thrown as the Kubernetes client's exception.
+ * Every write that the operator makes to Kubernetes. Each write is idempotent. A failure is thrown
+ * as the Kubernetes client's exception.
  */
 public interface KubernetesWrites {
 
@@ -36,8 +36,10 @@ public interface KubernetesWrites {
       Optional<String> version);
 
   /**
-   * Writes one of the Secrets for TLS, or deletes it where there should be none, if it is still the
-   * one that was read. Only clusters that ask for TLS have them.
+   * Writes one of the TLS Secrets, or deletes it if it should not exist. The Secret must be
+   * unchanged since it was read. Only clusters that request TLS have these Secrets.
+   *
+   * @param stage the TLS stage that the members should be at
    *
    * @param stage that the members are to be at
    * @param version the version of the Secret that was read; empty: there was none
@@ -48,25 +50,25 @@ public interface KubernetesWrites {
   }
 
   /**
-   * Lets a pod bring the backup of {@code spec.restoreFrom} to a blank node; repeatable.
+   * Runs a pod that sends the backup of {@code spec.restoreFrom} to a blank member. Idempotent.
    *
-   * @param node that was seen blank
-   * @param clusterId of the cluster that it is to found
-   * @return what stands in its way, as far as is known
+   * @param node the member that was found blank
+   * @param clusterId the ID of the cluster that the member will create
+   * @return the problem that blocks the restore, if one is known
    */
   default Optional<String> restore(
       RaftCluster cluster, MemberId node, UUID clusterId, long operatorEpoch) {
     throw new UnsupportedOperationException("this implementation does not support backups");
   }
 
-  /** Deletes the claim if it is still the one with the UID. Done already when it is not. */
+  /** Deletes the claim if it still has this UID. Otherwise does nothing. */
   void deleteClaim(RaftCluster cluster, String name, String uid);
 
   /**
-   * Deletes the pod if it is still the one with the UID. Done already when it is not.
+   * Deletes the pod if it still has this UID. Otherwise does nothing.
    *
-   * @param keptClaim a claim without which the pod is not deleted: as long as the claim is on its
-   *     way out, only the pod keeps it alive (fails with 409 then, whatever informers have shown)
+   * @param keptClaim a claim that must survive. If the claim is missing or terminating, the call
+   *     fails with 409, whatever the informers show. Only the pod keeps a terminating claim alive.
    */
   void deletePod(RaftCluster cluster, String name, String uid, Optional<String> keptClaim);
 
@@ -78,23 +80,23 @@ public interface KubernetesWrites {
   void annotate(RaftCluster read, String annotation, Optional<String> value);
 
   /**
-   * Lets the claim ask for a size, if it is still the one that was read.
+   * Sets the claim's requested size, if the claim is unchanged since it was read.
    *
    * @param version the version of the claim that was read
    */
   void growClaim(RaftCluster cluster, String name, String version, long bytes);
 
   /**
-   * Marks the claim as the RaftCluster's, and lets the garbage collector take it with nothing, if
-   * it is still the one that was read.
+   * Marks the claim as the RaftCluster's, and removes the owner references through which the
+   * garbage collector would delete it. The claim must be unchanged since it was read.
    *
    * @param version the version of the claim that was read
    */
   void ownClaim(RaftCluster cluster, String name, String version);
 
   /**
-   * Lets everything that a deleted RaftCluster has outlive it, as {@code kubectl delete
-   * --cascade=orphan} does.
+   * Orphans all objects that a deleted RaftCluster owns, as {@code kubectl delete --cascade=orphan}
+   * does.
    */
   default void orphan(RaftCluster cluster) {
     throw new UnsupportedOperationException("nothing is deleted here");
@@ -107,6 +109,6 @@ public interface KubernetesWrites {
    */
   void labelPod(RaftCluster cluster, String name, String version);
 
-  /** Tells people. A failure is logged and changes nothing. */
+  /** Publishes a Kubernetes event for users. A failure is only logged. */
   void publish(RaftCluster cluster, Notice notice);
 }

@@ -2,15 +2,15 @@ package sys.storage.raftcluster.operator.act;
 
 import java.util.function.LongSupplier;
 
-/** The number by which nodes refuse an operator of the past. */
+/** The number by which members refuse a stale operator. */
 @FunctionalInterface
 public interface OperatorEpoch extends LongSupplier {
 
   /**
-   * Goes above a number that nodes know, if this operator is the one that may act: a Lease that was
-   * deleted, or another one, starts again from the beginning.
+   * Raises the epoch above the one that the members know, if this operator is allowed to act. This
+   * is needed because a recreated or different Lease starts counting again.
    *
-   * @return whether the next call will carry a higher number
+   * @return whether the next call will carry a higher epoch
    */
   default boolean raiseAbove(long known) {
     return false;

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether the API server refuses a change only because of what the object is already: a new one in
- * its place would be accepted.
+ * Detects that the API server refused a change only because a field is immutable. The API server
+ * would accept a recreated object.
  */
 final class Unchangeable {
 
   private static final int INVALID = 422;
 
-  /** Parts of the API server's sentences, by which alone it tells these from other faults. */
+  /** Fragments of the API server's messages. Only the text tells these errors from others. */
   private static final List<String> SENTENCES =
       List.of(
           "updates to statefulset spec for fields other than",

@@ -9,7 +9,7 @@ final class Utf8 {
 
   private Utf8() {}
 
-  /** Cuts a text to what fits, without half a character at its end. */
+  /** Truncates a text to a number of UTF-8 bytes, without splitting a character. */
   static String prefix(String text, int bytes) {
     CharBuffer rest = CharBuffer.wrap(text);
     StandardCharsets.UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(bytes), false);
