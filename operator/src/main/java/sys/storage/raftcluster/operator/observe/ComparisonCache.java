@@ -9,8 +9,9 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
- * The last comparison of each object with what is wanted of it. At rest an operator asks for the
- * same one every two seconds, and it is the dearest part of a pass.
+ * Caches the last comparison of each object with its desired state. For an idle cluster, the
+ * operator repeats the same comparison every two seconds. The comparison is the most expensive part
+ * of a pass.
  */
 public final class ComparisonCache {
 
@@ -19,15 +20,17 @@ public final class ComparisonCache {
   private record Key(String cluster, ManagedObject piece) {}
 
   /**
-   * @param versions of everything that the comparison hangs on
-   * @param difference empty when there was none
+   * A cached comparison.
+   *
+   * @param versions the versions of all inputs of the comparison
+   * @param difference empty when there was no difference
    */
   private record Result(String versions, Optional<String> difference) {}
 
   /**
-   * Compares anew only when one of the objects has another version than the last time.
+   * Returns the difference. Compares again only if the version of an input has changed.
    *
-   * @param set the StatefulSet, from which others are partly copied
+   * @param set the StatefulSet, from which other objects are partly copied
    * @param certified whether new pods get a certificate
    */
   Optional<String> difference(

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
 
 /**
- * Why a StatefulSet has fewer pods than it wants. A quota or a webhook that forbids them is named
- * nowhere but in its events.
+ * Finds out why a StatefulSet has fewer pods than desired. Only the StatefulSet's events name the
+ * quota or webhook that rejects the pods.
  */
 public final class CreationFailures {
 
-  /** The reason of these events. */
+  /** The reason of the events that report a rejected pod. */
   public static final String REASON = "FailedCreate";
 
   private static final Duration BETWEEN_RETRIES = Duration.ofMinutes(1);
@@ -30,8 +30,8 @@ public final class CreationFailures {
   }
 
   /**
-   * The newest failure, unless a pod was created after it: events outlive their cause by an hour,
-   * and a cause that lasts makes a new event as soon as the StatefulSet has a new pod.
+   * Returns the newest failure, unless a pod was created after it. Events outlive their cause by an
+   * hour. A cause that persists produces a new event as soon as the StatefulSet has a new pod.
    */
   static Optional<String> latest(
       Optional<StatefulSet> set, Collection<Pod> pods, Collection<Event> events) {
@@ -49,7 +49,7 @@ public final class CreationFailures {
         : Optional.empty();
   }
 
-  /** Whether the StatefulSet is to be written again, only to have its controller try again. */
+  /** Whether the operator should rewrite the StatefulSet, only to make its controller retry. */
   static boolean isRetryDue(StatefulSet set, Instant now) {
     return Optional.ofNullable(set.getMetadata().getAnnotations())
         .map(annotations -> annotations.get(DesiredObjects.WRITTEN))
@@ -57,12 +57,12 @@ public final class CreationFailures {
         .isEmpty();
   }
 
-  /** The second of an event. */
+  /** The time of an event, truncated to seconds. */
   private static String time(Event event) {
     return seconds(PodEvents.time(event));
   }
 
-  /** {@code 2026-01-01T10:00:00} of a time with or without a fraction, in UTC as all are. */
+  /** Truncates a time to seconds, as in {@code 2026-01-01T10:00:00}. All times are in UTC. */
   private static String seconds(@Nullable String time) {
     return time == null ? "" : time.replaceFirst("[.Z].*", "");
   }

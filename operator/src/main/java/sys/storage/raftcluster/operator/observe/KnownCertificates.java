@@ -10,8 +10,8 @@ import sys.storage.raftcluster.operator.tls.MemberFiles;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 
 /**
- * The Secrets for TLS of each cluster as they were read last, and the authorities that members were
- * told of before.
+ * Remembers each cluster's TLS Secrets as last read, and the authorities that the members were
+ * given earlier.
  */
 public final class KnownCertificates {
 
@@ -22,7 +22,9 @@ public final class KnownCertificates {
   private record Known(TlsObjects last, List<X509Certificate> authorities) {}
 
   /**
-   * @param found what the API server has now
+   * Records a fresh read.
+   *
+   * @param found the Secrets that the API server has now
    */
   public void saw(String cluster, TlsObjects found) {
     known.compute(
@@ -40,12 +42,12 @@ public final class KnownCertificates {
         });
   }
 
-  /** The Secrets as they were read last. */
+  /** Returns the Secrets as last read. */
   TlsObjects last(String cluster) {
     return Optional.ofNullable(known.get(cluster)).map(Known::last).orElse(TlsObjects.NONE);
   }
 
-  /** Those that may have signed what a member shows now. */
+  /** Returns the authorities that may have signed a certificate that a member presents now. */
   List<X509Certificate> authorities(String cluster) {
     return Optional.ofNullable(known.get(cluster)).map(Known::authorities).orElse(List.of());
   }

@@ -14,7 +14,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
  */
 public final class KnownPrimaries {
 
-  /** So many temporary failures in a row count as a permanent one. */
+  /** This many temporary failures in a row count as a permanent failure. */
   private static final int AT_ONCE = 3;
 
   /** Longer than it takes for calls to nine members to time out. */
@@ -47,6 +47,8 @@ public final class KnownPrimaries {
   }
 
   /**
+   * Records a failed call.
+   *
    * @param call see {@link ObservedPrimary#failing}
    * @param permanent whether an immediate retry is pointless
    */

@@ -10,8 +10,8 @@ import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raftcluster.operator.workload.AdminAccess;
 
 /**
- * The Secret of each cluster's admin API as it was read last, and the secrets that stood in it
- * before: a running member learns of another one a minute or two later.
+ * Remembers each cluster's admin Secret as last read, and the secrets that it held earlier. A
+ * running member learns of a new secret only a minute or two later.
  */
 public final class KnownSecrets {
 
@@ -22,7 +22,9 @@ public final class KnownSecrets {
   private record Known(Optional<Secret> last, AdminSecrets all) {}
 
   /**
-   * @param found what the API server has now
+   * Records a fresh read.
+   *
+   * @param found the Secret that the API server has now
    */
   public void saw(String cluster, Optional<Secret> found) {
     known.compute(
@@ -40,12 +42,12 @@ public final class KnownSecrets {
         });
   }
 
-  /** The Secret as it was read last. */
+  /** Returns the Secret as last read. */
   public Optional<Secret> last(String cluster) {
     return Optional.ofNullable(known.get(cluster)).flatMap(Known::last);
   }
 
-  /** What members may ask for now. */
+  /** Returns all secrets that a member may currently require. */
   AdminSecrets all(String cluster) {
     return Optional.ofNullable(known.get(cluster)).map(Known::all).orElse(AdminSecrets.NONE);
   }

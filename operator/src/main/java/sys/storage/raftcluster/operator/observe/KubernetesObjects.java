@@ -41,7 +41,7 @@ import sys.storage.raftcluster.operator.workload.Ownership;
 /**
  * The Kubernetes objects of one cluster, as values.
  *
- * @param workload what carries it
+ * @param workload the StatefulSets, Services and other objects that make up the cluster
  * @param pods by ordinal
  * @param claims by ordinal
  * @param readReplicas pods of the read replicas, by ordinal
@@ -63,12 +63,14 @@ public record KubernetesObjects(
   }
 
   /**
+   * Converts the objects that were read into values.
+   *
    * @param all pods with the cluster's label; those of another owner are left out
    * @param claims claims with the cluster's label
-   * @param found those of the carrying objects, or others of their names, that exist
-   * @param events of the StatefulSet, and of pods that do not run
-   * @param memory of former passes
-   * @param now when they were read
+   * @param found the existing objects with the managed objects' names, including foreign ones
+   * @param events the events of the StatefulSet, and of pods that are not running
+   * @param memory what the operator remembers from earlier passes
+   * @param now when the objects were read
    */
   public static KubernetesObjects of(
       RaftCluster cluster,
@@ -198,7 +200,7 @@ public record KubernetesObjects(
         memory.primaries().last(uid, now));
   }
 
-  /** Not remembered: how long a former secret is good depends on the time. */
+  /** Compares the admin Secret. Not cached, because an old secret expires with time. */
   private static Optional<String> difference(DesiredObjects objects, Secret found, Instant now) {
     return AdminAccess.difference(objects.adminSecret(Optional.of(found), now), found);
   }
@@ -209,16 +211,15 @@ public record KubernetesObjects(
         : Drift.between(wanted, found);
   }
 
-  /** Empty when others have put a percentage or {@code minAvailable} in its place. */
+  /** Empty when another writer has replaced it with a percentage or {@code minAvailable}. */
   private static Optional<Integer> maxUnavailable(PodDisruptionBudget budget) {
     return Optional.ofNullable(budget.getSpec().getMaxUnavailable()).map(IntOrString::getIntVal);
   }
 
   /**
-   * Objects of a RaftCluster of the same name that was deleted: the garbage collector takes them,
-   * and claims of a StatefulSet that was. Claims that are to be kept have no owner. One that a pod
-   * of today's StatefulSet runs on is this cluster's, whatever its owner is said to be; so is one
-   * of a pod without owner, which the next StatefulSet takes over.
+   * Lists what a deleted RaftCluster or StatefulSet of the same name left for the garbage
+   * collector. Retained claims have no owner. A claim is this cluster's, whatever its owner, if its
+   * pod is in the current StatefulSet or has no owner (the next StatefulSet adopts that pod).
    */
   private static SortedSet<String> former(
       RaftCluster cluster,
@@ -251,7 +252,7 @@ public record KubernetesObjects(
     return result;
   }
 
-  /** The operator deleted it with the former RaftCluster, and a pod of that one still ends. */
+  /** Whether the claim was deleted with an earlier RaftCluster, whose pod is still terminating. */
   private static boolean isLeftToGo(RaftCluster cluster, PersistentVolumeClaim claim) {
     return claim.getMetadata().getDeletionTimestamp() != null
         && ClaimOwner.isInherited(cluster, claim);
@@ -271,7 +272,7 @@ public record KubernetesObjects(
   }
 
   /**
-   * @param ordinals the ordinal of a pod's name, if it is one of the StatefulSet
+   * @param ordinals parses the ordinal from a pod's name; empty for a pod of another StatefulSet
    */
   private static SortedMap<Integer, ObservedPod> pods(
       Function<String, OptionalInt> ordinals,
@@ -303,7 +304,7 @@ public record KubernetesObjects(
     return result;
   }
 
-  /** Without the label the StatefulSet lets its pod go, and can create no other of that name. */
+  /** Finds pods that lost their label. The StatefulSet releases them and cannot recreate them. */
   private static Map<String, String> unlabelled(Names names, Collection<Pod> pods) {
     return pods.stream()
         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
@@ -342,7 +343,7 @@ public record KubernetesObjects(
   }
 
   /**
-   * Whether the controller has seen the current spec: before, its update revision is that of an
+   * Whether the controller has seen the current spec. Until then, the update revision belongs to an
    * older template.
    */
   private static boolean isObserved(StatefulSet set) {
@@ -385,7 +386,7 @@ public record KubernetesObjects(
     return result;
   }
 
-  /** A pod that came later waits for the next claim of that name. */
+  /** Whether an older pod still uses the deleted claim. A newer pod waits for the next claim. */
   private static boolean isHeld(PersistentVolumeClaim claim, String pod, Collection<Pod> pods) {
     String deleted = claim.getMetadata().getDeletionTimestamp();
     return deleted != null

@@ -7,18 +7,18 @@ import java.util.Optional;
 import sys.storage.raftcluster.operator.tls.MemberFiles;
 
 /**
- * How the operator speaks TLS with the members of one cluster, and with no other's.
+ * The TLS settings with which the operator calls the members of exactly one cluster.
  *
- * @param hosts the name that each pod's certificate is for, by the pod's address; a pod that is
- *     missing here speaks plain text
- * @param authorities of this cluster, also those that stood in its Secret before: a running member
- *     learns of another one a minute or two later
- * @param identity what the operator shows to members that ask for a certificate
+ * @param hosts the host name that each pod's certificate must cover, keyed by the pod's address; a
+ *     pod that is not listed uses plain text
+ * @param authorities the cluster's current and earlier authorities, because a running member learns
+ *     of a new one only a minute or two later
+ * @param identity the certificate that the operator presents to members that require one
  */
 public record MemberAccess(
     Map<String, String> hosts, List<X509Certificate> authorities, Optional<MemberFiles> identity) {
 
-  /** All members speak plain text. */
+  /** The settings for a cluster whose members all use plain text. */
   public static final MemberAccess PLAIN = new MemberAccess(Map.of(), List.of(), Optional.empty());
 
   public MemberAccess {

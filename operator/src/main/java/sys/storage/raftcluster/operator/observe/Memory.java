@@ -1,6 +1,6 @@
 package sys.storage.raftcluster.operator.observe;
 
-/** All that the operator remembers from one pass to the next; without it a pass only costs more. */
+/** Everything that the operator remembers between passes. Losing it only causes extra work. */
 public record Memory(
     Repairs repairs,
     ComparisonCache comparisons,

@@ -12,35 +12,37 @@ import java.util.regex.Pattern;
 import sys.storage.raftcluster.operator.observe.PodProblem.Kind;
 
 /**
- * How often the node of a pod has ended, since when, and why. A container that fails again and
- * again is waiting, running and terminated in turn: the text changes with each restart alone.
+ * Reports how often a member's container has exited, since when, and why. A crash-looping container
+ * cycles through waiting, running and terminated. The reported text changes only with each restart.
  */
 final class NodeEnds {
 
   static final String CRASH_LOOP = "CrashLoopBackOff";
 
-  /** After which a kubelet starts a container at once again. */
+  /** After this time without a crash, the kubelet resets a container's restart back-off. */
   static final Duration BACK_OFF_ENDS = Duration.ofMinutes(10);
 
   private static final String OOM_KILLED = "OOMKilled";
   private static final int REASON_LENGTH = 300;
 
-  /** At the beginning of a line of a node's log. */
+  /** The timestamp at the start of a line in a member's log. */
   private static final Pattern TIME = Pattern.compile("^[0-9]{4}-[0-9]{2}-[0-9]{2}T\\S+ +");
 
   private NodeEnds() {}
 
   /**
-   * @param status of the node's container, which is not ready
+   * Returns the problem that a recent exit of the member's container indicates, if any.
+   *
+   * @param status the status of the member's container, which is not ready
    */
   static Optional<PodProblem> problem(
       Pod pod, ContainerStatus status, PodEvents events, Instant now) {
     var ended = status.getState() == null ? null : status.getState().getTerminated();
     var before = status.getLastState() == null ? null : status.getLastState().getTerminated();
     return Optional.ofNullable(ended)
-        // One that has run for longer since then has another reason not to be ready.
+        // An old exit is ignored, because it does not explain why the member is not ready now.
         .or(() -> Optional.ofNullable(before).filter(end -> isNews(end, now)))
-        // A program that is no node ends with 0, again and again.
+        // A wrong image that is not a member may exit with 0 repeatedly.
         .filter(end -> end.getExitCode() != null)
         .filter(end -> end.getExitCode() != 0 || restarts(status) > 0)
         .map(

@@ -16,9 +16,9 @@ import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.NodeStatus;
 
 /**
- * Asks every node what it is, all at once, and then the leader for a view that a quorum has
- * confirmed. Decisions rest on the leader alone: a follower's view, or one that was polled before,
- * may be of the past (strimzi #10941).
+ * Asks all members for their status in parallel, and then asks the leader for a view that a quorum
+ * has confirmed. Decisions rely only on the leader's view. A follower's view, or one that was
+ * polled earlier, may be stale (strimzi #10941).
  */
 public final class NodeObserver {
 
@@ -26,14 +26,16 @@ public final class NodeObserver {
   private final Executor threads;
 
   /**
-   * @param threads where nodes are asked; one thread for each is wanted
+   * Creates the observer.
+   *
+   * @param threads runs the status requests; should provide one thread per member
    */
   public NodeObserver(Nodes nodes, Executor threads) {
     this.nodes = nodes;
     this.threads = threads;
   }
 
-  /** Blocks until each node has answered or the client has given up. */
+  /** Blocks until each member has answered or its request has failed. */
   public Observation observe(Recorded recorded, KubernetesObjects objects)
       throws InterruptedException {
     Nodes known = objects.workload().reach(nodes);
@@ -115,14 +117,15 @@ public final class NodeObserver {
       Recorded recorded,
       SortedMap<Integer, ObservedPod> pods,
       SortedMap<Integer, Seen<NodeStatus>> answers) {
-    // A deposed leader may still think that it leads: the highest term is asked to prove it.
+    // A deposed leader may not know that yet. The one with the highest term must prove it leads.
     Optional<NodeStatus> claimant =
         answers.values().stream()
             .flatMap(answer -> answer.asOptional().stream())
             .filter(NodeStatus::isLeader)
             .filter(
                 node ->
-                    // Until it is born, the cluster may be that of claims that were kept.
+                    // Until the cluster is created, retained claims may hold a cluster with another
+                    // ID.
                     !recorded.born()
                         || recorded.clusterId().isEmpty()
                         || node.clusterId().equals(recorded.clusterId()))

@@ -3,23 +3,23 @@ package sys.storage.raftcluster.operator.observe;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminSecrets;
 
-/** Where nodes are reached: the door to everything that the operator asks of Raft. */
+/** Gives access to the members. All of the operator's calls to Raft go through this interface. */
 @FunctionalInterface
 public interface Nodes {
 
   /**
-   * Returns the node's admin API. For a standby cluster, it must also implement {@code StandbyApi}.
+   * Returns a member's admin API. For a standby cluster, it must also implement {@code StandbyApi}.
    *
-   * @param address IP address of the node's pod
+   * @param address the IP address of the member's pod
    */
   AdminApi at(String address);
 
-  /** The same nodes, of which some speak TLS. */
+  /** Returns the same members, called over TLS where the given settings say so. */
   default Nodes over(MemberAccess access) {
     return this;
   }
 
-  /** The same nodes, which are asked with these secrets from now on. */
+  /** Returns the same members, called with the given secrets. */
   default Nodes with(AdminSecrets secrets) {
     return this;
   }

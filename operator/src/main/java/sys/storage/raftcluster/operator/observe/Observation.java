@@ -12,12 +12,12 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * Everything that one decision is made of.
+ * All inputs of one decision.
  *
  * @param pods by ordinal
  * @param claims by ordinal
- * @param nodes what the node of each pod says of itself, by ordinal. Asked before the leader, so
- *     that the leader's view is never the older one
+ * @param nodes the status that each pod's member reports, by ordinal. The members are asked before
+ *     the leader, so that the leader's view is never the older one.
  * @param leader the leader's status, confirmed by a quorum round
  */
 public record Observation(
@@ -29,7 +29,7 @@ public record Observation(
     Seen<NodeStatus> leader,
     List<ObservedReplica> readReplicas) {
 
-  /** What is seen of a cluster without read replicas. */
+  /** Creates an observation of a cluster without read replicas. */
   public Observation(
       Recorded recorded,
       Workload workload,
@@ -47,28 +47,28 @@ public record Observation(
     nodes = copy(nodes);
   }
 
-  /** The node at an ordinal, if it answered. */
+  /** Returns the status of the member at an ordinal, if that member answered. */
   public Optional<NodeStatus> node(int ordinal) {
     Seen<NodeStatus> seen = nodes.get(ordinal);
     return seen == null ? Optional.empty() : seen.asOptional();
   }
 
-  /** Returns what the nodes that answered say of themselves, in the order of their ordinals. */
+  /** Returns the statuses of the members that answered, in the order of their ordinals. */
   public Stream<NodeStatus> answering() {
     return nodes.values().stream().map(Seen::asOptional).flatMap(Optional::stream);
   }
 
-  /** Returns the nodes that answered and take part in a Raft cluster. */
+  /** Returns the members that answered and take part in a Raft cluster. */
   public Stream<NodeStatus> active() {
     return answering().filter(node -> node.state().equals(NodeStatus.ACTIVE));
   }
 
-  /** Returns the active node with the latest configuration, committed or not. */
+  /** Returns the active member with the latest configuration, committed or not. */
   public Optional<NodeStatus> latest() {
     return active().max(Comparator.comparingLong(node -> node.configuration().index()));
   }
 
-  /** Returns the node that knows the members best: without a leader, the one with the latest. */
+  /** Returns the leader or, without a leader, the member with the latest configuration. */
   public Optional<NodeStatus> leaderOrLatest() {
     return leader.asOptional().or(this::latest);
   }

@@ -3,17 +3,17 @@ package sys.storage.raftcluster.operator.observe;
 /**
  * The volume claim of one ordinal.
  *
- * @param version its {@code resourceVersion}
- * @param inherited whether it is older than the RaftCluster, which has not taken it over: it may
- *     hold a former cluster's data
- * @param bytes the size that it asks for
- * @param lost whether its volume is gone: the claim can never be used again
- * @param asWanted whether it is owned and labelled as the RaftCluster wants it
- * @param bound whether it has its volume: only then may it grow
- * @param held whether it is terminating, and a pod that ran on it before still does: it goes when
- *     that pod does
- * @param collected whether the garbage collector would take it with another object
- * @param misplaced whether it has no volume yet, and another storage class is wanted by now
+ * @param version the claim's {@code resourceVersion}
+ * @param inherited whether the claim is older than the RaftCluster and has not been adopted; it may
+ *     hold an earlier cluster's data
+ * @param bytes the requested size
+ * @param lost whether the volume is gone, so that the claim can never be used again
+ * @param asWanted whether the claim has the owners and labels that the RaftCluster requires
+ * @param bound whether the claim has a volume; only a bound claim can grow
+ * @param held whether the claim is terminating but still used by a pod from before the deletion;
+ *     the claim disappears with that pod
+ * @param collected whether the garbage collector would delete the claim with another object
+ * @param misplaced whether the claim has no volume yet and the spec now has another storage class
  */
 public record ObservedClaim(
     String name,

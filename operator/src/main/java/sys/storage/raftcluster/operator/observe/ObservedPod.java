@@ -5,11 +5,11 @@ import java.util.Optional;
 /**
  * A pod of the cluster.
  *
- * @param ordinal its number in the StatefulSet, from 0
- * @param address its IP, once it has one
- * @param readiness how far it is on its way to serving
- * @param outdated whether its template is older than the StatefulSet's
- * @param problem what keeps it from running
+ * @param ordinal the pod's number in the StatefulSet, from 0
+ * @param address the pod's IP address, once assigned
+ * @param readiness how close the pod is to serving
+ * @param outdated whether the pod's template is older than the StatefulSet's
+ * @param problem what prevents the pod from running
  */
 public record ObservedPod(
     String name,

@@ -20,6 +20,8 @@ public record ObservedPrimary(Seen<PrimaryAccess> access, Map<String, Failure> f
       new ObservedPrimary(new Seen.Unreachable<>("spec.replicaOf is not set"), Map.of());
 
   /**
+   * A standby call that keeps failing.
+   *
    * @param why the error of the latest attempt
    * @param postponed whether the next attempt has to wait, so that other work can proceed
    */

@@ -5,6 +5,6 @@ import sys.storage.raft.client.admin.NodeStatus;
 /**
  * A read replica.
  *
- * @param node what it says of itself
+ * @param node the status that the replica reports
  */
 public record ObservedReplica(ObservedPod pod, Seen<NodeStatus> node) {}

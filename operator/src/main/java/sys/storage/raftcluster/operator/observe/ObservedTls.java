@@ -24,19 +24,19 @@ import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.TlsMount;
 
 /**
- * How far the members are between plain text and TLS.
+ * The progress of the members between plain text and TLS.
  *
- * @param asked whether the resource asks for TLS
+ * @param asked whether the resource requests TLS
  * @param renewed whether the operator renews the certificate itself
- * @param stage as the members' Secret says
- * @param template what new pods get
- * @param certified names of the pods that have a certificate
- * @param available whether there is a certificate that members can have
- * @param refusal why the one that is asked for is kept from them
- * @param versions of the Secrets that exist
- * @param wrong Secrets that are not as they should be at this stage, with the difference
- * @param givenUp Secrets that differ as well and are left so for now
- * @param notAfter when the certificate runs out that members have
+ * @param stage the stage recorded in the members' Secret
+ * @param template whether the pod template gives new pods a certificate
+ * @param certified the names of the pods that have a certificate
+ * @param available whether a usable certificate exists for the members
+ * @param refusal why the requested certificate is withheld from the members
+ * @param versions the resource versions of the existing Secrets
+ * @param wrong the Secrets that differ from their desired state at this stage, with the difference
+ * @param givenUp the Secrets that also differ, but whose repair is paused
+ * @param notAfter when the members' certificate expires
  */
 public record ObservedTls(
     boolean asked,
@@ -52,7 +52,7 @@ public record ObservedTls(
     Optional<Instant> notAfter,
     MemberAccess access) {
 
-  /** A cluster that has nothing to do with TLS. */
+  /** The state of a cluster that neither uses nor requests TLS. */
   public static final ObservedTls PLAIN =
       new ObservedTls(
           false,
@@ -75,7 +75,7 @@ public record ObservedTls(
     givenUp = Map.copyOf(givenUp);
   }
 
-  /** Whether everything is as it is asked for. */
+  /** Whether the cluster has reached the stage that the spec requests. */
   public boolean isSettled() {
     return stage == (asked ? TlsStage.REQUIRED : TlsStage.OFF);
   }

@@ -16,12 +16,12 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /**
- * What Kubernetes says of pods and of their claims in events alone: why a container is not created,
- * why a volume does not come, why a pod was evicted, and which probe has ended a node.
+ * Extracts what Kubernetes reports about pods and claims only in events: why a container is not
+ * created, why a claim gets no volume, why a pod was evicted, and which probe killed a member.
  */
 public final class PodEvents {
 
-  /** Warnings that come with pods that start all the same, and those that a status repeats. */
+  /** Warnings that do not prevent a pod from starting, or that the pod's status also reports. */
   private static final Set<String> NO_CAUSE =
       Set.of(
           "DNSConfigForming",
@@ -34,7 +34,7 @@ public final class PodEvents {
   private static final Duration USUAL_START = Duration.ofSeconds(10);
   private static final Duration EVICTION_IS_NEWS = Duration.ofMinutes(5);
 
-  /** Drawn anew at each attempt. */
+  /** Matches the random IDs in a message, which change with each attempt. */
   private static final Pattern IDENTIFIER = Pattern.compile("[0-9a-f]{12,}");
 
   private static final int LENGTH = 500;
@@ -42,15 +42,18 @@ public final class PodEvents {
   private final Collection<Event> events;
 
   /**
-   * @param events of any objects of the cluster's namespace
+   * Wraps a list of events.
+   *
+   * @param events events about any objects in the cluster's namespace
    */
   PodEvents(Collection<Event> events) {
     this.events = events;
   }
 
   /**
-   * Whether events may say why a pod does not run. A new one has a moment to start, unless
-   * something is wrong already: an evicted pod is followed by another, which is evicted as well.
+   * Whether events may explain why a pod is not running. A new pod gets a short time to start,
+   * unless the cluster is already degraded. The reason is that the replacement of an evicted pod
+   * may be evicted at once too.
    */
   public static boolean mayTell(RaftCluster cluster, Pod pod, Instant now) {
     boolean degraded =
@@ -63,7 +66,9 @@ public final class PodEvents {
             || !Readiness.isRecent(pod.getMetadata().getCreationTimestamp(), USUAL_START, now));
   }
 
-  /** Why the containers of this very pod are not created, in the words of Kubernetes. */
+  /**
+   * Returns Kubernetes' explanation of why the containers of the pod with this UID do not start.
+   */
   Optional<String> notStarted(Pod pod) {
     return newest(
             event -> isOf(event, pod) && isWarning(event) && !NO_CAUSE.contains(event.getReason()))
@@ -81,7 +86,7 @@ public final class PodEvents {
         .map(event -> text(event.getMessage()));
   }
 
-  /** Why this pod, or the one of its name before it, was evicted a moment ago. */
+  /** Why this pod, or its predecessor with the same name, was recently evicted. */
   Optional<String> evicted(Pod pod, Instant now) {
     return newest(
             event ->
@@ -92,7 +97,7 @@ public final class PodEvents {
         .map(event -> text(event.getMessage()));
   }
 
-  /** Whether the kubelet has ended the node of this pod because its liveness probe failed. */
+  /** Whether the kubelet has killed this pod's member because the liveness probe failed. */
   boolean endedByProbe(Pod pod) {
     return events.stream()
         .filter(event -> isOf(event, pod) && "Killing".equals(event.getReason()))
@@ -115,7 +120,7 @@ public final class PodEvents {
     return "Warning".equals(event.getType());
   }
 
-  /** When an event was seen last. Which of its times is set depends on who writes it. */
+  /** When an event was last seen. Which timestamp is set depends on the component that wrote it. */
   static @Nullable String time(Event event) {
     return Stream.of(
             event.getLastTimestamp(),
@@ -126,7 +131,7 @@ public final class PodEvents {
         .orElse(null);
   }
 
-  /** One line that stays the same while the same thing fails. */
+  /** Normalizes a message to one line that stays the same while the same failure repeats. */
   static String text(@Nullable String message) {
     String line =
         IDENTIFIER.matcher(String.valueOf(message).strip().replaceAll("\\s+", " ")).replaceAll("…");

@@ -1,14 +1,14 @@
 package sys.storage.raftcluster.operator.observe;
 
 /**
- * What keeps a pod from running.
+ * A problem that prevents a pod from running.
  *
- * @param text a sentence that names the pod and what to do. It changes with what has happened, and
- *     not with time: each change is a write of the status
+ * @param text a sentence that names the pod and says what to do. The text must not change merely
+ *     with time, because each change causes a status write.
  */
 public record PodProblem(Kind kind, String text) {
 
-  /** Kinds of problems, the names as they appear in conditions and events. */
+  /** The kinds of problems, with the reasons that appear in conditions and events. */
   public enum Kind {
     IMAGE_PULL_FAILED("ImagePullFailed"),
     UNSCHEDULABLE("Unschedulable"),

@@ -18,8 +18,8 @@ import sys.storage.raftcluster.operator.observe.PodProblem.Kind;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /**
- * What keeps a pod from running, read from its status, and from events where the status says
- * nothing.
+ * Finds what prevents a pod from running. Reads the pod's status, and uses events where the status
+ * gives no cause.
  */
 final class PodProblems {
 
@@ -28,24 +28,26 @@ final class PodProblems {
   private static final Set<String> CONFIGURATION =
       Set.of("CreateContainerConfigError", "CreateContainerError", "RunContainerError");
 
-  /** What a pod without a place has as its reason: the second waits for a word of others. */
+  /** The reasons of an unscheduled pod. A gated pod waits for another controller to release it. */
   private static final Set<String> NO_PLACE = Set.of("Unschedulable", "SchedulingGated");
 
-  /** A new pod is unschedulable until its new claim has a volume, mostly for a second. */
+  /** A new pod is unschedulable until its new claim has a volume, usually for a second. */
   private static final Duration VOLUME_APPEARS_WITHIN = Duration.ofSeconds(10);
 
-  /** Volumes are mounted, and a network is set up, within this; an image may take longer. */
+  /** Time to mount the volumes and set up the network. Pulling an image may take longer. */
   private static final Duration CONTAINER_COMES_WITHIN = Duration.ofSeconds(10);
 
   private static final Duration IMAGE_COMES_WITHIN = Duration.ofMinutes(2);
 
-  /** After the time that a pod has to stop. */
+  /** How long the kubelet may take to confirm a deletion after the pod's grace period. */
   private static final Duration KUBELET_CONFIRMS_WITHIN = Duration.ofSeconds(30);
 
   private PodProblems() {}
 
   /**
-   * @param now by which a pod has been waiting for a place long enough to tell
+   * Returns the pod's problem, if it has one.
+   *
+   * @param now decides whether the pod has waited long enough for the wait to be a problem
    */
   static Optional<PodProblem> of(Pod pod, PodEvents events, Instant now) {
     if (pod.getMetadata().getDeletionTimestamp() != null) {
@@ -69,7 +71,7 @@ final class PodProblems {
         .findFirst();
   }
 
-  /** A pod that its kubelet has ended for good; the next one comes in its place. */
+  /** Reports a pod that the kubelet has terminated permanently. A new pod will replace it. */
   private static Optional<PodProblem> failed(Pod pod) {
     String reason = Objects.requireNonNullElse(pod.getStatus().getReason(), "");
     return "Failed".equals(pod.getStatus().getPhase()) && !reason.isEmpty()
@@ -97,7 +99,7 @@ final class PodProblems {
         Kind.EVICTED, "pod %s was evicted: %s".formatted(pod.getMetadata().getName(), why));
   }
 
-  /** It has its machine, and no process yet. */
+  /** Reports a pod that is scheduled to a Kubernetes node but has no running process yet. */
   private static Optional<PodProblem> notStarted(Pod pod, PodEvents events, Instant now) {
     Optional<String> scheduled =
         pod.getStatus().getConditions().stream()
@@ -131,7 +133,9 @@ final class PodProblems {
                         .formatted(pod.getMetadata().getName(), why, tinyMemory(pod))));
   }
 
-  /** {@code 512m} is half a byte, and means {@code 512Mi} mostly. */
+  /**
+   * Returns a hint for a tiny limit: {@code 512m} is half a byte, usually meant as {@code 512Mi}.
+   */
   private static String tinyMemory(Pod pod) {
     return pod.getSpec().getContainers().stream()
         .filter(container -> container.getName().equals(Names.CONTAINER))
@@ -149,7 +153,7 @@ final class PodProblems {
         .orElse("");
   }
 
-  /** Its kubelet has had the time that the pod was given, and more. */
+  /** Reports a deleted pod that still exists well after its grace period. */
   private static Optional<PodProblem> stuck(Pod pod, Instant now) {
     Instant end = Instant.parse(pod.getMetadata().getDeletionTimestamp());
     if (now.isBefore(end.plus(KUBELET_CONFIRMS_WITHIN))) {
@@ -209,7 +213,7 @@ final class PodProblems {
                   .formatted(
                       status.getImage(),
                       pod.getName(),
-                      // The one follows the other at each attempt.
+                      // The two reasons alternate with each attempt, so report only one.
                       waiting.equals("ErrImagePull") ? "ImagePullBackOff" : waiting,
                       pod.getNamespace(),
                       pod.getName())));
@@ -226,9 +230,9 @@ final class PodProblems {
         : NodeEnds.problem(whole, status, events, now);
   }
 
-  /** Nothing in the resource could correct a container that others have added. */
+  /** Reports a failing container that others have added. No change to the resource can fix it. */
   private static Optional<PodProblem> added(ObjectMeta pod, ContainerStatus status, Instant now) {
-    // Between two ends it runs, and the pod is ready for that moment.
+    // Between two crashes the container runs, and the pod is briefly ready.
     String waiting = endsAgainAndAgain(status, now) ? NodeEnds.CRASH_LOOP : waiting(status);
     boolean pulls = IMAGE.contains(waiting);
     if (!pulls && !CONFIGURATION.contains(waiting) && !waiting.equals(NodeEnds.CRASH_LOOP)) {

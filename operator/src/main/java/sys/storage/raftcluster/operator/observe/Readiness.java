@@ -10,29 +10,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sys.storage.raftcluster.operator.workload.Names;
 
-/** How far a pod is on its way to serving, as its kubelet says. */
+/** How close a pod is to serving, according to the kubelet. */
 public enum Readiness {
-  /** No process of its node runs. */
+  /** The member's process is not running. */
   DOWN,
-  /** Its node runs, and the pod has never been ready. */
+  /** The member is running, and the pod has never been ready. */
   STARTING,
-  /** The same for longer than a start takes. */
+  /** Like {@link #STARTING}, but for longer than a start usually takes. */
   OVERDUE,
-  /** It was ready before, and its node runs. */
+  /** The member is running, and the pod was ready earlier but is not ready now. */
   LOST,
-  /** It is ready, and a container that others have added may still end. */
+  /** The pod is ready, but a container that others have added may still crash. */
   READY,
-  /** It is ready, and nothing speaks for a change. */
+  /** The pod is ready, and nothing suggests that this will change. */
   STEADY;
 
   private static final Duration USUAL_START = Duration.ofMinutes(1);
 
-  /** Between the first status of a pod and the time that it names as its start. */
+  /** The allowed gap between a pod's start time and its first status. */
   private static final Duration FIRST_STATUS = Duration.ofSeconds(3);
 
   /**
-   * A container without a readiness probe is ready from its start to its end, however soon that
-   * comes. The node has a probe.
+   * How long a pod with added containers must be ready to count as steady. A container without a
+   * readiness probe is ready from its start, however soon it crashes. The member has a probe.
    */
   private static final Duration PROVES_ITSELF = Duration.ofSeconds(10);
 
@@ -41,7 +41,7 @@ public enum Readiness {
     return this == READY || this == STEADY;
   }
 
-  /** Whether the node may have taken part in the cluster by now, whatever became of it. */
+  /** Whether the member may have taken part in the cluster, whatever its current state. */
   public boolean hasServed() {
     return this == LOST || isReady();
   }
@@ -82,7 +82,7 @@ public enum Readiness {
         .orElse("Running".equals(pod.getStatus().getPhase()));
   }
 
-  /** Whether the condition has been another one since the pod started; so if that is not known. */
+  /** Whether the condition has changed since the pod started. True if the times are unknown. */
   private static boolean changed(PodCondition condition, @Nullable String start) {
     String time = condition.getLastTransitionTime();
     return time == null
@@ -90,13 +90,13 @@ public enum Readiness {
         || Instant.parse(time).isAfter(Instant.parse(start).plus(FIRST_STATUS));
   }
 
-  /** When a container ended last; null when it never has. */
+  /** When a container last terminated; null if it never has. */
   static @Nullable String lastEnd(ContainerStatus status) {
     var last = status.getLastState() == null ? null : status.getLastState().getTerminated();
     return last == null ? null : last.getFinishedAt();
   }
 
-  /** Either clock may be wrong: then nothing is recent. */
+  /** Whether a time is within the limit of now, in either direction: either clock may be wrong. */
   static boolean isRecent(@Nullable String time, Duration limit, Instant now) {
     return time != null && Duration.between(Instant.parse(time), now).abs().compareTo(limit) < 0;
   }

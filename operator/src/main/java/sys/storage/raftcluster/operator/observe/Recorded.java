@@ -7,17 +7,18 @@ import java.util.UUID;
 import sys.storage.raftcluster.api.ReconfigStep;
 
 /**
- * What the status already says. None of it is the record of a change's progress: that is Raft's
- * committed configuration alone.
+ * What the status already records. The status never holds the progress of a membership change. Only
+ * Raft's committed configuration does.
  *
- * @param clusterId drawn before the cluster is born
- * @param born whether a configuration of this cluster has been seen
+ * @param clusterId generated before the cluster is created
+ * @param born whether the operator has seen a configuration of this cluster
  * @param lastStart when the last membership change started
- * @param shownStep the step that the status shows: steps that leave no trace in the configuration
- *     (CatchUp, LeaveJoint) are not skipped because they were over before anyone looked
- * @param growthRefused whether the API server refused to grow a claim: not tried again at once
- * @param members names of the members that the last leader had: they tell which disks are needed
- *     while no node answers
+ * @param shownStep the step that the status shows. It ensures that the steps that leave no trace in
+ *     the configuration (CatchUp, LeaveJoint) are not skipped when they finish between two passes.
+ * @param growthRefused whether the API server refused to grow a claim, which delays the next
+ *     attempt
+ * @param members the names of the members under the last leader, which tell which disks are needed
+ *     while no member answers
  */
 public record Recorded(
     Optional<UUID> clusterId,

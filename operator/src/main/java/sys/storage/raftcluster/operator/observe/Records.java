@@ -40,7 +40,7 @@ public final class Records {
         members(status));
   }
 
-  /** When the change began that the status says is being made. */
+  /** Returns the start time of the change that the status shows as in progress. */
   public static Optional<Instant> progressingSince(RaftClusterStatus status) {
     return status.conditions().stream()
         .filter(condition -> PROGRESSING.equals(condition.getType()))
@@ -68,7 +68,9 @@ public final class Records {
         .anyMatch(condition -> GROWTH_REFUSED.equals(condition.getReason()));
   }
 
-  /** What is no identity counts as none: the nodes know theirs. */
+  /**
+   * Parses the cluster ID. An invalid ID counts as absent, because the members know the real one.
+   */
   private static Optional<UUID> clusterId(RaftClusterStatus status) {
     if (status.clusterId().isEmpty()) {
       return Optional.empty();

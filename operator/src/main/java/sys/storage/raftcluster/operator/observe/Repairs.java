@@ -9,14 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How often each object was repaired lately. One that others change back each time, or that the API
- * server refuses to repair, is left as it is for a while, and everything else goes on.
+ * Counts the recent repairs of each object. Repairs pause for a while if another writer keeps
+ * reverting the object, or if the API server keeps refusing them. The operator's other work
+ * continues meanwhile.
  */
 public final class Repairs {
 
   private static final int AT_ONCE = 3;
 
-  /** Between two tries, once it is given up. */
+  /** The time between two attempts once repairs of an object are paused. */
   private static final Duration WINDOW = Duration.ofMinutes(1);
 
   private static final Duration FORGOTTEN = WINDOW.multipliedBy(2);
@@ -24,18 +25,22 @@ public final class Repairs {
   private final Map<Key, Tries> tries = new ConcurrentHashMap<>();
 
   /**
+   * Identifies one object of one cluster.
+   *
    * @param piece which object of the cluster
    */
   private record Key(String cluster, Enum<?> piece) {}
 
   /**
-   * @param generation of the RaftCluster: a new wish is a new reason to write the object
-   * @param times of the latest tries, the oldest first
-   * @param last what came of the last one
+   * The recent repair attempts for one object.
+   *
+   * @param generation the RaftCluster's generation; a new spec is a new reason to write the object
+   * @param times the times of the latest attempts, oldest first
+   * @param last the result of the last attempt
    */
   private record Tries(long generation, Deque<Instant> times, Unrepaired last) {}
 
-  /** Why an object is left as it is for now; empty when it may be repaired. */
+  /** Returns why repairs of an object are paused; empty when the object may be repaired. */
   public Optional<Unrepaired> givenUp(String cluster, long generation, Enum<?> piece, Instant now) {
     Tries known = tries.get(new Key(cluster, piece));
     return Optional.ofNullable(known)
@@ -45,7 +50,9 @@ public final class Repairs {
   }
 
   /**
-   * @param result what is to be said if it has to be tried again and again
+   * Records a repair attempt.
+   *
+   * @param result what to report if the repair has to be repeated too often
    */
   public void tried(
       String cluster, long generation, Enum<?> piece, Unrepaired result, Instant now) {

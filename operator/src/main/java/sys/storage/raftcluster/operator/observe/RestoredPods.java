@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 import sys.storage.raftcluster.operator.workload.PeerNamespace;
 
-/** Pods of a backup of an earlier release that was restored in another namespace. */
+/** Detects pods that were restored into another namespace from a backup of an earlier release. */
 final class RestoredPods {
 
   private RestoredPods() {}

@@ -2,12 +2,14 @@ package sys.storage.raftcluster.operator.observe;
 
 import java.util.Optional;
 
-/** A value that was looked for: it was had, or there is a reason why not. */
+/** The result of a lookup: either the value, or the reason why it is unavailable. */
 public sealed interface Seen<T> {
 
   record Value<T>(T value) implements Seen<T> {}
 
   /**
+   * The value is unavailable.
+   *
    * @param why a clause that a person can act on; never empty
    */
   record Unreachable<T>(String why) implements Seen<T> {

@@ -1,9 +1,9 @@
 package sys.storage.raftcluster.operator.observe;
 
 /**
- * Why an object is left as it is for now, although it is not as it should be.
+ * Why repairs of an object are paused although the object differs from its desired state.
  *
- * @param refused whether the API server refused the repair; else others change the object back
- * @param why what differs, or the API server's sentence
+ * @param refused true if the API server refused the repair; false if another writer reverts it
+ * @param why the difference, or the API server's error message
  */
 public record Unrepaired(boolean refused, String why) {}

@@ -9,23 +9,23 @@ import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
- * The objects that carry the cluster.
+ * The observed state of the objects that make up the cluster.
  *
- * @param replicas of the StatefulSet; empty while there is none
- * @param maxUnavailable of the disruption budget; empty while there is none
- * @param notCreated why the StatefulSet's controller cannot create a pod or a claim, in the API
- *     server's words
+ * @param replicas the StatefulSet's replica count; empty while there is no StatefulSet
+ * @param maxUnavailable the value in the disruption budget; empty while there is no budget
+ * @param notCreated the API server's message on why the StatefulSet's controller cannot create a
+ *     pod or a claim
  * @param versions the {@code resourceVersion} of each object that exists
- * @param wrong objects that are missing or differ from what they should be, apart from these two
- *     numbers, with the first difference
- * @param givenUp objects that differ as well and are left so for now
- * @param taken names of objects that are not the cluster's own and have their names
- * @param unlabelled pods that run on the cluster's claims and have lost the label by which they are
- *     found, with their versions
- * @param former kinds and names of objects that a former resource of the same name left behind, and
- *     that go with it
- * @param adminSecrets what opens the admin API of the members
- * @param tls how far the members are between plain text and TLS
+ * @param wrong the objects that are missing or differ from their desired state, each with the first
+ *     difference; the two numbers above are not compared
+ * @param givenUp the objects that also differ, but whose repair is paused
+ * @param taken foreign objects that occupy names that the cluster needs
+ * @param unlabelled the pods that use the cluster's claims but have lost the label by which the
+ *     operator finds them, with their versions
+ * @param former the kinds and names of objects that an earlier resource of the same name left
+ *     behind, and that are deleted with that resource
+ * @param adminSecrets the secrets for the members' admin API
+ * @param tls the progress of the members between plain text and TLS
  * @param primary how a standby reaches its primary
  */
 public record Workload(
@@ -51,7 +51,7 @@ public record Workload(
     former = Collections.unmodifiableSortedSet(new TreeSet<>(former));
   }
 
-  /** What is known of a cluster that is no standby, and whose members speak plain text. */
+  /** Creates the workload of a cluster that is not a standby and does not use TLS. */
   public Workload(
       Optional<Integer> replicas,
       Optional<Integer> maxUnavailable,
@@ -83,7 +83,7 @@ public record Workload(
     return Optional.ofNullable(versions.get(piece));
   }
 
-  /** Nodes as the members of this cluster are asked. */
+  /** Returns access to the members with this cluster's TLS settings and admin secrets. */
   public Nodes reach(Nodes nodes) {
     return nodes.over(tls.access()).with(adminSecrets);
   }

@@ -1,7 +1,7 @@
 /**
- * What the operator sees: the cluster's Kubernetes objects as small values, each node's own status,
- * and a fresh linearizable view of the leader. What could not be seen says why; unknown is never
- * empty. Nothing here decides.
+ * What the operator observes: the cluster's Kubernetes objects as small values, each member's own
+ * status, and a fresh linearizable view from the leader. A value that could not be observed carries
+ * the reason, and is never represented as empty. This package makes no decisions.
  */
 @NullMarked
 package sys.storage.raftcluster.operator.observe;
