@@ -17,9 +17,9 @@ import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Situation;
 
 /**
- * Everything that a report is made of.
+ * All inputs of a report.
  *
- * @param drawnId identity that was drawn for a cluster that is not born
+ * @param drawnId the ID that was generated for a cluster that has not been created yet
  */
 public record Circumstances(
     RaftCluster cluster,
@@ -42,7 +42,7 @@ public record Circumstances(
     return cluster.getStatus() == null ? RaftClusterStatus.EMPTY : cluster.getStatus();
   }
 
-  /** The leader and what follows from its view, if there is one. */
+  /** Returns the situation as the leader sees it; empty if there is no leader. */
   Optional<Situation> situation() {
     return seen.leader() instanceof Seen.Value<NodeStatus>(NodeStatus leader)
             && leader.clusterId().isPresent()
@@ -50,7 +50,7 @@ public record Circumstances(
         : Optional.empty();
   }
 
-  /** The step that the status is to show. */
+  /** The step that the status should show. */
   ReconfigStep step() {
     if (action instanceof Action.LeaveJoint
         && outcome instanceof Outcome.Done(boolean complete)
@@ -61,8 +61,8 @@ public record Circumstances(
   }
 
   /**
-   * Whether other members are wanted than those that the change under way leads to: that wish is
-   * taken up when the change is over.
+   * Whether the spec requests other members than the running change will produce. The operator
+   * starts on that request when the running change has finished.
    */
   boolean deferred() {
     return situation()
@@ -75,7 +75,7 @@ public record Circumstances(
         .orElse(false);
   }
 
-  /** Whether the (incoming) voters sit at exactly the wanted ordinals. */
+  /** Whether the (incoming) voters occupy exactly the desired ordinals. */
   boolean wantedVote(Configuration configuration) {
     return configuration.voters().size() == desired.replicas()
         && configuration.voters().stream()

@@ -24,7 +24,7 @@ import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Reason;
 import sys.storage.raftcluster.operator.plan.Situation;
 
-/** The conditions, one small method each. */
+/** Builds the conditions of the status, with one method for each condition. */
 final class Conditions {
 
   static final String READY = "Ready";
@@ -52,7 +52,8 @@ final class Conditions {
                 condition(it, DEGRADED, degraded(it, phase)),
                 condition(it, SAFETY_MODE, safetyMode(it.desired().safetyMode()))),
             Encryption.of(it).map(verdict -> condition(it, ENCRYPTED, verdict)).stream(),
-            // Not only in Degraded, where worse trouble may take its place: it is remembered by it.
+            // Also a separate condition, because a worse problem may replace it in Degraded. Later
+            // passes read the refusal from this condition.
             Health.growthRefused(it)
                 .map(trouble -> new Verdict(false, trouble.reason(), trouble.text()))
                 .map(verdict -> condition(it, VOLUMES_GROWN, verdict))
@@ -60,7 +61,7 @@ final class Conditions {
             Replication.of(it).condition().stream(),
             Switchover.promoted(it).stream(),
             Switchover.diverged(it).stream(),
-            // Another controller's: it stays as it is.
+            // The backup controller owns these conditions, so they are kept unchanged.
             it.before().conditions().stream()
                 .filter(_ -> it.cluster().getSpec().backup().destination().asked())
                 .filter(old -> BACKUPS.contains(old.getType())))
@@ -68,7 +69,7 @@ final class Conditions {
         .toList();
   }
 
-  /** Ready is: as many members as wanted vote, and each of their pods serves. */
+  /** Ready means that the desired number of members vote and that all their pods serve. */
   private static Verdict ready(Circumstances it, Phase phase) {
     return switch (phase) {
       case PENDING ->
@@ -109,7 +110,7 @@ final class Conditions {
     };
   }
 
-  /** Where every voter takes part, it is something else that is wrong. */
+  /** Explains a degraded cluster. If every voter is active, names the other problem instead. */
   private static Verdict unhealthy(Circumstances it, Situation situation) {
     String census = Health.census(situation);
     return Health.troubles(it)
@@ -153,7 +154,7 @@ final class Conditions {
     };
   }
 
-  /** What is tried in vain again and again is no progress, and nothing new either. */
+  /** A write that is refused repeatedly is not progress, and does not change the condition. */
   private static Optional<Verdict> refused(Circumstances it) {
     if (it.outcome() instanceof Outcome.Failed(String reason, String why)
         && reason.equals(Records.GROWTH_REFUSED)) {
@@ -185,7 +186,7 @@ final class Conditions {
     };
   }
 
-  /** There may be one that only the operator cannot reach. */
+  /** Explains a missing leader. There may be a leader that only the operator cannot reach. */
   private static String noLeader(Circumstances it) {
     return it.seen()
         .answering()
@@ -208,7 +209,9 @@ final class Conditions {
     return ordinal.isPresent() && it.seen().node(ordinal.getAsInt()).isPresent();
   }
 
-  /** Names only: why each of them is silent changes all the time, and stands in Progressing. */
+  /**
+   * Names the silent members without the causes, which change constantly and are in Progressing.
+   */
   private static String quorumLost(Circumstances it) {
     String silent = silent(it).mapToObj(it.desired().names()::pod).collect(joining(", "));
     return silent.isEmpty()
@@ -226,14 +229,16 @@ final class Conditions {
         .filter(ordinal -> it.seen().node(ordinal).isEmpty());
   }
 
-  /** Kubernetes runs the pods of all silent members, or starts them: a person has no part in it. */
+  /** Whether Kubernetes runs or is starting all silent members' pods, so that no user must act. */
   private static boolean silentPodsRun(Circumstances it) {
     return silent(it)
         .mapToObj(ordinal -> Optional.ofNullable(it.seen().pods().get(ordinal)))
         .allMatch(pod -> pod.filter(found -> found.problem().isEmpty()).isPresent());
   }
 
-  /** Where the logs of the members that answer end: they do not change while nobody leads. */
+  /**
+   * Lists where the logs of the answering members end. Without a leader, the logs do not change.
+   */
   private static String lastResort(Circumstances it) {
     String ends =
         it.seen()

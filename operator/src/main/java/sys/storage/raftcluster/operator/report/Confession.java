@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 
-/** What the status says when a pass ended in an exception: nothing else was looked at. */
+/** Builds the status after a pass failed with an exception. Only Degraded is updated. */
 public final class Confession {
 
   private static final String REASON = "OperatorFails";

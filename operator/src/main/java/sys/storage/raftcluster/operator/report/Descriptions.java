@@ -9,12 +9,12 @@ import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
-/** Actions in words: the same in the log, in events and in conditions. */
+/** Describes actions. The log, events and conditions all use the same wording. */
 public final class Descriptions {
 
   private Descriptions() {}
 
-  /** One word, in the spelling of Kubernetes. */
+  /** Returns the action as a Kubernetes reason: one word in CamelCase. */
   public static String reason(Action action) {
     return switch (action) {
       case Action.Settled _ -> "Settled";
@@ -49,7 +49,7 @@ public final class Descriptions {
     };
   }
 
-  /** A sentence without numbers that change all the time. */
+  /** Describes the action in a sentence that contains no constantly changing numbers. */
   public static String text(Action action) {
     return switch (action) {
       case Action.Settled _ -> "the cluster matches the spec";

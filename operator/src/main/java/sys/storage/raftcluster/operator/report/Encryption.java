@@ -12,7 +12,7 @@ import sys.storage.raftcluster.operator.observe.ObservedTls;
 import sys.storage.raftcluster.operator.tls.Refusal;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 
-/** Whether members and clients speak TLS, and until when their certificate is good. */
+/** Reports whether members and clients use TLS, and when the members' certificate expires. */
 final class Encryption {
 
   static final String REQUIRED = "TlsRequired";
@@ -21,7 +21,7 @@ final class Encryption {
 
   private Encryption() {}
 
-  /** Empty for a cluster that has nothing to do with TLS. */
+  /** Returns the condition's content; empty for a cluster that neither uses nor requests TLS. */
   static Optional<Conditions.Verdict> of(Circumstances it) {
     ObservedTls tls = it.seen().workload().tls();
     return tls.asked() || tls.stage() != TlsStage.OFF

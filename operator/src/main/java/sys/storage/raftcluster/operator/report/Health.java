@@ -22,11 +22,13 @@ import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
-/** What is wrong, the worst first. */
+/** Finds the cluster's problems. Only the most severe problem is reported. */
 final class Health {
 
   /**
-   * @param reason in the spelling of Kubernetes
+   * A problem of the cluster.
+   *
+   * @param reason a Kubernetes reason in CamelCase
    * @param text a sentence that a person can act on
    */
   record Trouble(String reason, String text) {}
@@ -39,7 +41,7 @@ final class Health {
     return impairment(it).or(() -> growthRefused(it)).or(() -> Replication.trouble(it));
   }
 
-  /** What keeps the members from their work, or may soon. Volumes that do not grow do not. */
+  /** Returns a problem that impairs the members, or soon may. Refused volume growth is excluded. */
   static Optional<Trouble> impairment(Circumstances it) {
     return failed(it)
         .or(() -> held(it))
@@ -53,7 +55,7 @@ final class Health {
         .or(() -> certificateRefused(it));
   }
 
-  /** The members go on with what they have: everything else is worse. */
+  /** The least severe impairment, because the members continue with their current certificate. */
   private static Optional<Trouble> certificateRefused(Circumstances it) {
     return it.seen()
         .workload()
@@ -63,8 +65,9 @@ final class Health {
   }
 
   /**
-   * An object that cannot be written is told with the others of its kind. A standby call that fails
-   * does not impair the members: see {@link Replication#trouble}.
+   * Reports a failed action. A refused write of an object is reported with the other refused
+   * repairs instead. A standby call that fails does not impair the members: see {@link
+   * Replication#trouble}.
    */
   private static Optional<Trouble> failed(Circumstances it) {
     return it.outcome() instanceof Outcome.Failed(String reason, String why)
@@ -76,8 +79,8 @@ final class Health {
   }
 
   /**
-   * Said until the claims have grown or are not to grow any more, although it is not tried in every
-   * pass.
+   * Reports that a claim cannot grow. The operator does not retry in every pass, so the report is
+   * kept until the claims have grown or no longer need to grow.
    */
   static Optional<Trouble> growthRefused(Circumstances it) {
     if (it.outcome() instanceof Outcome.Failed(String reason, String why)
@@ -98,7 +101,7 @@ final class Health {
         .map(condition -> new Trouble(condition.getReason(), condition.getMessage()));
   }
 
-  /** What a person is asked to bring back first may be down for a reason that Kubernetes knows. */
+  /** Reports a hold that needs a user. Adds any pod problem, which may be why a member is down. */
   private static Optional<Trouble> held(Circumstances it) {
     return it.action() instanceof Action.Hold(var reason, String text, var _)
             && reason.needsPerson()
@@ -114,8 +117,8 @@ final class Health {
   }
 
   /**
-   * The first of several in the order in which they are written: each is tried again in its turn,
-   * and nobody wants to be told of them in a circle.
+   * Reports the first refused object in the order of writing. The objects are retried in turn, so
+   * reporting the latest refusal would make the message cycle.
    */
   private static Optional<Trouble> repairsRefused(Circumstances it) {
     var refused = new HashMap<String, String>();
@@ -157,8 +160,8 @@ final class Health {
   }
 
   /**
-   * Whether it was told before that the object of this pass cannot be written, or that its standby
-   * call fails.
+   * Whether the status already reports that this pass's write is refused, or that its standby call
+   * fails.
    */
   static boolean isRefusedAgain(Circumstances it) {
     return (refusedNow(it).isPresent() && wasRefused(it))
@@ -171,7 +174,9 @@ final class Health {
         .anyMatch(condition -> REPAIR_REFUSED.equals(condition.getReason()));
   }
 
-  /** What others keep changing back: no trouble, and worth telling. */
+  /**
+   * Reports objects that another writer keeps reverting. This is worth noting, but not a problem.
+   */
   static Optional<String> tolerated(Circumstances it) {
     return it.seen().workload().givenUp().entrySet().stream()
         .filter(entry -> !entry.getValue().refused())
@@ -183,7 +188,7 @@ final class Health {
         .or(() -> missingReadReplicas(it));
   }
 
-  /** No majority counts them, and the others answer the reads. */
+  /** Missing read replicas are tolerated: they do not vote, and the others serve the reads. */
   private static Optional<String> missingReadReplicas(Circumstances it) {
     int wanted = it.desired().replicas() == 0 ? 0 : it.desired().readReplicas();
     int ready = readyReadReplicas(it);
@@ -214,7 +219,7 @@ final class Health {
         .map(problem -> new Trouble(problem.kind().reason(), problem.text()));
   }
 
-  /** The leader's own: it takes the writes of all. */
+  /** Reports a full cluster. Only the leader's state counts, because it accepts all writes. */
   private static Optional<Trouble> full(Circumstances it) {
     return it.situation()
         .flatMap(situation -> situation.leader().full())
@@ -245,7 +250,7 @@ final class Health {
                         .formatted(silent.stream().map(MemberId::name).collect(joining(", ")))));
   }
 
-  /** How many of the voters take part, for a person. */
+  /** Describes for the user how many voters are active, and which member leads. */
   static String census(Situation situation) {
     var voters = situation.configuration().voters();
     long live = voters.stream().filter(situation.live()::contains).count();

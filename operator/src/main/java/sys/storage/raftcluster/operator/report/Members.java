@@ -10,7 +10,7 @@ import sys.storage.raftcluster.api.MemberRole;
 import sys.storage.raftcluster.api.MemberStatus;
 import sys.storage.raftcluster.operator.plan.Situation;
 
-/** One line of {@code status.members}. */
+/** Builds the entries of {@code status.members}. */
 final class Members {
 
   private Members() {}
@@ -27,7 +27,7 @@ final class Members {
         leads ? text(now) : peer.map(p -> heartbeat(p, now)).orElse(""));
   }
 
-  /** A pod's node that no configuration names. */
+  /** Builds the entry for a pod's member that is not in the configuration. */
   static MemberStatus outside(MemberId member) {
     return new MemberStatus(
         member.name(), member.incarnation().toString(), MemberRole.OUTSIDE, false, 0, "");
@@ -44,7 +44,7 @@ final class Members {
     return configuration.outgoing().contains(member) ? MemberRole.LEAVING : MemberRole.LEARNER;
   }
 
-  /** Rounded up to a power of two. */
+  /** Rounds a lag up to a power of two. */
   static long coarse(long lag) {
     long highest = Long.highestOneBit(Math.max(0, lag));
     return lag <= highest ? highest : highest << 1;

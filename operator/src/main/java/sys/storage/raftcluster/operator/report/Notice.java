@@ -1,13 +1,13 @@
 package sys.storage.raftcluster.operator.report;
 
 /**
- * An event of Kubernetes.
+ * A Kubernetes event.
  *
- * @param reason in the spelling of Kubernetes, for example {@code EnterJoint}
+ * @param reason a Kubernetes reason in CamelCase, for example {@code EnterJoint}
  */
 public record Notice(Severity severity, String reason, String text) {
 
-  /** Kinds of events, in the spelling of Kubernetes. */
+  /** The event types, spelled as in Kubernetes. */
   public enum Severity {
     NORMAL("Normal"),
     WARNING("Warning");

@@ -13,27 +13,27 @@ import sys.storage.raftcluster.operator.plan.Situation;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 
-/** Events: one for each step of a change and each deed, one for each new trouble. */
+/** Builds events: one for each step of a change, each notable action and each new problem. */
 public final class Notices {
 
   private Notices() {}
 
   /**
-   * What was done to the resource itself. Its status is written in the next pass: it is another
-   * resource now.
+   * Returns the events for an annotation that the operator wrote. That write changed the resource's
+   * version, so the status is written only in the next pass.
    */
   public static List<Notice> ofAnnotation(Circumstances it) {
     return deed(it).stream().toList();
   }
 
-  /** Whether people know that this write was refused before: it is tried again without a word. */
+  /** Whether a refusal of this write was already reported. The write is then retried silently. */
   public static boolean isKnown(Circumstances it) {
     return ((it.action() instanceof Action.Apply || it.action() instanceof Action.KeepCertificates)
             && Health.wasRefused(it))
         || Replication.repeatedFailure(it).isPresent();
   }
 
-  /** What the transition from the status before to the one after is worth telling. */
+  /** Returns the events for the transition from the previous status to the new one. */
   public static List<Notice> of(Circumstances it, RaftClusterStatus after) {
     var notices = new ArrayList<Notice>();
     step(it).ifPresent(notices::add);
@@ -41,7 +41,7 @@ public final class Notices {
     trouble(it.before(), after).ifPresent(notices::add);
     unsafe(it.before(), after).ifPresent(notices::add);
     violations(it.before(), after).forEach(notices::add);
-    // A fenced cluster is also a new trouble, with the same text.
+    // A fenced cluster is also reported as a new problem with the same text.
     StandbyNotices.of(it.before(), after)
         .filter(notice -> !notices.contains(notice))
         .forEach(notices::add);
@@ -49,8 +49,8 @@ public final class Notices {
   }
 
   /**
-   * A step is told when it begins, before it is carried out; its repetitions are not. (Each learner
-   * is a deed of its own.)
+   * Reports a step when it begins, before it is carried out. Repetitions are not reported. Adding a
+   * learner is reported as an action instead, once per learner.
    */
   private static Optional<Notice> step(Circumstances it) {
     ReconfigStep step = it.step();
@@ -70,7 +70,7 @@ public final class Notices {
     };
   }
 
-  /** Once, when the cluster is seen for the first time. */
+  /** Warns of an unsafe mode once, when the operator first sees the cluster. */
   private static Optional<Notice> unsafe(RaftClusterStatus before, RaftClusterStatus after) {
     return safetyMode(before).isPresent()
         ? Optional.empty()

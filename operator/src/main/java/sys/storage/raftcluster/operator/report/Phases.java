@@ -44,7 +44,9 @@ final class Phases {
     return majorityAnswers(it) ? Phase.DEGRADED : Phase.QUORUM_LOST;
   }
 
-  /** Nothing is wrong with a pod that has not answered yet, nor with the first election. */
+  /**
+   * Whether the cluster is waking from hibernation. Silent pods and an election are then normal.
+   */
   private static boolean isWakingUp(Circumstances it) {
     int replicas = it.seen().workload().replicas().orElse(0);
     boolean starting =
@@ -55,7 +57,9 @@ final class Phases {
         && (starting || majorityAnswers(it));
   }
 
-  /** An election takes a moment; a lost majority does not come back by itself. */
+  /**
+   * Whether a majority answers. If so, an election is brief; a lost majority needs intervention.
+   */
   static boolean majorityAnswers(Circumstances it) {
     var alive = it.seen().active().map(node -> node.member().id()).collect(Collectors.toSet());
     return it.seen()

@@ -24,14 +24,14 @@ import sys.storage.raftcluster.operator.plan.QuorumArithmetic;
 import sys.storage.raftcluster.operator.plan.Situation;
 import sys.storage.raftcluster.operator.workload.Labels;
 
-/** The status of one pass. */
+/** Builds the status that one pass reports. */
 public final class StatusReport {
 
   private StatusReport() {}
 
   /**
-   * The status to write; the very one that is there when nothing but volatile values (lag,
-   * heartbeats) has changed, so that a cluster at rest causes no write.
+   * Returns the status to write. Returns the existing status if only volatile values (lag,
+   * heartbeats) have changed, so that an idle cluster causes no write.
    */
   public static RaftClusterStatus of(Circumstances it) {
     RaftClusterStatus before = it.before();
@@ -110,7 +110,7 @@ public final class StatusReport {
         .orElse("");
   }
 
-  /** By it an autoscaler finds the pods whose number it changes. */
+  /** The selector by which an autoscaler finds the pods that it scales. */
   private static String selector(Circumstances it) {
     return new TreeMap<>(Labels.voters(it.cluster()))
         .entrySet().stream()
@@ -156,7 +156,7 @@ public final class StatusReport {
     return result;
   }
 
-  /** Members without what changes all the time. */
+  /** Returns the members without their volatile values. */
   private static List<MemberStatus> stable(List<MemberStatus> members) {
     return members.stream()
         .map(

@@ -2,7 +2,7 @@ package sys.storage.raftcluster.operator.report;
 
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 
-/** How large the members' volumes are at least: what a user may not ask to fall below. */
+/** Reports the minimum size of the members' volumes. A user may not request a smaller size. */
 final class Volumes {
 
   /** Ki, Mi, Gi and so on. */
@@ -10,7 +10,9 @@ final class Volumes {
 
   private Volumes() {}
 
-  /** The smallest one that a wanted member has, as people write it; empty while there is none. */
+  /**
+   * Returns the smallest volume size of the desired members, such as 1Gi; empty if none is bound.
+   */
   static String size(Circumstances it) {
     return it.seen().claims().headMap(Math.max(1, it.desired().replicas())).values().stream()
         .filter(claim -> claim.bound() && !claim.terminating())

@@ -1,6 +1,6 @@
 /**
- * Tells people: the status with its conditions, and events. Pure functions of what was seen,
- * decided and done; a status that says nothing new is not written.
+ * Reports to users through the status, its conditions, and events. The reports are pure functions
+ * of what was observed, decided and done. An unchanged status is not written.
  */
 @NullMarked
 package sys.storage.raftcluster.operator.report;
