@@ -37,15 +37,15 @@ import sys.storage.raftcluster.operator.workload.SecretTexts;
 /** Signs the certificates of one cluster's members. */
 record Authority(X509Certificate certificate, PrivateKey key) {
 
-  /** The key of the private key in the authority's own Secret. */
+  /** The name of the entry that holds the private key in the authority's Secret. */
   static final String KEY = "ca.key";
 
   static final Duration LIFETIME = Duration.ofDays(3650);
 
-  /** How long a member's certificate is good. */
+  /** How long a member's certificate is valid. */
   static final Duration MEMBER_LIFETIME = Duration.ofDays(90);
 
-  /** Clocks of members may be slow. */
+  /** Certificates are backdated by this much, because the members' clocks may be behind. */
   private static final Duration EARLIER = Duration.ofHours(1);
 
   private static final int SERIAL_BYTES = 16;
@@ -54,7 +54,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
 
   static Authority draw(String cluster, Instant now) {
     KeyPair keys = keys();
-    // Two authorities of one cluster have two names: a member may trust both for a while.
+    // Each authority gets a unique name, because a member may trust two of them for a while.
     var name =
         new X500Principal(
             "CN=%s authority %s"
@@ -71,7 +71,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     }
   }
 
-  /** Reads the authority's Secret; empty when it was spoiled. */
+  /** Reads the authority's Secret; empty when its contents are invalid. */
   static Optional<Authority> of(Secret secret) {
     try {
       X509Certificate certificate =
@@ -85,14 +85,16 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     }
   }
 
-  /** Whether what it signs now is good for a whole lifetime. */
+  /**
+   * Whether the authority stays valid for the whole lifetime of a certificate that it signs now.
+   */
   boolean mayGoOn(Instant now) {
     return certificate.getBasicConstraints() >= 0
         && !now.plus(MEMBER_LIFETIME).isAfter(certificate.getNotAfter().toInstant())
         && !now.isBefore(certificate.getNotBefore().toInstant());
   }
 
-  /** A new key and a certificate for all members of the cluster. */
+  /** Generates a key and signs one certificate for all members of the cluster. */
   MemberFiles sign(String cluster, List<String> names, Instant now) {
     KeyPair keys = keys();
     try {
@@ -172,7 +174,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     return bytes;
   }
 
-  /** Names the certificate alone: a key is in no log. */
+  /** Names only the certificate, so that the key never appears in a log. */
   @Override
   public String toString() {
     return certificate.getSubjectX500Principal().getName();

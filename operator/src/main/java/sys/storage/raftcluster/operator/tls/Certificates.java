@@ -15,7 +15,7 @@ import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.Drift;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
-/** What stands in the Secrets for TLS of one cluster, and what should. */
+/** The actual and the desired contents of one cluster's TLS Secrets. */
 public final class Certificates {
 
   private static final String NAME_TAKEN = "NameTaken";
@@ -68,12 +68,14 @@ public final class Certificates {
         .formatted(String.join(", ", secrets));
   }
 
-  /** How far the cluster is, as the members' Secret says. */
+  /** Returns the cluster's stage, as recorded in the members' Secret. */
   public static TlsStage stage(TlsObjects found) {
     return found.members().map(Certificates::stage).orElse(TlsStage.OFF);
   }
 
-  /** When others have altered it, members are told to take both: none is cut off by that. */
+  /**
+   * Parses the stage. An invalid value means that members accept both modes, so none is cut off.
+   */
   private static TlsStage stage(Secret members) {
     String text = members.getMetadata().getAnnotations().getOrDefault(STAGE, "");
     return Stream.of(TlsStage.BOTH, TlsStage.REQUIRED, TlsStage.LEAVING)
@@ -82,26 +84,26 @@ public final class Certificates {
         .orElse(TlsStage.BOTH);
   }
 
-  /** Why the certificate that is asked for is kept from the members. */
+  /** Returns why the requested certificate is withheld from the members. */
   public Optional<Refusal> refusal() {
     return refusal;
   }
 
-  /** Whether there is a certificate that members can have. */
+  /** Whether a usable certificate exists for the members. */
   public boolean areAvailable() {
     return found.taken().isEmpty() && (!asked.asked() || held.isPresent() || source.isPresent());
   }
 
-  /** What members show now. */
+  /** Returns the files with the certificate that the members present now. */
   public Optional<MemberFiles> shown() {
     return held.map(Tenure::files);
   }
 
   /**
-   * A Secret as it should be.
+   * Returns the desired state of a Secret.
    *
-   * @param stage that members are to be at
-   * @return empty when there should be none, or when there is no certificate for it
+   * @param stage the stage that the members should be at
+   * @return empty when the Secret should not exist, or when there is no certificate for it
    */
   public Optional<Secret> wanted(TlsSecret which, TlsStage stage) {
     return switch (which) {
@@ -111,7 +113,7 @@ public final class Certificates {
     };
   }
 
-  /** Says what differs from what should be there, and never a secret. */
+  /** Describes how a Secret differs from its desired state, without revealing its contents. */
   public Optional<String> difference(TlsSecret which, TlsStage stage) {
     if (!found.taken().isEmpty()) {
       return Optional.empty(); // Nothing is written then.
@@ -143,7 +145,7 @@ public final class Certificates {
   private Optional<Authority> authority(TlsStage stage) {
     Optional<Authority> present = found.authority().flatMap(Authority::of);
     if (!asked.asked() && stage != TlsStage.OFF) {
-      return present; // It may be asked for again before the cluster has left TLS.
+      return present; // The user may request TLS again before the cluster has left it.
     }
     return asked.selfSigned()
         ? present.filter(it -> it.mayGoOn(now)).or(() -> Optional.of(draw()))
@@ -169,14 +171,14 @@ public final class Certificates {
           .map(Instant::parse)
           .filter(it -> !it.isAfter(now));
     } catch (DateTimeException e) {
-      return Optional.empty(); // Others have altered it.
+      return Optional.empty(); // The value was edited and is invalid.
     }
   }
 
   private Optional<Tenure> next() {
     if (!asked.asked()) {
       return held.filter(it -> it.files().notAfter().isAfter(now))
-          // To take their leave, members need some certificate until each of them has restarted.
+          // While TLS is being turned off, members need a certificate until all have restarted.
           .or(() -> Optional.of(Tenure.begin(new Source.Own(draw(), hosts, now).next())));
     }
     return source.isEmpty()

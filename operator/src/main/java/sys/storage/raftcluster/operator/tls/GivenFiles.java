@@ -22,8 +22,8 @@ import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /**
- * Looks at the files that a user gives, before the members get them: with a certificate that the
- * others do not trust, a member is alone.
+ * Validates the files that a user provides before the members get them. A member whose certificate
+ * the others do not trust would be isolated.
  */
 final class GivenFiles {
 
@@ -48,8 +48,10 @@ final class GivenFiles {
   }
 
   /**
-   * @param name of the Secret
-   * @param hosts names that the certificate must be for
+   * Validates the user's Secret.
+   *
+   * @param name the name of the Secret
+   * @param hosts the host names that the certificate must cover
    */
   static UserCertificate inspect(
       String name, Optional<Secret> found, List<String> hosts, Instant now) {
@@ -144,7 +146,7 @@ final class GivenFiles {
     }
   }
 
-  /** Looks at the certificate as members do, in both directions. */
+  /** Verifies the certificate as the members do, both as a server and as a client certificate. */
   private boolean isTrusted(MemberFiles files) {
     X509Certificate[] chain = files.chain().toArray(X509Certificate[]::new);
     try {

@@ -14,7 +14,7 @@ public record Hosts(Names names, String namespace) {
         new Names(cluster.getMetadata().getName()), cluster.getMetadata().getNamespace());
   }
 
-  /** The name by which others call the member of a pod. */
+  /** The host name of a pod's member. */
   public String of(String pod) {
     return "%s.%s.%s.svc".formatted(pod, names.peerService(), namespace);
   }
@@ -23,14 +23,14 @@ public record Hosts(Names names, String namespace) {
     return "%s.%s.svc".formatted(names.clientService(), namespace);
   }
 
-  /** What a certificate of others must be for. */
+  /** The names that a certificate provided by the user must cover. */
   List<String> needed(int members) {
     return Stream.concat(
             IntStream.range(0, members).mapToObj(names::pod).map(this::of), Stream.of(clients()))
         .toList();
   }
 
-  /** What the operator signs: good for any number of members. */
+  /** The names in a certificate that the operator signs. They cover any number of members. */
   List<String> signed() {
     return List.of(
         of("*"),

@@ -15,11 +15,11 @@ import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /**
- * What a member shows, and whom it trusts.
+ * The certificate that a member presents, its key, and the authorities that the member trusts.
  *
- * @param chain the member's certificate, and those between it and the authority
- * @param key belongs to the first certificate
- * @param authorities each once
+ * @param chain the member's certificate, followed by any intermediate certificates
+ * @param key the private key of the first certificate
+ * @param authorities the trusted authorities, without duplicates
  */
 public record MemberFiles(
     List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
@@ -31,7 +31,7 @@ public record MemberFiles(
     authorities = List.copyOf(new LinkedHashSet<>(authorities));
   }
 
-  /** Reads the files of a Secret; empty when they are not whole. */
+  /** Reads the files of a Secret; empty when they are incomplete or invalid. */
   public static Optional<MemberFiles> of(Secret secret) {
     try {
       var files =
@@ -46,9 +46,9 @@ public record MemberFiles(
   }
 
   /**
-   * Draws an authority and lets it sign, for members that no operator looks after.
+   * Creates an authority and signs a certificate, for members that no operator manages.
    *
-   * @param names by which they are called
+   * @param names the members' host names
    */
   public static MemberFiles selfSigned(String cluster, List<String> names, Instant now) {
     return Authority.draw(cluster, now).sign(cluster, names, now);
@@ -58,12 +58,12 @@ public record MemberFiles(
     return chain.getFirst();
   }
 
-  /** When the member needs another certificate at the latest. */
+  /** When the member's certificate expires. */
   public Instant notAfter() {
     return certificate().getNotAfter().toInstant();
   }
 
-  /** Whether the key is that of the certificate: what it signs can be verified. */
+  /** Whether the key matches the certificate, which is tested by signing and verifying a sample. */
   boolean belongTogether() {
     return SignatureCache.holds(this::isSignatureGood, key, certificate().getPublicKey());
   }
@@ -88,19 +88,19 @@ public record MemberFiles(
     }
   }
 
-  /** The same certificate, with others to trust. */
+  /** Returns the same certificate and key with other trusted authorities. */
   MemberFiles trusting(List<X509Certificate> others) {
     return new MemberFiles(chain, key, others);
   }
 
-  /** These authorities first, and then those that are trusted so far. */
+  /** Returns the given authorities, followed by the currently trusted ones. */
   List<X509Certificate> authoritiesAfter(List<X509Certificate> first) {
     var all = new ArrayList<>(first);
     all.addAll(authorities);
     return all;
   }
 
-  /** Returns the texts of the files, each by the name of its file. */
+  /** Returns the contents of the files, keyed by file name. */
   public Map<String, String> texts() {
     return Map.of(
         TlsFiles.CERTIFICATE,
@@ -111,7 +111,7 @@ public record MemberFiles(
         Pem.of(authorities));
   }
 
-  /** Names the certificate alone: a key is in no log. */
+  /** Names only the certificate, so that the key never appears in a log. */
   @Override
   public String toString() {
     return "files of certificate %x, valid until %s"

@@ -20,7 +20,7 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
-/** Certificates and keys as texts. */
+/** Reads and writes certificates and keys in PEM format. */
 final class Pem {
 
   private static final int LINE = 64;
@@ -28,6 +28,8 @@ final class Pem {
   private Pem() {}
 
   /**
+   * Parses all certificates in a text.
+   *
    * @throws GeneralSecurityException when the text holds no certificate
    */
   static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
@@ -44,7 +46,7 @@ final class Pem {
   }
 
   /**
-   * Reads the forms that tools write: PKCS #8, and the older ones of RSA and EC keys.
+   * Parses a private key in PKCS #8 or in the older RSA and EC formats.
    *
    * @throws GeneralSecurityException when the text holds no key, or an encrypted one; its message
    *     never quotes the text

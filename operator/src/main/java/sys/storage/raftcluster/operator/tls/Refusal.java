@@ -1,9 +1,9 @@
 package sys.storage.raftcluster.operator.tls;
 
 /**
- * Why the members do not get the certificate that is asked for.
+ * Why the members do not get the requested certificate.
  *
- * @param reason in the spelling of Kubernetes
+ * @param reason a Kubernetes reason in CamelCase
  * @param text names the cause and the next step
  */
 public record Refusal(String reason, String text) {}

@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Memory of what signatures have proved about keys and certificates. Each proof takes milliseconds
- * of a processor, each pass of the operator wants several, and the same keys prove the same for
- * ever. Any thread.
+ * Caches the results of signature checks on keys and certificates. Each check takes milliseconds of
+ * CPU time, and each pass of the operator needs several. The result for the same keys never
+ * changes. Thread-safe.
  */
 final class SignatureCache {
 
@@ -19,9 +19,9 @@ final class SignatureCache {
   private SignatureCache() {}
 
   /**
-   * Makes a proof, or remembers how it ended.
+   * Runs a check, or returns its cached result.
    *
-   * @param about everything that the proof depends on
+   * @param about all inputs of the check, which form the cache key
    */
   static boolean holds(BooleanSupplier proof, Object... about) {
     List<Object> key = List.of(about);

@@ -11,16 +11,16 @@ import sys.storage.raft.client.tls.CertificateNames;
 /** Where the members' certificate comes from. */
 sealed interface Source {
 
-  /** Authorities that members are to trust. */
+  /** Returns the authorities that the members should trust. */
   List<X509Certificate> authorities();
 
-  /** Whether a certificate that members have need not be replaced. */
+  /** Whether the members' current certificate can be kept. */
   boolean isContentWith(MemberFiles held);
 
-  /** What takes its place. */
+  /** Returns the files that replace the members' current ones. */
   MemberFiles next();
 
-  /** Files of a user, which have been looked at. */
+  /** Files that the user has provided and that have passed validation. */
   record Given(MemberFiles files) implements Source {
 
     @Override
@@ -39,7 +39,7 @@ sealed interface Source {
     }
   }
 
-  /** The operator itself. */
+  /** The operator signs the certificate with its own authority. */
   record Own(Authority authority, Hosts hosts, Instant now) implements Source {
 
     private static final int PARTS = 3;
@@ -49,7 +49,9 @@ sealed interface Source {
       return List.of(authority.certificate());
     }
 
-    /** A certificate is renewed when a third of its lifetime is left: there is time to mend. */
+    /**
+     * A certificate is renewed with a third of its lifetime left, which leaves time to fix errors.
+     */
     @Override
     public boolean isContentWith(MemberFiles held) {
       Instant start = held.certificate().getNotBefore().toInstant();

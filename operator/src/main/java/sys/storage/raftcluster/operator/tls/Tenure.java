@@ -8,26 +8,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files that members hold, and how others take their place. Members see new files at different
- * times, up to two minutes apart: so all of them trust a new authority before one of them shows its
- * certificate, and trust the former one until none does.
+ * The files that the members hold, and the steps that replace them. Members see new files at
+ * different times, up to two minutes apart. All members must therefore trust a new authority before
+ * any member presents a certificate from it. They keep trusting the old authority until no member
+ * presents a certificate from it.
  *
  * @param since when the authorities were changed; empty once every member knows them
  */
 record Tenure(MemberFiles files, Optional<Instant> since) {
 
-  /** In which every member has seen new files. */
+  /** The time within which every member has seen new files. */
   static final Duration SPREAD = Duration.ofMinutes(4);
 
-  /** The first files, or some in the place of files that are of no use any more. */
+  /** Starts with no change in progress: for the first files, or to replace unusable ones. */
   static Tenure begin(MemberFiles files) {
     return new Tenure(files, Optional.empty());
   }
 
-  /** What members should hold now: the same object when nothing changes. */
+  /** Returns what the members should hold now; the same object when nothing changes. */
   Tenure next(Source source, Instant now) {
     if (!files.notAfter().isAfter(now)) {
-      return begin(source.next()); // No member trusts what it shows.
+      return begin(source.next()); // No member trusts an expired certificate.
     }
     List<X509Certificate> authorities = source.authorities();
     if (!new HashSet<>(files.authorities()).containsAll(authorities)) {

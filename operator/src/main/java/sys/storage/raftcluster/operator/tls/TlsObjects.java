@@ -10,10 +10,10 @@ import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.Ownership;
 
 /**
- * The Secrets that the certificate of a cluster's members hangs on, as the API server has them.
+ * The Secrets that the members' certificate depends on, as read from the API server.
  *
- * @param given the one that the resource names
- * @param taken names of Secrets that are not the cluster's own and have their names
+ * @param given the user's Secret, which the resource names
+ * @param taken foreign Secrets that occupy names that the cluster needs
  */
 public record TlsObjects(
     Optional<Secret> authority,
@@ -47,7 +47,7 @@ public record TlsObjects(
         client.secrets().inNamespace(cluster.getMetadata().getNamespace()).withName(name).get());
   }
 
-  /** One of the operator's own. */
+  /** Returns one of the Secrets that the operator manages. */
   public Optional<Secret> get(TlsSecret which) {
     return switch (which) {
       case AUTHORITY -> authority;
@@ -55,12 +55,12 @@ public record TlsObjects(
     };
   }
 
-  /** Those that the operator has made. */
+  /** Returns the Secrets that the operator has created. */
   public List<Secret> own() {
     return Stream.of(authority, members).flatMap(Optional::stream).toList();
   }
 
-  /** Names them alone: what stands in them is in no log. */
+  /** Says only which Secrets exist, so that their contents never appear in a log. */
   @Override
   public String toString() {
     return "authority %s, members %s, given %s"

@@ -4,9 +4,9 @@ import sys.storage.raftcluster.operator.workload.Names;
 
 /** The Secrets that the operator keeps for TLS, in the order in which they are created. */
 public enum TlsSecret {
-  /** Holds the key that signs: no pod mounts it. */
+  /** Holds the signing key. No pod mounts this Secret. */
   AUTHORITY,
-  /** What members mount. */
+  /** Holds the files that the members mount. */
   MEMBERS;
 
   public String nameIn(Names names) {

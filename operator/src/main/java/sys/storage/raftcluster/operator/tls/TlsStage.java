@@ -4,39 +4,39 @@ import java.util.Collection;
 import sys.storage.raft.client.tls.TlsMode;
 
 /**
- * How far a cluster is between plain text and TLS. At no stage there are two members that cannot
- * speak with each other. The members' Secret records it: whoever goes on finds it there.
+ * The progress of a cluster between plain text and TLS. At every stage, any two members can
+ * communicate. The members' Secret records the stage, so that a restarted operator can continue.
  */
 public enum TlsStage {
 
-  /** Plain text alone; there is no Secret. */
+  /** Plain text only. There is no Secret. */
   OFF("off"),
 
-  /** Members get certificates as they restart, and take plain text as well. */
+  /** Members get certificates as they restart, and also accept plain text. */
   BOTH("both"),
 
-  /** TLS alone. */
+  /** TLS only. */
   REQUIRED("required"),
 
-  /** Members take plain text, and lose their certificates as they restart. */
+  /** Members accept plain text, and lose their certificates as they restart. */
   LEAVING("leaving");
 
-  /** What the template of the StatefulSet says. */
+  /** Whether the StatefulSet's template exists and mounts the certificate. */
   public enum Template {
     ABSENT,
     PLAIN,
     WITH_CERTIFICATE
   }
 
-  /** What a member says that it speaks. */
+  /** The TLS mode that a member reports. */
   public enum Speech {
-    /** Plain text alone, although it may have a certificate. */
+    /** The member uses only plain text, although it may have a certificate. */
     PLAIN,
     BOTH,
     REQUIRED,
-    /** Serves, and does not answer the operator. */
+    /** The member is serving, but does not answer the operator. */
     UNKNOWN,
-    /** Does not run: the next one reads the files as they are then. */
+    /** The member is not running. Its next process reads the files that are current by then. */
     NONE
   }
 
@@ -68,9 +68,9 @@ public enum TlsStage {
   }
 
   /**
-   * The stage to go to; the same one when others have to get ready first.
+   * Returns the next stage, or the same stage while the members or the template are not ready.
    *
-   * @param asked whether the resource asks for TLS
+   * @param asked whether the resource requests TLS
    */
   public TlsStage next(boolean asked, Template template, Collection<Pod> pods) {
     boolean allHaveCertificates = pods.stream().allMatch(Pod::hasCertificate);
@@ -78,7 +78,7 @@ public enum TlsStage {
       case OFF ->
           asked
               ? template != Template.PLAIN && allHaveCertificates ? REQUIRED : BOTH
-              // Others have deleted the Secret too early: pods wait for it.
+              // The Secret was deleted too early, and pods are waiting for it.
               : template == Template.WITH_CERTIFICATE ? BOTH : OFF;
       case BOTH ->
           asked
@@ -89,7 +89,8 @@ public enum TlsStage {
       case REQUIRED ->
           asked
               ? allHaveCertificates ? REQUIRED : BOTH
-              // One that still has to see "required" would see it after it has said "both".
+              // A member that has not seen "required" yet could switch to it after reporting
+              // "both".
               : haveLeft(Speech.BOTH, pods) ? BOTH : REQUIRED;
       case LEAVING ->
           asked
@@ -104,7 +105,7 @@ public enum TlsStage {
     return pods.stream().noneMatch(pod -> pod.speech == speech);
   }
 
-  /** Whether every member with a certificate has seen that this mode is over. */
+  /** Whether every member with a certificate is known to have left the given mode. */
   private static boolean haveLeft(Speech former, Collection<Pod> pods) {
     return pods.stream()
         .filter(Pod::hasCertificate)

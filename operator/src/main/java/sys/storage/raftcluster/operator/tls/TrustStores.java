@@ -6,7 +6,7 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 
-/** Authorities in the form in which the JDK takes them. */
+/** Converts authorities into the key stores that the JDK requires. */
 public final class TrustStores {
 
   private TrustStores() {}
@@ -21,7 +21,7 @@ public final class TrustStores {
     return store;
   }
 
-  /** A store in memory. */
+  /** Returns an empty in-memory key store. */
   static KeyStore empty() throws GeneralSecurityException {
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
     try {

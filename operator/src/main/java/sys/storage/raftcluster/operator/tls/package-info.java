@@ -1,6 +1,6 @@
 /**
- * Certificates of the members: where they come from, whether they will do, and how a running
- * cluster goes from plain text to TLS and back. What it writes stands in two Secrets, see {@link
+ * The members' certificates: their sources, their validation, and how a running cluster switches
+ * from plain text to TLS and back. The results are stored in two Secrets, see {@link
  * sys.storage.raftcluster.operator.tls.TlsSecret}.
  */
 @NullMarked
