@@ -40,8 +40,6 @@ public interface KubernetesWrites {
    * unchanged since it was read. Only clusters that request TLS have these Secrets.
    *
    * @param stage the TLS stage that the members should be at
-   *
-   * @param stage that the members are to be at
    * @param version the version of the Secret that was read; empty: there was none
    */
   default void keepCertificates(

@@ -17,8 +17,6 @@ import sys.storage.raft.core.log.Entry;
  * lastCreated} in milliseconds since 1970 (8), then each entry, preceded by its length (4).
  *
  * @param complete the member has no committed entries after these
- *
- * @param complete the member has no committed entries behind these
  * @param confirmed the leader has confirmed that the member has every acknowledged write
  * @param lastCreated when the leader created the last entry; unused if there are no entries
  */
