@@ -23,7 +23,7 @@ import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** The client port with all its routes. */
+/** The HTTP port for clients, with all its routes. */
 public final class ApiPort implements AutoCloseable {
 
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
@@ -35,12 +35,14 @@ public final class ApiPort implements AutoCloseable {
   private final Passwords passwords = new Passwords();
 
   /**
-   * Opens the port; the node may still be starting.
+   * Opens the port. The node may still be starting.
    *
    * @param tls empty if the node does not use TLS
-   * @param member this node's activity, for {@code GET /status} and the web page
+   * @param member the feed of this node's status and latest log entries, for {@code GET /status}
+   *     and the web page
    * @param readReplica whether this member serves reads and never votes
-   * @param connectionsPerClient see {@link ClientQuota#divided}
+   * @param connectionsPerClient the connection limit per client address; see {@link
+   *     ClientQuota#divided}
    */
   public ApiPort(
       MemberCluster cluster,
@@ -104,7 +106,10 @@ public final class ApiPort implements AutoCloseable {
                 nameForMetrics(ctx.method()), ctx.statusCode(), Math.round(millis * 1e6)));
   }
 
-  /** Maps unusual methods to one label, because clients can invent any number of methods. */
+  /**
+   * Returns the metric label for a method. Unusual methods share one label, because clients could
+   * otherwise create any number of time series.
+   */
   private static String nameForMetrics(HandlerType method) {
     return HandlerType.commonHttp().contains(method) ? method.name() : "other";
   }

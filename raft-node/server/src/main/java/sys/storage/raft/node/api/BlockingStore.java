@@ -39,8 +39,9 @@ final class BlockingStore {
   record Executed(Outcome outcome, long index) {}
 
   /**
-   * Executes a command. Retries while too much data is waiting for a majority, so that many large
-   * writes take turns.
+   * Executes a command. The leader refuses commands while too much data is waiting to reach a
+   * majority. This method then retries until the timeout, so that many large writes take turns
+   * instead of failing.
    */
   Executed execute(Context ctx, Command command) throws NotLeaderException {
     byte[] payload = RequestAuth.of(ctx).named(ctx, CommandCodec.encode(command));
@@ -64,7 +65,7 @@ final class BlockingStore {
     };
   }
 
-  /** Returns when this member's state is fresh enough to answer. */
+  /** Blocks until this member's state is fresh enough to answer a read. */
   void awaitReadable(boolean lease) throws NotLeaderException {
     if (await(store.readable(lease), false) instanceof NotNow notNow) {
       throw refused(notNow);
@@ -73,7 +74,8 @@ final class BlockingStore {
 
   /**
    * Waits until this member has executed a write that the leader has acknowledged, so that the next
-   * read or watch here sees it. Gives up after a short time if the member is far behind.
+   * read or watch on this member sees the write. Gives up after a short time if this member is far
+   * behind.
    */
   void awaitExecuted(long index) {
     var unused =

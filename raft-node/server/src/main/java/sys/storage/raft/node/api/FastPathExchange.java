@@ -39,8 +39,8 @@ import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.store.Store.WhenBehind;
 
 /**
- * One {@link SimpleKvRequest} in progress. If the request cannot simply succeed and has had no
- * effect, it is retried on the regular path.
+ * Carries out one {@link SimpleKvRequest} on the fast path. If the request needs more handling and
+ * has had no effect yet, it starts again on the regular path, which is {@link KvRoutes}.
  */
 final class FastPathExchange {
 
@@ -107,8 +107,8 @@ final class FastPathExchange {
   }
 
   /**
-   * Continues when the outcome is available. A failed outcome has had no effect, so it falls back
-   * to the regular path.
+   * Passes the outcome to {@code next} once it is available. If the future fails, the request has
+   * had no effect, so the request falls back to the regular path.
    */
   private <T> void then(CompletableFuture<T> outcome, Executor answers, Consumer<T> next) {
     var unused =
@@ -163,7 +163,8 @@ final class FastPathExchange {
         readable,
         route.answers(),
         result -> {
-          // The selector thread must not block, and a snapshot restore takes seconds.
+          // This code runs on the selector thread, which must not block. During a snapshot restore,
+          // the lookup could block for seconds.
           if (result instanceof ReadResult.Ready && !route.state().isRestoring()) {
             answer(route.state().get(plain.key()));
           } else {
@@ -174,7 +175,8 @@ final class FastPathExchange {
 
   private void answer(Read.Found<Optional<KeyValue>> read) {
     int bytes = read.value().map(KeyValue::bytes).orElse(0);
-    // A follower may have only just learned that authentication is enabled.
+    // The fast path does not check permissions. Test again whether authentication is enabled,
+    // because a follower may have learned of it only after accepting this request.
     if (route.state().rights().areChecked() || bytes > MAX_VALUE_BYTES || !taken.tryTake(bytes)) {
       fallBack();
       return;

@@ -18,14 +18,18 @@ import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 
 /**
- * The fast path for a {@link SimpleKvRequest} with a small value, which covers nearly all requests.
- * {@link KvRoutes} handles the others with identical responses, and reports invalid requests.
+ * The fast path: handles a {@link SimpleKvRequest} with a small value directly on Jetty's selector
+ * thread. Nearly all requests qualify. The others take the regular path, {@link KvRoutes}, which
+ * gives identical responses and also reports invalid requests.
  */
 final class FastPathKvRoute extends FastPathHandler {
 
   private static final int MAX_BODY_BYTES = 8 << 10;
 
-  /** A body is in memory three times: as bytes, as text and as a command. */
+  /**
+   * A request reserves this multiple of its body size, because the body is in memory as bytes, as
+   * text and as a command.
+   */
   private static final int COPIES = 3;
 
   private final RaftNode node;
@@ -62,7 +66,7 @@ final class FastPathKvRoute extends FastPathHandler {
     return metrics;
   }
 
-  /** Passes an accepted request to the regular path. */
+  /** Passes a request to the regular path after the fast path has already accepted it. */
   void giveUp(Request request, Response response, Callback callback) {
     goOn(request, response, callback);
   }
@@ -132,7 +136,7 @@ final class FastPathKvRoute extends FastPathHandler {
     while (true) {
       Content.Chunk chunk = request.read();
       if (chunk == null || Content.Chunk.isFailure(chunk)) {
-        return false; // The next read returns the same failure.
+        return false; // A failure is not lost: the regular path's read returns it again.
       }
       body.put(chunk.getByteBuffer());
       boolean last = chunk.isLast();

@@ -27,8 +27,9 @@ final class Forwarder {
   private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
   /**
-   * This much of a response is buffered, so that a broken connection can still be reported as a
-   * proper error. Only reads have larger responses.
+   * This much of the leader's response is read before anything is relayed. If the connection to the
+   * leader breaks within that part, the client can still get a proper error. Only reads have larger
+   * responses.
    */
   private static final int FIRST_BYTES = 16 << 10;
 
@@ -44,8 +45,8 @@ final class Forwarder {
       List.of("Content-Type", "ETag", "Vary", "Retry-After", KvHeaders.INDEX, KvHeaders.REVISION);
 
   /**
-   * Problem types that mean that the request had no effect, and that a retry at another node may
-   * soon succeed.
+   * The problem types after which a retry is safe and useful: the request had no effect, and
+   * another node may soon accept it.
    */
   private static final Set<String> ASK_AGAIN =
       Set.of(Problem.NO_LEADER, Problem.BLANK_NODE, Problem.REMOVED_NODE);
@@ -131,14 +132,17 @@ final class Forwarder {
       out.write(first);
       rest.transferTo(out);
     } catch (IOException e) {
-      // The client or the leader disconnected. Abort, so that the partial response does not look
-      // complete.
+      // The client or the leader disconnected. Abort the connection, so that the client does not
+      // mistake the partial response for a complete one.
       ServletContextRequest.getServletContextRequest(ctx.req()).getServletChannel().abort(e);
     }
     return true;
   }
 
-  /** Percent-encodes the characters that the server accepted but RFC 3986 does not allow. */
+  /**
+   * Percent-encodes the characters that this server accepts but RFC 3986 does not allow, so that
+   * the result parses as a {@link URI}.
+   */
   private static String strict(String pathAndQuery) {
     var encoded = new StringBuilder(pathAndQuery.length());
     for (byte b : pathAndQuery.getBytes(StandardCharsets.UTF_8)) {

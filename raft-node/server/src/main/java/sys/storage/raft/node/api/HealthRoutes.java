@@ -16,7 +16,10 @@ import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.page.LogLine;
 import sys.storage.raft.node.page.MemberFeed;
 
-/** {@code /health}, {@code /health/live}, {@code /health/ready}, {@code /status}. */
+/**
+ * Serves the health checks {@code /health}, {@code /health/live} and {@code /health/ready}, and the
+ * node's status at {@code /status}.
+ */
 final class HealthRoutes {
 
   /**
@@ -25,7 +28,7 @@ final class HealthRoutes {
    */
   private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** A restarted node is ready once it lags by at most this many entries. */
+  /** A restarted node is ready once at most this many committed entries remain to be applied. */
   private static final long READY_LAG_ENTRIES = 10_000;
 
   private final RaftNode node;
@@ -40,7 +43,8 @@ final class HealthRoutes {
   private record StatusAndLog(@JsonUnwrapped NodeStatus status, List<LogLine> log) {}
 
   /**
-   * @param copy the initial sync of a read replica; empty for a member that is meant to vote
+   * @param copy tracks whether a read replica has received its initial data; empty for a member
+   *     that is meant to vote
    */
   HealthRoutes(RaftNode node, MemberFeed member, ShutdownDrain drain, Optional<InitialSync> copy) {
     this.node = node;
@@ -70,8 +74,9 @@ final class HealthRoutes {
   }
 
   /**
-   * Checks liveness. A node that is blank, removed or running on a copied disk counts as live,
-   * because a restart would not help.
+   * Returns why the liveness check fails, or empty if it passes. A node counts as live even if it
+   * belongs to no cluster yet, was removed, or runs on a copy of another member's disk. A restart
+   * would not help in those cases.
    */
   private Optional<String> problemOfLife() {
     return node.member()
@@ -84,8 +89,8 @@ final class HealthRoutes {
   }
 
   /**
-   * Checks readiness. A node is ready if it is a voter or read replica that knows a leader and has
-   * caught up.
+   * Returns why the readiness check fails, or empty if it passes. A node is ready if it is a voter
+   * or a read replica, knows a leader and has caught up.
    */
   private Optional<String> problemOfService() {
     if (drain.hasBegun()) {

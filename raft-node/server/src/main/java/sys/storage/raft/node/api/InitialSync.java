@@ -8,7 +8,7 @@ import sys.storage.raft.node.store.Store;
 /**
  * Tracks whether a read replica has received all data that the leader had when the replica joined.
  * Until then, local reads would see an empty or very stale store. A voter needs no such check,
- * because it was a learner until it had the data.
+ * because a learner is promoted to voter only after it has the data.
  */
 final class InitialSync {
 
@@ -21,8 +21,8 @@ final class InitialSync {
   }
 
   /**
-   * Returns why the replica cannot serve yet, if so. Asks the leader again if the last attempt
-   * failed.
+   * Returns why the replica cannot serve reads yet, or empty if it can. If the last attempt to
+   * confirm that the replica is up to date failed, this call asks the leader again.
    */
   synchronized Optional<String> missing() {
     if (question.isDone() && !isHere()) {

@@ -28,7 +28,7 @@ sealed interface KeyJson extends JsonSerializable {
     }
   }
 
-  /** Clients parse this as {@link KvReply.Value}. */
+  /** The response to a read of one key. Clients parse it as {@link KvReply.Value}. */
   record Value(KeyValue found, long index, boolean stale) implements KeyJson {
     @Override
     public void write(JsonGenerator json) throws IOException {
@@ -39,7 +39,7 @@ sealed interface KeyJson extends JsonSerializable {
     }
   }
 
-  /** Clients parse this as {@link KvReply.Page}. */
+  /** The response to a range read. Clients parse it as {@link KvReply.Page}. */
   record Range(Page page, long revision, long index, boolean stale) implements KeyJson {
     @Override
     public void write(JsonGenerator json) throws IOException {

@@ -18,16 +18,17 @@ import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.OperationResult;
 import sys.storage.raft.node.state.command.Value;
 
-/** {@code /kv/{key}}: one key. */
+/** Serves {@code /kv/{key}}, which reads, writes or deletes one key. */
 final class KvRoutes {
 
   /**
-   * A value is longer in JSON than in bytes. An escape can take six characters, but a value with
-   * many escapes should be sent as raw bytes.
+   * The size limit for the body of a write. It allows twice the largest value, because JSON
+   * encoding makes a value longer. One escape can take six characters, so a value with many escapes
+   * may still not fit and should be sent as raw bytes.
    */
   static final int MAX_JSON_VALUE_BYTES = 2 * Value.MAX_BYTES_FOR_ALL + 1024;
 
-  /** The default content type of {@code curl -d}, which is treated as JSON. */
+  /** The content type that {@code curl -d} sends by default. Such a body is parsed as JSON. */
   static final String CURL_DEFAULT = "application/x-www-form-urlencoded";
 
   private static final byte[] NO_BODY = new byte[0];
@@ -47,7 +48,8 @@ final class KvRoutes {
     routes.post(path, this::put);
     routes.get(path, this::get);
     routes.delete(path, this::delete);
-    // A path parameter cannot be empty, so these routes report the missing key.
+    // The routes above do not match an empty key, because a path parameter cannot be empty. The
+    // routes below answer such a request with an error that says the key is empty.
     routes.get(HttpRoute.NO_KEY.path(), RequestParser::pathKey);
     routes.put(HttpRoute.NO_KEY.path(), RequestParser::pathKey);
     routes.post(HttpRoute.NO_KEY.path(), RequestParser::pathKey);

@@ -21,15 +21,16 @@ import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * Runs an operation on this member if the {@link Store} can carry it out. Otherwise forwards the
- * request to the leader's HTTP API, for at most one hop. While no leader is known, the router waits
- * long enough for a short election.
+ * Decides where a request runs. The request runs on this member if the {@link Store} can carry it
+ * out, which requires that this member leads or is connected to the leader. Otherwise the router
+ * forwards the request to the leader's HTTP API, for at most one hop. While no leader is known, the
+ * router waits long enough for a short election.
  */
 final class LeaderRouter {
 
   /**
-   * Longer than an election with the default timeout. The client's own retries cover longer
-   * outages.
+   * How long a request waits for a leader. This is longer than an election takes with the default
+   * election timeout. The client's own retries cover longer outages.
    */
   private static final long PATIENCE_NANOS = 1_500_000_000;
 
@@ -107,8 +108,8 @@ final class LeaderRouter {
   }
 
   /**
-   * Answers on this member, whether or not it leads. A removed member receives no more updates, so
-   * it forwards the request.
+   * Answers on this member, whether or not it leads. The exception is a member that was removed
+   * from the cluster: it receives no more updates, so it forwards the request.
    */
   void here(Context ctx, byte[] body, boolean changesState, Consumer<RaftMember> answer) {
     RaftMember member = present();
@@ -168,8 +169,9 @@ final class LeaderRouter {
   }
 
   /**
-   * Returns whether to go through the store. Request logging rules that out, because the leader
-   * would not log the request id.
+   * Returns whether this follower can run the request through the store instead of forwarding it
+   * over HTTP. The store is not used while request logging is on, because the store does not pass
+   * the request id to the leader, which then could not log it.
    */
   private boolean canAskLeader(boolean changesState) {
     return !RequestLog.isOn() && (changesState ? store.takesCommands() : store.answersReads());
@@ -182,9 +184,10 @@ final class LeaderRouter {
   }
 
   /**
-   * Returns the members to forward to, normally just the leader. A removed member stays behind the
-   * Service briefly but no longer learns who leads. It tries all voters that it knew: one of them
-   * leads, unless all have been replaced.
+   * Returns the members to forward to, normally just the leader. A removed member still receives
+   * requests from the Kubernetes Service for a short time, but no longer learns who leads. Such a
+   * member therefore tries all the voters that it last knew. One of them is the leader, unless all
+   * have been replaced.
    */
   private Collection<MemberId> whoMayKnow(CoreStatus status) {
     if (status.role() != Role.RETIRED) {
@@ -196,7 +199,9 @@ final class LeaderRouter {
   }
 
   /**
-   * @throws ProblemException when the node is blank or removed
+   * Returns the local member.
+   *
+   * @throws ProblemException if the node belongs to no cluster yet, or was removed from its cluster
    */
   RaftMember member() {
     RaftMember member = present();
@@ -214,7 +219,7 @@ final class LeaderRouter {
     return calls;
   }
 
-  /** Returns the local state machine, which is empty while the node is blank. */
+  /** Returns the local state machine, which is empty until the node joins a cluster. */
   KeyValueState state() {
     return state;
   }

@@ -2,7 +2,7 @@ package sys.storage.raft.node.api;
 
 /**
  * Signals that this node is no longer or not yet the leader, and that the request had no effect.
- * Has no stack trace.
+ * The exception has no stack trace, because a change of leader is not a bug.
  */
 final class NotLeaderException extends Exception {
 

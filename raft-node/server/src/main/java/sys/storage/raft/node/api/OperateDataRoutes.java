@@ -30,9 +30,10 @@ import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * {@code /state}, {@code /operate_data} and {@code /get_all_data}: the small API of a public Raft
- * example, with the same JSON. A node that does not lead answers 200 and names the leader. Unlike
- * the example, a write reports success only after it is committed.
+ * Serves {@code /state}, {@code /operate_data} and {@code /get_all_data}. These routes reproduce
+ * the small API of a public Raft example project, with the same JSON. A node that is not the leader
+ * answers a write with status 200 and names the leader in the body. Unlike in the example project,
+ * a write reports success only after it is committed.
  */
 final class OperateDataRoutes {
 
@@ -52,7 +53,9 @@ final class OperateDataRoutes {
   record Change(String key, Optional<String> value, String action) {}
 
   /**
-   * @param error why a write had no effect at the leader
+   * The response to {@code POST /operate_data}.
+   *
+   * @param error why the leader did not apply the write
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   record Result(boolean success, Optional<String> leader, Optional<String> error) {}
@@ -119,7 +122,7 @@ final class OperateDataRoutes {
         answer(ctx, member, plan, router.store().execute(ctx, command));
         return;
       } catch (NotLeaderException e) {
-        // Reported below.
+        // This member has just lost its leadership. The response below reports the failure.
       }
     }
     Replies.position(ctx, router.state().appliedIndex(), router.state().revision());
@@ -167,7 +170,7 @@ final class OperateDataRoutes {
     return new Operation.Put(key, KvRoutes.value(Optional.of(value), Optional.empty()));
   }
 
-  /** Returns the data that this node has applied, in the example's format. */
+  /** Responds with the data that this node has applied, in the example project's format. */
   private void all(Context ctx) {
     RequestParser.checkParameters(ctx);
     router.here(ctx, NO_BODY, false, _ -> all(ctx, router.state()));

@@ -27,9 +27,9 @@ import sys.storage.raft.node.page.MemberSight;
 import sys.storage.raft.node.page.WebPage;
 
 /**
- * {@code GET /} serves the cluster's web page to clients that accept HTML. {@code GET /events}
- * streams the page's data as server-sent events. With {@code ?alone=true} it streams only this
- * member's activity, which the other members request.
+ * Serves the cluster's web page. {@code GET /} returns the page to clients that accept HTML. {@code
+ * GET /events} streams the page's data as server-sent events. With {@code ?alone=true}, the stream
+ * covers only this member. The other members request that form to build their view of the cluster.
  */
 final class PageRoutes {
 
@@ -40,8 +40,8 @@ final class PageRoutes {
   private static final int MAX_STREAMS = 64;
 
   /**
-   * The longest time that a stream waits for an event before it sends a keep-alive. Well below the
-   * time after which clients close an idle connection.
+   * The longest time that a stream waits for an event before it sends a keep-alive. This is well
+   * below the time after which clients close an idle connection.
    */
   private static final long QUIET_MILLIS = 2_000;
 
@@ -75,7 +75,7 @@ final class PageRoutes {
     routes.get(HttpRoute.EVENTS.path(), this::events);
   }
 
-  /** Ends all streams within some seconds. */
+  /** Ends all streams within a few seconds. */
   void close() {
     closed = true;
   }
@@ -83,7 +83,8 @@ final class PageRoutes {
   private static void page(Context ctx) {
     ctx.header("Vary", "Accept");
     if (!RequestParser.header(ctx, "Accept").orElse("").contains("text/html")) {
-      // As in earlier releases; programs have no use for the page.
+      // A client that does not accept HTML has no use for the page. It gets 404, as it did in
+      // earlier releases.
       throw new NotFoundResponse();
     }
     RequestParser.checkParameters(ctx, SIGN_IN);
@@ -123,8 +124,10 @@ final class PageRoutes {
   }
 
   /**
-   * Sends every item that has a notice, and only the latest of the other items. Waits until the
-   * client has read them, so a slow client misses intermediate updates.
+   * Streams a feed of status updates to the client. An update that carries a notice (a text about
+   * something that happened) is always sent. Any other update is sent only if it is the latest.
+   * Each round waits until the client has read the previous one, so a slow client misses
+   * intermediate updates.
    */
   private <T> void follow(
       Context ctx,

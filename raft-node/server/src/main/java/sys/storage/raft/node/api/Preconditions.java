@@ -16,8 +16,8 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * The conditional headers of RFC 9110 (13.1) for one key, whose entity tag is the revision that
- * wrote it.
+ * The conditional headers (RFC 9110, 13.1) of a request for one key. A key's entity tag is the
+ * revision at which the key was last written.
  */
 record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
 
@@ -36,8 +36,8 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
   private static final long NO_REVISION = Long.MAX_VALUE;
 
   /**
-   * The entity tags in a header. Tags that are not revisions cannot come from this store, and are
-   * dropped.
+   * The entity tags in a header. A tag that is not a revision number is dropped, because this store
+   * cannot have issued it.
    *
    * @param any whether the header is {@code *}
    * @param revisions the revisions of both strong and weak tags
@@ -101,10 +101,11 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
   }
 
   /**
-   * Returns the conditions that must hold when a write executes. Even an impossible condition is
-   * submitted, because the state machine must decide the outcome, also for a retried write.
+   * Returns the conditions that must hold when a write executes. Even a condition that cannot hold
+   * is submitted to the state machine instead of being rejected here. The write may be a retry of
+   * one that has already executed, and only the state machine knows that earlier outcome.
    *
-   * @param store ensures that the state is up to date
+   * @param store used to bring {@code state} up to date before the key's revision is read
    * @param state this member's state machine
    */
   List<Condition> ofWrite(BlockingStore store, KeyValueState state, Key key)
@@ -118,8 +119,9 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
         conditions.add(new Condition.Absent(key));
       } else if (!noneMatch.get().revisions().isEmpty()
           && noneMatch.get().revisions().contains(revisionNow(store, state, key))) {
-        // Revisions are never reused, so a key whose current revision is not listed needs no
-        // condition.
+        // The key's current revision is listed, so the write must fail unless the key is deleted
+        // first. If the current revision is not listed, no condition is needed: revisions are never
+        // reused, so the key cannot return to a listed one.
         conditions.add(new Condition.Absent(key));
       }
     }

@@ -21,7 +21,7 @@ import sys.storage.raft.node.state.command.Condition;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 
-/** {@code /kv}: pages of keys, and atomic batches. */
+/** Serves {@code /kv}: GET lists keys one page at a time, and POST executes an atomic batch. */
 final class RangeRoutes {
 
   static final int MAX_PAGE_KEYS = 1_000;

@@ -31,17 +31,17 @@ final class Replies {
     }
   }
 
-  /** Streams a potentially large response while it is serialized. */
+  /** Streams the JSON to the client during serialization, because the response may be large. */
   static void json(Context ctx, KeyJson answer) {
     ctx.contentType(Bodies.JSON);
     try {
       write(ctx.res().getOutputStream(), answer);
     } catch (IOException e) {
-      // The client has disconnected.
+      // The client has disconnected, so there is nobody to report the error to.
     }
   }
 
-  /** Leaves the stream open, and does not flush it. */
+  /** Writes a value as JSON, without closing or flushing the stream. */
   static void write(OutputStream out, Object value) throws IOException {
     PART.writeValue(out, value);
   }

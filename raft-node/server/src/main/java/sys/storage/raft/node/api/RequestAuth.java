@@ -94,7 +94,7 @@ final class RequestAuth {
     }
   }
 
-  /** Requires a user with the role root, if authentication is enabled. */
+  /** Requires a user with the {@code root} role, if authentication is enabled. */
   void requireRoot(Context ctx) {
     try {
       state.rights().requireAdministrator(caller(ctx));
@@ -103,14 +103,15 @@ final class RequestAuth {
     }
   }
 
-  /** Strips a trailing slash, which leads to the same route. */
+  /** Strips a trailing slash, so that a path has the same traits with and without one. */
   private static String withoutEnd(String path) {
     return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 
   /**
-   * Returns a predicate for the keys that the request's user may read. Each test uses the current
-   * permissions. An unknown key is readable only while authentication is disabled.
+   * Returns a predicate that tests whether the request's user may read a key. Each test uses the
+   * permissions in force at that moment. An empty argument means that this member does not know
+   * which key the data belongs to. Such data is readable only while authentication is disabled.
    */
   Predicate<Optional<ByteString>> reader(Context ctx) {
     return key -> {
@@ -194,7 +195,9 @@ final class RequestAuth {
 
   /**
    * Returns the {@code Authorization} header for a request that is forwarded to the leader. The
-   * header has a fresh token, because the leader does not know which tokens are in use here.
+   * header carries a newly signed token instead of the client's credentials. Using a token extends
+   * its lifetime only on the member that receives it, so the leader might consider the client's own
+   * token expired.
    */
   Optional<String> authorization(Context ctx) {
     Optional<String> shown = RequestParser.header(ctx, "Authorization");
@@ -205,7 +208,7 @@ final class RequestAuth {
           ? shown
           : Optional.of(BEARER + tokens.sign(accounts, caller));
     } catch (EtcdFailure unknown) {
-      return shown; // The leader may already know these credentials.
+      return shown; // This member may lag, so the leader may still accept these credentials.
     }
   }
 
@@ -252,7 +255,10 @@ final class RequestAuth {
     return UnsafeByteOperations.unsafeWrap(key.bytes());
   }
 
-  /** Adds the request's user to its command if authentication is enabled. */
+  /**
+   * Adds the request's user to an encoded command if authentication is enabled, so that the state
+   * machine can check the user's permissions.
+   */
   byte[] named(Context ctx, byte[] command) {
     if (!state.rights().areChecked()) {
       return command;

@@ -58,8 +58,8 @@ final class RequestParser {
   }
 
   /**
-   * Parses a key that may already be stored. U+0000 is allowed, because the first release accepted
-   * it in some calls.
+   * Parses a key that may already be in the store. Unlike a new key, it may contain U+0000, because
+   * some calls of the first release accepted such keys.
    */
   static Key storedKey(String field, String text) {
     return storedKey(field, utf8(field, text));
@@ -87,8 +87,9 @@ final class RequestParser {
   }
 
   /**
-   * Returns whether the bytes are a valid key. Keys must be UTF-8, because JSON cannot carry other
-   * bytes and two such keys might look the same. U+0000 is excluded because a path cannot carry it.
+   * Returns whether the bytes are valid as the text of a key. A key must be UTF-8, because JSON
+   * cannot carry other bytes: two different keys could look the same in a response. U+0000 is
+   * excluded because a URL path cannot carry it.
    */
   static boolean isKeyText(byte[] bytes) {
     return Utf8.isWellFormed(bytes) && Bytes.indexOf(bytes, (byte) 0) < 0;
@@ -168,8 +169,7 @@ final class RequestParser {
   }
 
   /**
-   * Parses a parameter that holds a key prefix or a start key. Returns empty if it is absent or
-   * empty.
+   * Parses a parameter that holds a key prefix or a start key. An empty parameter counts as absent.
    */
   static Optional<Key> keyParameter(Context ctx, String name) {
     return parameter(ctx, name).filter(text -> !text.isEmpty()).map(text -> storedKey(name, text));
@@ -246,12 +246,15 @@ final class RequestParser {
         "%s is '%s', but must be a UUID of 36 characters".formatted(name, text));
   }
 
-  /** Whether a header is {@code true}; it may be {@code false} or absent. */
+  /** Parses a header that must be {@code true} or {@code false}. An absent header is false. */
   static boolean flag(Context ctx, String name) {
     return flag(name, header(ctx, name));
   }
 
-  /** Whether a parameter or header is {@code true}; it may be {@code false} or absent. */
+  /**
+   * Parses a parameter or header that must be {@code true} or {@code false}. An absent one is
+   * false.
+   */
   static boolean flag(String name, Optional<String> given) {
     String text = given.orElse("false");
     return switch (text.toLowerCase(Locale.ROOT)) {

@@ -16,7 +16,10 @@ final class ServerSentEvents {
 
   private ServerSentEvents() {}
 
-  /** Sends the response headers and a comment, so that the client knows that the stream is open. */
+  /**
+   * Sends the response headers and an empty comment line, so that the client knows that the stream
+   * is open.
+   */
   static OutputStream begin(Context ctx) throws IOException {
     ctx.res().setContentType("text/event-stream");
     ctx.res().setCharacterEncoding("UTF-8");
@@ -29,7 +32,7 @@ final class ServerSentEvents {
     return out;
   }
 
-  /** Writes a comment as a keep-alive. */
+  /** Writes an empty comment line, which clients ignore, to keep the connection alive. */
   static void writeNothing(OutputStream out) throws IOException {
     out.write(NOTHING);
   }

@@ -7,9 +7,10 @@ import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.HttpRoute.Trait;
 
 /**
- * Drains client traffic before a node shuts down. Services and proxies learn of the shutdown
- * slightly late, and keep sending requests until then. Meanwhile the node reports that it is not
- * ready, tells clients to reconnect, and keeps answering until the requests stop. Thread-safe.
+ * Drains client traffic before a node shuts down. Kubernetes Services and proxies learn of the
+ * shutdown slightly late, and keep sending requests until then. During the drain, the node reports
+ * that it is not ready and tells clients to reconnect. It keeps answering until the requests stop.
+ * Thread-safe.
  */
 public final class ShutdownDrain {
 

@@ -18,8 +18,9 @@ import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * A single-key request that qualifies for the fast path. It has no condition, no session, no
- * parameter except the one for a local read, and a key that needs no decoding.
+ * A single-key request that is simple enough for {@link FastPathKvRoute}. The request has no
+ * conditional header and no session headers. Its only allowed query parameter is {@code
+ * consistency=local} on a read. Its key needs no percent-decoding.
  *
  * @param method the method, with POST mapped to PUT
  * @param name the key as text, which needs no escapes in JSON

@@ -30,8 +30,9 @@ import sys.storage.raft.node.state.lineage.Position;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /**
- * The routes that a standby cluster calls. They are on the client port, because that port is the
- * one that other regions can reach. They expose all data, so they need the role root.
+ * The routes that a standby cluster calls to copy this cluster's data and to take over from it.
+ * They are on the client port, because other regions can reach only that port. They expose all
+ * data, so they require the {@code root} role.
  */
 final class StandbyRoutes {
 
@@ -82,7 +83,9 @@ final class StandbyRoutes {
       try {
         cluster.execute(new StandbyCommand.StandbySeen(cluster.newId()));
       } catch (IOException e) {
-        // A standby can still copy what this member has, even if the primary has lost its leader.
+        // The standby's contact could not be recorded, perhaps because this cluster has no leader.
+        // The standby can still copy what this member has, provided that the cluster already has an
+        // epoch. The first recorded contact creates that epoch.
         if (lineage.epochs().isEmpty()) {
           throw notNow(e);
         }

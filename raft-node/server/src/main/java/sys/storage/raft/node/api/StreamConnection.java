@@ -41,8 +41,9 @@ import sys.storage.raft.node.telemetry.StreamMetrics.Method;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * One stream. Operations go to the member as they arrive, and {@link StreamReplyWriter} sends the
- * results. Reading pauses while too many operations are unanswered.
+ * Executes the operations of one {@code /stream} WebSocket. Operations go to the local member as
+ * they arrive, and {@link StreamReplyWriter} sends the results. Reading from the socket pauses
+ * while too many operations are unanswered.
  */
 final class StreamConnection {
 
@@ -195,7 +196,9 @@ final class StreamConnection {
                 result -> {
                   written(member, asked, result);
                   if (retry.isEmpty()) {
-                    member.tellCommitted(); // Only other members write without a session.
+                    // A write without a session comes from another member, which forwarded it and
+                    // now waits to learn that it is committed.
+                    member.tellCommitted();
                   }
                 })
             .exceptionally(failure -> failed(asked, failure));
@@ -246,13 +249,14 @@ final class StreamConnection {
       Key key,
       Function<KeyValue, byte[]> payload) {
     if (consistency == Consistency.LOCAL) {
-      // The read may have to wait for memory.
+      // Use another thread, because the read may block while it waits for memory.
       var unused =
           CompletableFuture.runAsync(() -> found(asked, key, payload), Thread::startVirtualThread)
               .exceptionally(failure -> failed(asked, failure));
       return;
     }
-    // The key lookup must not run on the thread that confirms reads.
+    // Look the key up on another thread. The lookup may block, which would hold up the thread that
+    // confirms all reads.
     var unused =
         member
             .readable(consistency == Consistency.LEASE)
@@ -271,7 +275,8 @@ final class StreamConnection {
   private void found(PendingRequest asked, Key key, Function<KeyValue, byte[]> payload) {
     Optional<String> refusal = user.refusal(key);
     if (refusal.isPresent()) {
-      // The applied index is not secret, and followers send reads only to learn it.
+      // The refusal still carries the applied index, which is not secret. Followers send reads
+      // without a user, only to learn that index.
       byte[] text = refusal.get().getBytes(StandardCharsets.UTF_8);
       answer(asked, new StreamReply(asked.id(), Status.FORBIDDEN, 0, state.appliedIndex(), text));
       return;
@@ -296,8 +301,8 @@ final class StreamConnection {
   }
 
   /**
-   * Returns the leader's address. A TLS client gets {@code https}, so that it does not continue in
-   * plain text.
+   * Returns the leader's address. A client that uses TLS gets an {@code https} address, so that it
+   * does not switch to plain text when it reconnects.
    */
   private String address(MemberId leader) {
     String address = addresses.client(leader).toString();

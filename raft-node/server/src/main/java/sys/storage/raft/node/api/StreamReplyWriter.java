@@ -12,8 +12,9 @@ import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.node.member.RaftNode;
 
 /**
- * The sending side of a stream. Replies are sent as soon as they are ready, with all pending
- * replies in one frame. Any thread may add a reply, and a slow client never blocks it.
+ * The sending side of a {@code /stream} WebSocket. Replies are sent as soon as they are ready, with
+ * all pending replies in one frame. Any thread may add a reply. A slow client never blocks that
+ * thread.
  */
 final class StreamReplyWriter {
 
@@ -25,7 +26,7 @@ final class StreamReplyWriter {
   private final Object lock = new Object();
   private final Queue<Answer> waiting = new ArrayDeque<>();
 
-  /** Whether a thread is responsible for sending the pending replies. */
+  /** Whether some thread has already taken on sending the pending replies. */
   private boolean sending;
 
   private boolean broken;
@@ -57,14 +58,15 @@ final class StreamReplyWriter {
       left.run();
     } else if (begins
         && !node.member().map(member -> member.afterAnswers(this::sendWrites)).orElse(false)) {
-      // By the time the new thread runs, other reads have finished and can share the frame.
+      // Send from a new thread. By the time it runs, other reads have finished, and their replies
+      // can share the frame.
       Thread.startVirtualThread(this::send);
     }
   }
 
   /**
-   * Sends only one frame on this thread, because it answers the writes of all streams and has other
-   * work.
+   * Sends one frame and leaves any further frames to a new thread. The calling thread answers the
+   * writes of all streams, so one stream must not keep it busy.
    */
   private void sendWrites() {
     if (sendFrame()) {

@@ -19,8 +19,9 @@ import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * {@code GET /stream}: a WebSocket with many operations in one binary frame, see {@link
- * StreamCodec}. Nothing is forwarded: a node that does not lead names the leader.
+ * Serves {@code GET /stream}, a WebSocket that carries many operations in each binary frame. {@link
+ * StreamCodec} defines the format. Operations are never forwarded: a node that is not the leader
+ * replies with the leader's address.
  */
 final class StreamRoute {
 
@@ -35,8 +36,8 @@ final class StreamRoute {
   private final StreamMetrics metrics;
 
   /**
-   * A separate budget for frames. A frame must not hold the memory that its own operations are
-   * waiting for.
+   * A separate memory budget for incoming frames. With a single budget, a frame could hold the very
+   * memory that its own operations are waiting for.
    */
   private final RequestMemory frames = RequestMemory.ofHeap();
 
@@ -94,8 +95,9 @@ final class StreamRoute {
   }
 
   /**
-   * Captures the credentials. A client without a user may still ask for the leader's position, as
-   * followers do.
+   * Captures the credentials of the upgrade request, so that they can be verified again later. A
+   * client without credentials may still open a stream, because followers do so to learn the
+   * leader's applied index.
    */
   private StreamUser.Login login(JettyServerUpgradeRequest request) {
     Optional<String> authorization = Optional.ofNullable(request.getHeader("Authorization"));

@@ -17,8 +17,9 @@ import sys.storage.raft.node.jetty.WebSocketSpool;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 
 /**
- * The receiving side of a stream. A frame is processed once it is complete and the previous frame
- * has been accepted. The class is public because Jetty calls it by reflection.
+ * The receiving side of a {@code /stream} WebSocket. A frame is processed once it is complete and
+ * {@link StreamConnection} has accepted all requests of the previous frame. The class is public
+ * because Jetty calls it by reflection.
  */
 public final class StreamSocket implements Session.Listener {
 
@@ -57,8 +58,8 @@ public final class StreamSocket implements Session.Listener {
   }
 
   /**
-   * Hands large frames to another thread. They are spooled to a file, and the selector thread must
-   * not wait for the disk.
+   * Collects one part of a frame. A large frame is collected on another thread, because it is
+   * buffered in a file and the selector thread must not wait for the disk.
    */
   @Override
   public void onWebSocketPartialBinary(ByteBuffer part, boolean last, Callback callback) {
@@ -93,8 +94,8 @@ public final class StreamSocket implements Session.Listener {
   }
 
   /**
-   * Processes a small frame on this thread. A larger frame may have to wait, so it goes to another
-   * thread.
+   * Processes a complete frame. A small frame is processed on this thread. A larger frame may have
+   * to wait for memory, so it goes to another thread.
    */
   private void take(Open stream) {
     int bytes = inbox.bytes();
@@ -134,8 +135,8 @@ public final class StreamSocket implements Session.Listener {
   }
 
   /**
-   * Runs blocking work on a new thread. An exception closes the stream; only an Error stops the
-   * node.
+   * Runs blocking work on a new thread. If the work throws an exception, only this stream is
+   * closed. An {@link Error} is not caught, and stops the node.
    */
   private void apart(Runnable work) {
     Thread.ofVirtual()

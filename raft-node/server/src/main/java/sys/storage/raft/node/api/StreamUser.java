@@ -11,8 +11,9 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * The user of a stream. The stream's credentials are verified again after every change to users or
- * roles, because authentication may have been enabled or a password changed.
+ * The user of a {@code /stream} WebSocket. The stream's credentials are verified again after every
+ * change to users or roles, because the change may have enabled authentication or replaced a
+ * password.
  */
 final class StreamUser {
 

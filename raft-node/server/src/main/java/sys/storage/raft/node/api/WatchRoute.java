@@ -25,34 +25,42 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * {@code GET /watch}: changes as server-sent events, from any node. An event's id is its revision,
- * and only the last event of a revision has an id. A client that resumes after the last id it saw
- * therefore loses nothing of an interrupted batch, but may see parts of it again. While nothing
- * changes, periodic {@code progress} events provide an id to resume from.
+ * Serves {@code GET /watch}, which streams changes as server-sent events. Any node can serve a
+ * watch.
+ *
+ * <p>An event's id is its revision. A batch write produces several events with the same revision,
+ * and only the last of them carries the id. If the stream breaks within a batch, a client that
+ * resumes after the last id it saw receives the whole batch. The client loses nothing, but may see
+ * some events twice. While nothing changes, periodic {@code progress} events provide an id to
+ * resume from.
  */
 final class WatchRoute {
 
-  /** Watches may use a quarter of the connections. The rest are for reads and writes. */
+  /** A divisor: watches may use a quarter of the connections. The rest are for reads and writes. */
   private static final int SHARE_OF_CONNECTIONS = 4;
 
   private static final int MAX_WATCHES = HttpPort.clientConnections() / SHARE_OF_CONNECTIONS;
 
   /**
-   * Many watches that each woke for every write would use all CPUs. So the more watches there are,
-   * the longer each one batches its events.
+   * After sending events, a watch pauses this long for every other open watch. The more watches
+   * there are, the more events each one therefore sends at a time. Without the pause, every write
+   * would wake every watch, and many watches would use all CPUs.
    */
   private static final long PAUSE_NANOS_PER_WATCH = 50_000;
 
   private static final int MAX_CHUNK_BYTES = 1 << 20;
   private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
 
-  /** Keeps the interval between progress events below the connection's idle timeout. */
+  /**
+   * A progress event is sent after this many waits of {@link #LOOK_INTERVAL} that saw no change.
+   * The resulting interval must stay below the connection's idle timeout.
+   */
   private static final int LOOKS_PER_PROGRESS = 10;
 
   private final LeaderRouter router;
   private final ClientQuota quota = ClientQuota.ofWatches("api", MAX_WATCHES);
 
-  /** A separate budget for watches, so that slow readers delay only other watches. */
+  /** A separate memory budget for watches, so that slow watchers delay only other watches. */
   private final RequestMemory memory = RequestMemory.ofHeap();
 
   private volatile boolean closed;
@@ -78,7 +86,7 @@ final class WatchRoute {
     RequestParser.checkParameters(ctx, "prefix", "from");
     Optional<Key> prefix = RequestParser.keyParameter(ctx, "prefix");
     RequestAuth.of(ctx).requireRead(ctx, prefix);
-    // Throws if the member was removed, because it would see no more changes.
+    // This call throws if the member was removed, because a removed member sees no more changes.
     var unused = router.member();
     KeyValueState state = router.state();
     long from = from(ctx, state.revision());

@@ -15,7 +15,10 @@ public final class Bodies {
   public static final String JSON = "application/json";
   public static final String BYTES = "application/octet-stream";
 
-  /** A JSON body is in memory three times: as bytes, as text and as parsed objects. */
+  /**
+   * A JSON request reserves this multiple of its body size, because the body is in memory as bytes,
+   * as text and as parsed objects.
+   */
   private static final int PARSED_COPIES = 3;
 
   private static final long MAX_DISCARDED_BYTES = 64 << 20;
@@ -48,8 +51,8 @@ public final class Bodies {
     try {
       InputStream in = ctx.bodyInputStream();
       if (declared > maxBytes) {
-        // Drain the body: the client may send all of it before it reads the response, and may reuse
-        // the connection.
+        // Discard the body before rejecting it. The client may not read the response until it has
+        // sent the whole body, and may want to reuse the connection.
         in.skipNBytes(Math.min(declared, MAX_DISCARDED_BYTES));
         throw tooLarge(maxBytes);
       }
@@ -66,7 +69,7 @@ public final class Bodies {
       }
       return body;
     } catch (IOException e) {
-      // A client error: the client disconnected, timed out or sent an incomplete chunk.
+      // This is the client's fault: it disconnected, timed out or sent an incomplete chunk.
       throw ProblemException.badRequest("the body is incomplete: send the whole body");
     }
   }

@@ -15,16 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the connections or watches of a port, in total and per client address, so that one address
- * cannot use up all slots. Thread-safe.
+ * Limits how many connections or watches a port has open. Each one takes a slot. There is a total
+ * limit and a limit per client address, so that one address cannot use up all slots. Thread-safe.
  */
 public final class ClientQuota {
 
   private static final Logger log = LoggerFactory.getLogger(ClientQuota.class);
 
   /**
-   * One slot in this many is reserved for other addresses. The reserve is small because one address
-   * may be a proxy for thousands of clients.
+   * A divisor: by default, one address must leave an eighth of the slots to other addresses. The
+   * reserve is small because one address may be a proxy for thousands of clients.
    */
   private static final int ONE_FOR_OTHERS_IN = 8;
 
@@ -82,7 +82,7 @@ public final class ClientQuota {
     return open.get();
   }
 
-  /** Acquires a slot. If none is available, returns the limit that was reached. */
+  /** Acquires a slot. Returns empty on success, and otherwise the limit that was reached. */
   public Optional<Limit> take(InetAddress client) {
     int total = open.incrementAndGet();
     int own = clients.merge(client, 1, Integer::sum);

@@ -8,9 +8,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Lets the GET routes answer HEAD requests (RFC 9110, 9.3.2). The connection knows the real method
- * and omits the content. By default, Javalin answers HEAD with 200 for every path that has a GET
- * route.
+ * Presents HEAD requests to the routes as GET requests (RFC 9110, 9.3.2). Jetty's connection still
+ * knows the real method and omits the response body. Without this handler, Javalin would answer
+ * HEAD with 200 for every path that has a GET route, without running the route.
  */
 public final class HeadRequests extends Handler.Wrapper {
 
@@ -19,7 +19,8 @@ public final class HeadRequests extends Handler.Wrapper {
   HeadRequests() {}
 
   /**
-   * Returns whether the real method is HEAD. An endless response must then stop after its headers.
+   * Returns whether the client sent HEAD. A route that streams an endless response must then stop
+   * after the headers.
    */
   public static boolean isHead(Context ctx) {
     return ctx.req().getAttribute(MARK) != null;

@@ -7,20 +7,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The paths of the client port and the peer port, with the traits that a port needs to know before
- * it calls a handler. Routes are registered only through these constants, so no path can be missing
- * here.
+ * The paths of the client port and the peer port. Each path lists the traits that a port needs to
+ * know before it calls the handler. Routes are registered only through these constants, so the list
+ * is always complete.
  */
 public enum HttpRoute {
   KEYS("/kv"),
   KEY("/kv/<key>"),
-  /** The key path without a key. */
+  /** The path of {@link #KEY} with an empty key. It has a route only to report that error. */
   NO_KEY("/kv/"),
   WATCH("/watch", Trait.STAYS),
   STREAM("/stream", Trait.WEB_SOCKET),
   /** The cluster's web page. */
   PAGE("/", Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
-  /** The data for the web page, without the keys that the user may not read. */
+  /** The event stream behind the web page. It omits the keys that the user may not read. */
   EVENTS("/events", Trait.STAYS, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   HEALTH("/health", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
   LIVE("/health/live", Trait.HEALTH_CHECK, Trait.ABOUT_THE_NODE, Trait.WITHOUT_USER),
@@ -41,11 +41,14 @@ public enum HttpRoute {
 
   /** A property that changes how requests for a path are handled. */
   public enum Trait {
-    /** Requests that never wait, are answered where others are refused, and are not logged. */
+    /**
+     * Health checks. They never block and are not logged. A port answers them even on a connection
+     * where it refuses other requests.
+     */
     HEALTH_CHECK,
     /**
-     * Requests about the node itself. They keep arriving for as long as the node runs, even during
-     * shutdown.
+     * Requests about the node itself rather than its data. They keep arriving for as long as the
+     * node runs, so a shutdown does not wait for them to stop.
      */
     ABOUT_THE_NODE,
     /** Requests that need no user even when authentication is enabled. */
@@ -74,7 +77,9 @@ public enum HttpRoute {
   }
 
   /**
-   * @param requested the path of a request, which need not be a known path
+   * Returns whether a path has a trait.
+   *
+   * @param requested the path of a request; an unknown path has no traits
    */
   public static boolean has(String requested, Trait trait) {
     return TRAITS.getOrDefault(requested, Set.of()).contains(trait);

@@ -20,8 +20,8 @@ final class JsonErrors {
   private JsonErrors() {}
 
   /**
-   * Enforces UTF-8, as RFC 8259, 8.1 requires. The parser would accept overlong encodings and other
-   * character sets.
+   * Rejects a body that is not UTF-8, as RFC 8259, 8.1 requires. The JSON parser alone would accept
+   * overlong encodings and other character sets.
    */
   static void requireUtf8(byte[] body) {
     if (!Utf8.isWellFormed(body)) {

@@ -24,7 +24,10 @@ public final class PeerCertificate {
     return connection(request).isSecure();
   }
 
-  /** Returns the client's certificate, if any. An authority that the node trusts has signed it. */
+  /**
+   * Returns the client's certificate, if any. The TLS handshake has already verified that a trusted
+   * certificate authority signed it.
+   */
   public static Optional<X509Certificate> of(HttpServletRequest request) {
     return of(ServletContextRequest.getServletContextRequest(request));
   }

@@ -6,8 +6,8 @@ import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Problem;
 
 /**
- * Ends a request with a problem document. The exception has no stack trace, because a client's
- * mistake is not a crash.
+ * Ends a request with an error response in the form of a problem document (RFC 9457). The exception
+ * has no stack trace, because a client's mistake is not a crash.
  */
 public final class ProblemException extends RuntimeException {
 
@@ -52,6 +52,8 @@ public final class ProblemException extends RuntimeException {
   }
 
   /**
+   * Refuses a request from an operator that a newer operator has superseded.
+   *
    * @param epoch the highest operator epoch that this node has seen
    */
   public static ProblemException staleOperator(String detail, long epoch) {

@@ -26,16 +26,21 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.member.Uncaught;
 
 /**
- * Turns every failure of a request into {@code application/problem+json} (RFC 9457). The problem
- * type is a URI if the request has an {@code Accept} header, as those of browsers, curl and most
- * libraries do. Clients of the first release send no such header and expect the bare type name.
+ * Turns every failure of a request into {@code application/problem+json} (RFC 9457).
+ *
+ * <p>The format of the problem type depends on the {@code Accept} header. Browsers, curl and most
+ * libraries send that header, and get the type as a URI. Clients of the first release do not send
+ * it, and get the bare type name that they expect.
  */
 public final class ProblemRenderer {
 
   private static final Logger log = LoggerFactory.getLogger(ProblemRenderer.class);
   public static final String MEDIA_TYPE = "application/problem+json";
 
-  /** Jetty gives no reason when it cannot read a path. */
+  /**
+   * The error message for a path that Jetty cannot parse. It lists the possible causes, because
+   * Jetty gives no reason.
+   */
   private static final String UNREADABLE =
       "the path cannot be read: each '%' needs two hex digits, '%00' is refused since no key holds"
           + " U+0000, and '..' must not lead above the root";
@@ -71,8 +76,8 @@ public final class ProblemRenderer {
   }
 
   /**
-   * Changes the leader's address to {@code https}, so that a TLS client does not continue in plain
-   * text.
+   * Changes the leader's address in a problem to {@code https}, so that a client that uses TLS does
+   * not switch to plain text when it reconnects.
    */
   private static Problem sentOnByTls(Problem problem) {
     return problem
@@ -132,8 +137,9 @@ public final class ProblemRenderer {
   }
 
   /**
-   * Lists the allowed methods. Javalin reports them as the exception's only detail, under a key
-   * that differs for browsers.
+   * Lists the allowed methods for the {@code Allow} header. Javalin reports them as the only entry
+   * in the exception's details. The entry's key is different for requests from browsers, so this
+   * method ignores the key.
    */
   private static String allowed(HttpResponseException e) {
     var methods = new TreeSet<String>();
@@ -182,14 +188,16 @@ public final class ProblemRenderer {
   /**
    * Writes a problem as JSON.
    *
-   * @param typeAsUri whether the request has an {@code Accept} header
+   * @param typeAsUri whether to write the type as a URI instead of a bare name; pass true if the
+   *     request has an {@code Accept} header
    */
   public static byte[] bytes(Problem problem, boolean typeAsUri) {
     ObjectNode json = Json.MAPPER.valueToTree(problem);
     if (typeAsUri) {
       json.put("type", problem.typeUri());
     }
-    // Text quoted from a request may contain an unpaired surrogate, which JSON cannot carry.
+    // The detail may quote text from the request that contains an unpaired surrogate, which JSON
+    // cannot carry. The round trip through UTF-8 replaces such characters.
     json.put("detail", new String(problem.detail().getBytes(UTF_8), UTF_8));
     try {
       return Json.MAPPER.writeValueAsBytes(json);

@@ -57,7 +57,10 @@ public final class RequestLog {
         .log("request {}: {} failed", id, describe(ctx));
   }
 
-  /** Describes a request by its raw path, because the decoded path could contain a line break. */
+  /**
+   * Describes a request for the log. Uses the raw path, because the decoded path could contain a
+   * line break that would split the log line.
+   */
   private static String describe(Context ctx) {
     String path = ctx.req().getRequestURI();
     return ctx.method() + " " + path.substring(0, Math.min(path.length(), MAX_SHOWN_CHARACTERS));

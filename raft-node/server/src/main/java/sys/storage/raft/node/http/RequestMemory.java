@@ -11,22 +11,26 @@ import org.eclipse.jetty.server.Request;
 import sys.storage.raft.client.Problem;
 
 /**
- * A memory budget, shared by all connections, for request bodies in progress and for values in
- * unwritten responses. A request that finds the budget exhausted waits briefly and is then
- * rejected. Many concurrent large values can therefore slow a node down but cannot crash it.
- * Thread-safe.
+ * A memory budget that all connections share. It covers the bodies of requests in progress and the
+ * values in responses that are not written yet. If the budget is exhausted, a request waits briefly
+ * for memory and is rejected if none becomes free. Many concurrent large values can therefore slow
+ * a node down but cannot crash it. Thread-safe.
  */
 public final class RequestMemory {
 
   /**
-   * A value is in memory several times: as received, as a command, in a log frame and in one frame
-   * per peer. Half of the heap is left for everything else.
+   * A divisor: the budget is one twelfth of the heap. The share is small because a value is in
+   * memory several times: as received, as a command, in a log frame and in one frame per peer.
+   * Those copies must still leave half of the heap for everything else.
    */
   private static final int SHARE_OF_HEAP = 12;
 
   private static final long HEAP_BYTES_PER_READER = 16 << 20;
 
-  /** Memory is released soon, because its holders are working and never wait for a client. */
+  /**
+   * How long a request waits for memory. The wait is normally short, because requests that hold
+   * memory never wait for a client.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private static final String TAKEN = RequestMemory.class.getName();
@@ -42,14 +46,15 @@ public final class RequestMemory {
   private final Duration patience;
 
   /**
-   * Limits concurrent reads. Each read holds two copies of a value or a page that the budget does
-   * not cover yet.
+   * Limits the number of concurrent reads. A read can reserve memory only after it knows the size
+   * of its result. Until then, it holds two copies of a value or a page of keys outside the budget.
    */
   private final Semaphore readers =
       new Semaphore(Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_READER, 2, 64));
 
   /**
-   * @param limitBytes the budget; a single larger request is allowed and takes all of it
+   * @param limitBytes the size of the budget; a request that needs more is still allowed, and
+   *     reserves the whole budget
    */
   public RequestMemory(int limitBytes) {
     this(limitBytes, 0, PATIENCE);
@@ -82,7 +87,8 @@ public final class RequestMemory {
   }
 
   /**
-   * Attaches a reservation to a request. The caller must release it once the response is written.
+   * Attaches a reservation to a request. The caller must release the reservation once the response
+   * is written.
    */
   public static void note(Request request, Reservation taken) {
     request.setAttribute(TAKEN, taken);

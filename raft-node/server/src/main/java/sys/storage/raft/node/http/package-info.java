@@ -1,5 +1,5 @@
 /**
- * What the routes of the three HTTP ports are written with: the table of paths, request bodies,
+ * Building blocks for the routes of the three HTTP ports: the table of paths, request bodies,
  * problem documents, request ids and logging, and the limits on memory and clients. This package
  * contains no routes. It does not depend on {@code sys.storage.raft.node.jetty}, which runs the
  * ports.

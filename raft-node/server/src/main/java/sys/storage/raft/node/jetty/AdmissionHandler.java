@@ -23,16 +23,22 @@ import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.member.Uncaught;
 
 /**
- * Protects all routes of a port from slow clients. A request reaches its route only after its body
- * has arrived. Its thread is released as soon as the response is written, even if sending takes
- * longer.
+ * Decides whether, when and on which thread a request reaches its route.
+ *
+ * <p>If a connection exceeds the port's {@link ConnectionLimit}, this handler refuses the request
+ * with 503 and closes the connection. A health check on such a connection is still answered.
+ *
+ * <p>The handler also protects all routes from slow clients. A request reaches its route only after
+ * its body has arrived. The request's thread is released as soon as the route has written the
+ * response, even if sending the response takes longer.
  */
 final class AdmissionHandler extends Handler.Wrapper {
 
   /**
-   * This many requests run on the port's platform threads. On two busy cores they cost a fifth less
-   * than virtual threads, whose scheduler wakes twice as many threads per request. Further requests
-   * run on virtual threads, which leave CPU time for the thread that answers other members.
+   * At most this many requests run on the port's platform threads at once. On two busy cores, a
+   * request costs a fifth less there than on a virtual thread, because the virtual thread scheduler
+   * wakes twice as many threads per request. Requests beyond this limit do run on virtual threads,
+   * because those leave CPU time for the thread that answers other members.
    */
   static final int PLATFORM_SLOTS = 8 * Runtime.getRuntime().availableProcessors();
 
@@ -76,8 +82,8 @@ final class AdmissionHandler extends Handler.Wrapper {
   }
 
   /**
-   * Detects a WebSocket upgrade. Other upgrades are ignored, such as the one to HTTP/2 that Java's
-   * client offers with every request.
+   * Detects a WebSocket upgrade. Other upgrades do not count: Java's HTTP client, for example,
+   * offers an upgrade to HTTP/2 with every request.
    */
   private static boolean isWebSocket(Request request) {
     return request.getHeaders().contains(HttpHeader.UPGRADE, "websocket")
@@ -85,12 +91,13 @@ final class AdmissionHandler extends Handler.Wrapper {
   }
 
   static boolean isHealthCheck(Request request) {
-    // CONNECT has no path.
+    // The path is null in a CONNECT request.
     return isHealthCheck(String.valueOf(request.getHttpURI().getPath()));
   }
 
   /**
-   * @param path the raw path, which routing also uses: {@code /kv/../health} names a key
+   * @param path the raw path, because routing uses the raw path too: {@code /kv/../health} names a
+   *     key and is not a health check
    */
   private static boolean isHealthCheck(String path) {
     return HttpRoute.has(path, Trait.HEALTH_CHECK);

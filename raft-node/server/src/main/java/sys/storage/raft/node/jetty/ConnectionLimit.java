@@ -12,9 +12,9 @@ import org.eclipse.jetty.io.EndPoint;
 import sys.storage.raft.node.http.ClientQuota;
 
 /**
- * Applies a {@link ClientQuota} to the connections of a port. A few connections over the quota stay
- * open for one request, so that clients get an explanation and health checks still work. Any
- * further connections are closed immediately.
+ * Applies a {@link ClientQuota} to the connections of a port. A few connections that exceed the
+ * quota may stay open for one request, so that clients get an error message and health checks still
+ * work. Any further connections are closed immediately.
  */
 final class ConnectionLimit implements Connection.Listener {
 
@@ -24,8 +24,8 @@ final class ConnectionLimit implements Connection.Listener {
   private static final int HEAP_BYTES_EACH = 32 << 10;
 
   /**
-   * A connection uses a socket, and may use one temporary file each for its request and its
-   * response.
+   * The most file descriptors that one connection uses: its socket, a temporary file for the
+   * request and another for the response.
    */
   private static final int FILES_EACH = 3;
 

@@ -14,8 +14,9 @@ import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.node.member.Uncaught;
 
 /**
- * Handles common requests directly on the selector thread, without a thread handoff or a route
- * lookup. All other requests take the regular path, on another thread.
+ * The fast path: handles common requests directly on Jetty's selector thread, without a thread
+ * handoff or a route lookup. All other requests take the regular path, which runs the Javalin
+ * routes on another thread.
  */
 public abstract class FastPathHandler extends Handler.Wrapper {
 
@@ -31,8 +32,8 @@ public abstract class FastPathHandler extends Handler.Wrapper {
   /**
    * Connects this handler to its port. Call this before the port opens.
    *
-   * @param gate chooses the threads on which requests may block
-   * @param thread writes the responses
+   * @param gate chooses the threads for the regular path, where requests may block
+   * @param thread the executor that writes the fast path's responses
    */
   final void standBehind(AdmissionHandler gate, SelectorExecutor thread) {
     this.gate = Optional.of(gate);
@@ -78,8 +79,8 @@ public abstract class FastPathHandler extends Handler.Wrapper {
   /**
    * Handles a request on the fast path if possible. Must not block.
    *
-   * @return false if the request must take the regular path; none of its body may have been read in
-   *     that case
+   * @return false if the request must take the regular path; in that case, this method must not
+   *     have consumed any of the body
    */
   protected abstract boolean take(Request request, Response response, Callback callback);
 

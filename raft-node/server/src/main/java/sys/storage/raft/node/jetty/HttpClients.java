@@ -45,13 +45,15 @@ public final class HttpClients {
     connector.setSslContextFactory(tls);
     var http = new HttpClient(new HttpClientTransportOverHTTP(connector));
     http.setExecutor(threads);
-    // The caller's own thread resolves the name anew each time; the JVM caches it for one second.
+    // Resolve the host name on the calling thread, once for every new connection. The JVM caches
+    // the result for one second.
     http.setSocketAddressResolver(new SocketAddressResolver.Sync());
     return http;
   }
 
   /**
-   * Skips loading the TLS classes and certificates, which would waste memory on a node without TLS.
+   * A TLS context factory that skips loading the TLS classes and certificates. They would waste
+   * memory on a node that does not use TLS.
    */
   private static class NoTls extends SslContextFactory.Client {
     @Override

@@ -23,22 +23,24 @@ import sys.storage.raft.node.member.Uncaught;
 import sys.storage.raft.node.tls.PortTls;
 
 /**
- * A listening port with its own threads and connection quota, which clients of other ports cannot
- * exhaust. Requests pass through {@link AdmissionHandler} before they reach a route.
+ * A listening HTTP port. Each port has its own threads and connection quota, so that the clients of
+ * one port cannot starve another port. Requests pass through {@link AdmissionHandler} before they
+ * reach a route.
  */
 public final class HttpPort implements AutoCloseable {
 
-  /** Many clients reconnect at once when a node restarts. */
+  /** The accept queue is long because many clients reconnect at once when a node restarts. */
   private static final int ACCEPT_QUEUE = 1_024;
 
   /**
-   * Exceeds the number of threads that requests may block. The remaining threads read, write and
-   * accept.
+   * The pool has more threads than requests are allowed to block. The extra threads keep reading,
+   * writing and accepting connections.
    */
   private static final int MAX_THREADS = AdmissionHandler.PLATFORM_SLOTS + 64;
 
   /**
-   * The connection limit of a port that only a few members, the operator and administrators use.
+   * The connection limit of an internal port. It is low because the only clients are a few members,
+   * the operator and administrators.
    */
   public static final int INTERNAL_CONNECTIONS = 256;
 
@@ -46,15 +48,16 @@ public final class HttpPort implements AutoCloseable {
   private static final int IDLE_THREAD_MILLIS = 10_000;
 
   /**
-   * A range request names two keys of 4 KiB, the prefix and the start key. Percent-encoded, they
-   * can take 24 KiB.
+   * The size limit for the request line and headers. It must fit a range request, which names two
+   * keys of up to 4 KiB each: the prefix and the start key. Percent-encoded, the two can take 24
+   * KiB.
    */
   static final int MAX_REQUEST_HEAD_BYTES = 28 << 10;
 
   private static final int MAX_POOLED_BUFFER_BYTES = 64 << 10;
   private static final long MAX_POOLED_BYTES = 8 << 20;
 
-  /** The space for spools, shared by all ports. */
+  /** The memory and disk budget for buffering the data of slow clients. All ports share it. */
   static final SpoolSpace SPOOLS = SpoolSpace.ofProcess();
 
   private static final Duration ANSWER_TIME = Duration.ofMillis(300);
@@ -158,12 +161,12 @@ public final class HttpPort implements AutoCloseable {
               config.jetty.modifyHttpConfiguration(
                   http -> {
                     http.setSendServerVersion(false);
-                    // The header cache would use 100 KB for each connection that sends a second
-                    // request.
+                    // Disable the header cache. It would use 100 KB for each connection that sends
+                    // a second request.
                     http.setHeaderCacheSize(0);
                     http.setRequestHeaderSize(MAX_REQUEST_HEAD_BYTES);
-                    // A key may contain slashes, dots and anything else: the routes decode the raw
-                    // path themselves.
+                    // Accept paths that Jetty considers ambiguous, because a key may contain
+                    // slashes, dots and anything else. The routes decode the raw path themselves.
                     http.setUriCompliance(
                         new UriCompliance(
                                 "keys", EnumSet.copyOf(UriCompliance.AMBIGUOUS_VIOLATIONS))
@@ -191,8 +194,8 @@ public final class HttpPort implements AutoCloseable {
   }
 
   /**
-   * Inserts the fast path in front of the other handlers. Declaring the handlers fixed lets Jetty
-   * determine once whether they block.
+   * Inserts the fast path in front of the other handlers, and declares that the handler chain will
+   * not change. Jetty can then determine once whether the chain blocks.
    */
   private static void insert(FastPathHandler route, Server server) {
     server.insertHandler(route);

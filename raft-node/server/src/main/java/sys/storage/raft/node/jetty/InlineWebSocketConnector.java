@@ -22,8 +22,9 @@ import sys.storage.raft.node.member.ThreadLanes;
 
 /**
  * A connector that handles WebSocket frames on its single selector thread, because waking another
- * thread costs more than handling most frames. A frame handler can check {@link
- * Invocable#isNonBlockingInvocation} to learn that it is holding up all other connections.
+ * thread costs more than handling most frames. A frame handler that blocks on that thread holds up
+ * all other connections. The handler can call {@link Invocable#isNonBlockingInvocation} to learn
+ * whether it is running there.
  */
 final class InlineWebSocketConnector extends ServerConnector {
 
@@ -47,9 +48,9 @@ final class InlineWebSocketConnector extends ServerConnector {
   }
 
   /**
-   * An end point that yields to other connections. A peer that replies to every message at once
-   * keeps its connection readable. Without yielding, a leader would read only from that peer and
-   * starve its other followers.
+   * An end point that limits its consecutive reads, so that other connections get a turn. A peer
+   * that replies to every message at once keeps its connection readable all the time. Without the
+   * limit, a leader would read only from that peer and starve its other followers.
    */
   private static final class FrameEndPoint extends SocketChannelEndPoint {
 
@@ -77,8 +78,8 @@ final class InlineWebSocketConnector extends ServerConnector {
     }
 
     /**
-     * Reports no data once this connection has used up its reads. The next select finds the
-     * remaining data.
+     * Pretends that no data is available once this connection has used up its reads. The next
+     * select finds the remaining data.
      */
     @Override
     public int fill(ByteBuffer buffer) throws IOException {

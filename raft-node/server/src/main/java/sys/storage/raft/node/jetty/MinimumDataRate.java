@@ -12,12 +12,15 @@ import org.eclipse.jetty.util.component.AbstractLifeCycle;
 
 /**
  * Closes connections whose client sends a request or reads a response too slowly. Each such
- * connection holds memory or disk space, and a slot of the quota. An idle timeout is not enough,
- * because an occasional byte resets it.
+ * connection holds memory or disk space, and counts towards the port's connection limit. An idle
+ * timeout is not enough, because an occasional byte resets it.
  */
 final class MinimumDataRate extends AbstractLifeCycle implements Connection.Listener {
 
-  /** Even slow links are faster than this rate, at which 1 MiB takes about a quarter of an hour. */
+  /**
+   * The minimum rate, which is low enough that even slow links exceed it. At this rate, 1 MiB takes
+   * about a quarter of an hour.
+   */
   static final int MIN_BYTES_PER_SECOND = 1 << 10;
 
   static final Duration GRACE = Duration.ofSeconds(30);
@@ -26,8 +29,8 @@ final class MinimumDataRate extends AbstractLifeCycle implements Connection.List
   private final Set<Transfer> transfers = ConcurrentHashMap.newKeySet();
 
   /**
-   * Each connection's progress towards its next request head. Only the watcher thread uses this
-   * map.
+   * For each connection, the baseline for timing the arrival of its next request head (the request
+   * line and headers). Only the watcher thread uses this map.
    */
   private final Map<HttpConnection, Head> heads = new HashMap<>();
 
@@ -87,8 +90,8 @@ final class MinimumDataRate extends AbstractLifeCycle implements Connection.List
   }
 
   /**
-   * Closes connections with slow request heads. Heads are short, so each gets only the grace
-   * period, whatever its length.
+   * Closes connections whose request head arrives too slowly. A head is short, so no rate applies:
+   * the whole head must arrive within {@link #GRACE}.
    */
   private void endSlowHeads() {
     heads.keySet().retainAll(connections);

@@ -20,28 +20,32 @@ import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpFields;
 import sys.storage.raft.node.tls.NodeTls;
 
-/** Sends requests with a timeout to the HTTP ports of other nodes. Thread-safe; calls block. */
+/**
+ * Sends requests to the HTTP ports of other nodes. Each call blocks, and has a timeout.
+ * Thread-safe.
+ */
 public final class NodeHttpClient implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   /**
-   * Shorter than the server's idle timeout, because a request sent on a connection that the server
-   * has closed would be lost.
+   * Shorter than the server's idle timeout, so that the client closes an idle connection first. A
+   * request would be lost if it were sent on a connection that the server has just closed.
    */
   private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * Percent-encoding can triple the length of a request head that this node has accepted. The
-   * receiving node decides whether the result is too long.
+   * The size limit for the head of an outgoing request. It is generous, because forwarding
+   * percent-encodes the path, which can triple the length of a head that this node has accepted.
+   * The receiving node decides whether the result is too long.
    */
   private static final int MAX_HEAD_BYTES = 4 * HttpPort.MAX_REQUEST_HEAD_BYTES;
 
   private static final byte[] NO_BODY = new byte[0];
 
   /**
-   * The limit on concurrent requests to one node. Further requests queue, up to the number of
-   * client connections.
+   * The limit on concurrent requests to one node. Further requests wait in a queue, which has room
+   * for one request per client connection.
    */
   private static final int MAX_AT_ONCE = 512;
 
@@ -64,7 +68,7 @@ public final class NodeHttpClient implements AutoCloseable {
     http.setUserAgentField(null);
     try {
       http.start();
-      // Responses are relayed without decompression.
+      // Remove the decoders, so that responses are relayed without decompression.
       http.getContentDecoderFactories().clear();
     } catch (Exception e) { // Jetty declares no narrower type.
       throw new IOException("cannot start the HTTP client for calls to other members", e);
@@ -78,7 +82,7 @@ public final class NodeHttpClient implements AutoCloseable {
    */
   public record Answer(int status, HttpFields headers, InputStream body) {}
 
-  /** See {@link #send}. */
+  /** Sends a GET request; see {@link #send}. */
   public Answer get(URI uri, Map<String, String> headers, Duration limit)
       throws IOException, InterruptedException {
     return send("GET", uri, headers, NO_BODY, limit);

@@ -11,10 +11,10 @@ import org.eclipse.jetty.util.thread.TryExecutor;
 import org.eclipse.jetty.websocket.core.WebSocketConnection;
 
 /**
- * Runs non-blocking tasks on the selector thread of a port. The purpose is to save thread wake-ups.
- * The selector thread writes all pending responses in one batch between two selects. The clients
- * therefore send their next requests at about the same time, and a single wake-up of that thread
- * reads them all.
+ * Runs non-blocking tasks on the selector thread of a port, in order to save thread wake-ups. The
+ * selector thread writes all pending responses in one batch between two selects. The clients
+ * therefore send their next requests at about the same time, and the selector thread can read them
+ * all after a single wake-up.
  */
 public final class SelectorExecutor implements Executor {
 
@@ -31,9 +31,10 @@ public final class SelectorExecutor implements Executor {
   }
 
   /**
-   * The executor of a port with a fast path. After a response, an HTTP connection reads its next
-   * request on the selector thread. A WebSocket connection runs on the pool, because it has asked
-   * for a thread that may block.
+   * The executor that Jetty uses on a port with a {@link FastPathHandler}. After a response, Jetty
+   * submits the HTTP connection as a task that reads the next request. This executor runs that task
+   * on the selector thread. All other tasks run on the pool. That includes WebSocket connections,
+   * which are submitted only when they need a thread that may block.
    */
   static final class Threads implements TryExecutor {
 

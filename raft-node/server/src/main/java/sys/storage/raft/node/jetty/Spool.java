@@ -27,7 +27,9 @@ final class Spool implements AutoCloseable {
   }
 
   /**
-   * @param bytes appended either completely or not at all
+   * Appends either all of the bytes or none of them.
+   *
+   * @param bytes the bytes to append
    * @throws IOException if there is no space
    */
   void append(ByteBuffer bytes) throws IOException {

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How much all {@link Spool}s of the process may hold, in memory and in temporary files. */
+/** The budget that all {@link Spool}s of the process share, for memory and for temporary files. */
 final class SpoolSpace {
 
   private static final Logger log = LoggerFactory.getLogger(SpoolSpace.class);
@@ -31,7 +31,7 @@ final class SpoolSpace {
     this.diskLimit = diskLimit;
   }
 
-  /** Creates a space in the system's temporary directory. */
+  /** Creates a budget whose files are in the system's temporary directory. */
   static SpoolSpace ofProcess() {
     return new SpoolSpace(
         Path.of(System.getProperty("java.io.tmpdir", "/tmp")),
@@ -69,7 +69,10 @@ final class SpoolSpace {
     return false;
   }
 
-  /** Opens a file and unlinks it, so that the file disappears however the process exits. */
+  /**
+   * Opens a temporary file and unlinks it at once, so that no file is left behind even if the
+   * process crashes.
+   */
   FileChannel openFile() throws IOException {
     Path path = Files.createTempFile(directory, "raft-node-", ".tmp");
     try {
@@ -88,8 +91,8 @@ final class SpoolSpace {
   }
 
   /**
-   * Warns, at most once a minute, that slow clients use memory because no temporary file can be
-   * written.
+   * Warns that the data of slow clients stays in memory because no temporary file can be written.
+   * Logs at most once a minute.
    */
   void complain(IOException e) {
     long last = lastComplaint.get();

@@ -9,14 +9,14 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
 /**
- * A request whose body is spooled before the handler runs. A slow client therefore blocks no thread
- * and holds no memory that other requests need.
+ * A request whose body is collected in a {@link Spool} before the handler runs. A slow client
+ * therefore blocks no thread and holds no memory that other requests need.
  */
 final class SpooledRequest extends Request.Wrapper {
 
   /**
-   * Larger than any route accepts. The rest of a longer body is streamed to the route, which
-   * rejects it.
+   * Spooling stops after this many bytes, which is more than any route accepts. The rest of a
+   * longer body is streamed to the route, which rejects the request.
    */
   private static final int MAX_BYTES = 8 << 20;
 
@@ -48,8 +48,9 @@ final class SpooledRequest extends Request.Wrapper {
   }
 
   /**
-   * Spools the bytes that have arrived. Returns true if the body is complete or no more of it can
-   * be spooled. Otherwise runs {@code onSpooled} later.
+   * Spools the bytes that have arrived. Returns true if spooling has ended, because the body is
+   * complete or no more of it can be spooled. Otherwise spooling continues as more bytes arrive,
+   * and {@code onSpooled} runs when it ends.
    */
   boolean collect() {
     while (true) {

@@ -13,15 +13,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A response that accepts writes even when the client is not reading. Unsent bytes go to a {@link
- * Spool} and are sent from there, so they hold neither a thread nor the value's memory. The writer
- * waits only if the spool is out of space.
+ * Spool} and are sent from there. A slow client therefore ties up neither a thread nor the memory
+ * of the value that it requested. The writer waits only if the spool is out of space.
  *
  * <p>Only one thread may write at a time. This object is also the callback that the handler
  * completes when it has finished.
  */
 public final class SpooledResponse extends Response.Wrapper implements Callback {
 
-  /** How much of a response to a slow client is kept in memory. */
+  /**
+   * A response is sent in parts of at most this size. For a slow client, the current part stays in
+   * memory and the rest is spooled.
+   */
   static final int PART_BYTES = 8 << 10;
 
   private static final String ATTRIBUTE = SpooledResponse.class.getName();
@@ -118,8 +121,8 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   }
 
   /**
-   * Returns whether this write is a complete, small response. Most responses are, and copying them
-   * would gain nothing.
+   * Returns whether this one write is the entire response and is small. Most responses are like
+   * that. They are sent directly, because copying them would gain nothing.
    */
   private boolean isWhole(boolean last, ByteBuffer bytes) {
     synchronized (lock) {
@@ -160,8 +163,8 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   }
 
   /**
-   * Sends the current part and returns whether the write completed at once. Otherwise {@link
-   * #drain} continues when it completes.
+   * Sends the current part and returns whether the write completed at once. If it did not, the
+   * write's callback later calls {@link #drain} to send the rest.
    */
   private boolean send() {
     var partWrite = new PartWrite(part.remaining());
@@ -240,8 +243,8 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   }
 
   /**
-   * Loads the next part from the spool. If there is nothing to send, returns the action to run
-   * next.
+   * Loads the next part from the spool, and returns empty if that part is ready to send. If there
+   * is nothing to send, returns the action that the caller must run instead.
    */
   private Optional<Runnable> load() {
     synchronized (lock) {
@@ -289,8 +292,9 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   }
 
   /**
-   * Blocks until everything written has reached the client or the socket buffers. Endless responses
-   * use this for back pressure.
+   * Blocks until everything written has reached the client or the socket buffers. A route that
+   * streams an endless response calls this method, so that it does not write faster than the client
+   * reads.
    *
    * @throws IOException if the client has disconnected
    */

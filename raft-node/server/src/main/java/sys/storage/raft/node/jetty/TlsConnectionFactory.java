@@ -19,8 +19,9 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import sys.storage.raft.node.tls.PortTls;
 
 /**
- * Accepts TLS connections. A plain-text connection is accepted or closed according to the node's
- * current TLS mode. On a port that kubelets probe, the connection stays open and {@link
+ * Accepts TLS connections, and detects plain-text connections on the same port. A plain-text
+ * connection is closed if the node currently requires TLS. The exception is a port that kubelets
+ * probe, because their health checks use plain text. There the connection is accepted, and {@link
  * TlsRequirementHandler} checks each request instead.
  */
 final class TlsConnectionFactory extends DetectorConnectionFactory {
@@ -96,7 +97,10 @@ final class TlsConnectionFactory extends DetectorConnectionFactory {
     private final PortTls tls;
     private final Map<SSLEngine, PendingHandshake> begun = new ConcurrentHashMap<>();
 
-    /** Connections whose clients were not asked for a certificate, and cannot present one later. */
+    /**
+     * Connections whose handshake did not ask for a client certificate. Their clients cannot
+     * present one later, so these connections are closed once the node requires certificates.
+     */
     private final Set<EndPoint> unasked = ConcurrentHashMap.newKeySet();
 
     private record PendingHandshake(EndPoint connection, long nanos) {}
@@ -167,8 +171,9 @@ final class TlsConnectionFactory extends DetectorConnectionFactory {
   }
 
   /**
-   * Counts the protocol inside a TLS connection instead of the TLS layer. Both have the same
-   * lifetime.
+   * Counts each TLS connection only once against the limit. Jetty reports two connections for one
+   * TLS socket: the TLS layer and the protocol inside it. This listener ignores the TLS layer.
+   * Counting the inner protocol is enough, because both have the same lifetime.
    */
   record ConnectionCounter(ConnectionLimit limit) implements Connection.Listener {
 

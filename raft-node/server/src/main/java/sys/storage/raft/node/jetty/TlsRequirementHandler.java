@@ -15,8 +15,9 @@ import sys.storage.raft.node.http.ProblemRenderer;
 import sys.storage.raft.node.tls.PortTls;
 
 /**
- * Rejects requests in plain text or without a client certificate if the node requires TLS or
- * certificates. Health checks are exempt, so that kubelets can probe the node.
+ * Rejects a plain-text request if the node requires TLS. Rejects a TLS request without a client
+ * certificate if the node requires certificates. Health checks are exempt, so that kubelets can
+ * probe the node.
  */
 final class TlsRequirementHandler extends Handler.Wrapper {
 

@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Collects WebSocket messages from a possibly slow sender, mostly in a temporary file. Thread-safe,
- * because a connection may close while another thread is still appending.
+ * Collects the parts of a WebSocket message. All but the first few bytes go to a temporary file, so
+ * that a slow sender ties up little memory. Thread-safe, because a connection may close while
+ * another thread is still appending.
  */
 public final class WebSocketSpool implements AutoCloseable {
 

@@ -12,13 +12,14 @@ import sys.storage.raft.node.transport.LeaderLink;
 
 /**
  * Determines when a member's state is fresh enough for a read, on a leader or a follower. A
- * follower asks the leader for a read index, once for all waiting reads.
+ * follower asks the leader for a read index and waits until it has executed the log up to that
+ * index. One such round serves all reads that are waiting.
  */
 final class LinearizableReads {
 
   /**
-   * Even a busy leader answers within this time. A member that is cut off from the leader may never
-   * reach the read index.
+   * The timeout for a follower's round. Even a busy leader answers within this time. Without a
+   * timeout, a follower that is cut off from the leader could wait forever to reach the read index.
    */
   private static final long ROUND_MILLIS = 1_000;
 
@@ -36,7 +37,10 @@ final class LinearizableReads {
     this.leader = leader;
   }
 
-  /** Whether the member can answer reads now: it leads, or reaches the leader. */
+  /**
+   * Returns whether the member can answer reads itself now. A leader always can. A follower can if
+   * it is connected to the leader and no round has timed out recently.
+   */
   boolean areHere(RaftMember member) {
     return member.status().role() == Role.LEADER
         || (System.nanoTime() - lateNanos > REST_NANOS && leader.isReady(member));

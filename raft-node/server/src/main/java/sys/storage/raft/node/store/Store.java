@@ -14,9 +14,9 @@ import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.transport.LeaderLink;
 
 /**
- * Executes commands and confirms reads on any member. A follower has the leader execute a command,
- * and answers only after it has executed the command too. The next read or watch on that follower
- * therefore sees the write. Thread-safe.
+ * Executes commands and makes reads linearizable, on any member. A follower sends a command to the
+ * leader, and answers only after the follower itself has executed the command too. The next read or
+ * watch on that follower therefore sees the write. Thread-safe.
  */
 public final class Store implements AutoCloseable {
 
@@ -31,11 +31,14 @@ public final class Store implements AutoCloseable {
   private final TimeoutSweeper limit = new TimeoutSweeper(TIMEOUT_MILLIS);
   private final TimeoutSweeper lag = new TimeoutSweeper(LAG_MILLIS);
 
-  /** What a member does if it lags far behind the leader. */
+  /**
+   * What a follower does when the leader has executed a write, but the follower lags too far behind
+   * to execute the write soon.
+   */
   public enum WhenBehind {
-    /** Answers after a second, though the member may not show the write yet. */
+    /** Answers after one second, even though a local read may not see the write yet. */
     ANSWER,
-    /** Fails with a {@link TimeoutException} after the timeout, as etcd does. */
+    /** Fails with a {@link TimeoutException} after {@link Store#TIMEOUT_MILLIS}, as etcd does. */
     FAIL
   }
 
@@ -46,14 +49,14 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Returns whether {@link #execute} can be used: this member leads or is connected to the leader.
-   * If not, starts connecting.
+   * Returns whether {@link #execute} can be used, which requires that this member leads or is
+   * connected to the leader. If there is no connection, this call starts opening one.
    */
   public boolean takesCommands() {
     return node.member().filter(leader::isReady).isPresent();
   }
 
-  /** Opens the connection to the leader, if there is none, before a command needs it. */
+  /** Starts connecting to the leader if necessary, so that a later command need not wait. */
   public void connect() {
     var unused = takesCommands();
   }
@@ -66,7 +69,7 @@ public final class Store implements AutoCloseable {
   /**
    * Has the leader execute a command.
    *
-   * @param command includes its user if authentication is enabled
+   * @param command the encoded command, which must name its user if authentication is enabled
    */
   public CompletableFuture<CommandResult> execute(byte[] command, WhenBehind whenBehind) {
     if (node.member().isEmpty()) {
@@ -89,7 +92,7 @@ public final class Store implements AutoCloseable {
   /** Completes when this member has executed the log up to an index that the leader reported. */
   public CompletableFuture<Long> executedHere(
       RaftMember member, long index, WhenBehind whenBehind) {
-    // A removed member executes nothing more, and has nothing to wait for.
+    // A removed member executes no more entries, so waiting would be pointless.
     CompletableFuture<Long> executed =
         member.status().role() == Role.RETIRED
             ? CompletableFuture.completedFuture(index)
@@ -133,7 +136,7 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Waits until this member's state may answer a linearizable read.
+   * Waits until this member's state is fresh enough for a linearizable read.
    *
    * @param lease trust the leader's lease in place of a quorum round
    */
@@ -144,7 +147,8 @@ public final class Store implements AutoCloseable {
 
   /**
    * Returns whether this member has its cluster's latest state. Blocks for up to a second. Without
-   * this check, a member that is cut off would look like a cluster without writes.
+   * this check, a caller could not tell whether the cluster has no new writes or this member is cut
+   * off from the cluster.
    */
   public boolean isCurrent() throws InterruptedException {
     try {
@@ -155,8 +159,9 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Waits until this member has its cluster's latest state. Unlike {@link #readable}, this works on
-   * a standby, whose latest state may be behind the primary's.
+   * Waits until this member has its own cluster's latest state. Unlike {@link #readable}, this
+   * method also succeeds in a standby cluster, whose latest state may be behind that of the primary
+   * cluster.
    */
   public CompletableFuture<ReadResult> current(boolean lease) {
     if (node.member().isEmpty()) {

@@ -8,8 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 import sys.storage.raft.node.member.Uncaught;
 
 /**
- * Times out futures that take too long. One thread checks all of them periodically. A timer per
- * future would be set and cancelled for every request, and would wake a thread both times.
+ * Times out futures that take too long. One thread checks all of them periodically. This is cheaper
+ * than a timer per future, which would wake a thread twice for every request: once when the timer
+ * is set and once when it is cancelled.
  */
 final class TimeoutSweeper implements AutoCloseable {
 
@@ -55,7 +56,11 @@ final class TimeoutSweeper implements AutoCloseable {
     }
   }
 
-  /** The flag is set before the queue is read, so that no new answer goes unnoticed. */
+  /**
+   * Parks the thread while there is no future to watch. {@code parked} is set before the queue is
+   * read, so that a concurrent {@link #watch} is never missed: either this method sees the new
+   * future, or {@code watch} sees the flag and unparks the thread.
+   */
   private void parkIfIdle() {
     parked = true;
     if (awaited.isEmpty()) {

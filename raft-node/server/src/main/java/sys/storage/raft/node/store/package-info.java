@@ -1,6 +1,7 @@
 /**
- * The replicated store as every member offers it, whether it leads or follows. The node's APIs are
- * thin layers on top: they parse requests, render responses and apply their limits.
+ * Access to the replicated store, which works the same way on a leader and on a follower. The
+ * node's APIs are thin layers on top of this package: they parse requests, render responses and
+ * apply their own limits.
  */
 @NullMarked
 package sys.storage.raft.node.store;
