@@ -57,12 +57,12 @@ import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
-/** Users and roles. The log and the state machine hold hashes of passwords, never passwords. */
+/** Serves etcd's RPCs for users and roles. Only password hashes are replicated and stored. */
 final class AuthService extends AuthGrpc.AuthImplBase {
 
   private static final int TOKEN_KEY_BYTES = 32;
 
-  /** The permission of the root role, regardless of what was granted to it. */
+  /** Access to all keys, which the root role has regardless of what was granted to it. */
   private static final Permission EVERYTHING =
       Permission.newBuilder()
           .setPermType(Permission.Type.READWRITE)

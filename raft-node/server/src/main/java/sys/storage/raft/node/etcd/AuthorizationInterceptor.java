@@ -21,8 +21,8 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
- * Authorizes the calls that a member answers locally. Any service that is not listed here,
- * including one added later, is restricted to administrators.
+ * Checks that the caller may use an RPC, before the call reaches its service. A service that this
+ * class does not list is restricted to administrators, so a new service is protected by default.
  */
 final class AuthorizationInterceptor implements ServerInterceptor {
 

@@ -25,7 +25,8 @@ final class BlockingCalls {
   static void start(ServerCallStreamObserver<?> out, Work work) {
     // Without a cancel handler, responding to a disconnected client throws.
     out.setOnCancelHandler(() -> {});
-    // Fork the context: work for a cancelled call must still clean up on behalf of its client.
+    // Fork the context so that a cancellation does not reach the work. The work may still have to
+    // clean up for its client, for example by leaving a lock queue.
     Context context = Context.current().fork();
     Thread.ofVirtual()
         .name("etcd-call")

@@ -15,8 +15,8 @@ import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.http.RequestLog;
 
 /**
- * Logs calls with a request id, and sends the id with forwarded calls so that the leader logs the
- * same one.
+ * Logs each call with a request id. A call that is forwarded to the leader carries its id along, so
+ * that the log lines of both members can be matched.
  */
 final class CallLog extends ServerStreamTracer.Factory implements ClientInterceptor {
 

@@ -33,8 +33,8 @@ final class CallMetrics extends ServerStreamTracer.Factory {
   }
 
   /**
-   * Traces one call. Unknown methods get no meters, because clients could invent any number of
-   * them.
+   * Traces one call. A call to an unknown method is not counted, because clients could otherwise
+   * create any number of meters by inventing method names.
    */
   private final class Call extends ServerStreamTracer {
 
@@ -99,7 +99,10 @@ final class CallMetrics extends ServerStreamTracer.Factory {
     return type.name().toLowerCase(Locale.ROOT).replace("streaming", "stream");
   }
 
-  /** Spells a status code as Go does: {@code NOT_FOUND} becomes {@code NotFound}. */
+  /**
+   * Spells a status code as Go does, to match etcd's metric labels: {@code NOT_FOUND} becomes
+   * {@code NotFound}.
+   */
   private static String inGo(Status.Code code) {
     if (code == Status.Code.OK) {
       return "OK";

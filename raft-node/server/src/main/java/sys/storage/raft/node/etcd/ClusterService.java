@@ -20,7 +20,7 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** Lists the members. Only the operator can change the membership. */
+/** Lists the members. Refuses membership changes, which only the Kubernetes operator may make. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private final LocalMember self;
@@ -40,7 +40,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> out) {
     RaftMember member = self.present();
     var response = MemberListResponse.newBuilder().setHeader(ResponseHeaders.of(member));
-    // Clients use these URLs as endpoints, so advertise plain text for as long as it is allowed.
+    // Clients connect to these URLs, and may not be set up for TLS yet. Advertise https only once
+    // TLS is required.
     String scheme = tls.filter(NodeTls::isRequired).isPresent() ? "https" : "http";
     var configuration = member.status().configuration();
     for (MemberId each : configuration.members()) {

@@ -18,7 +18,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.tls.UserNames;
 
-/** Identifies the user of a call by its token, or else by the client certificate. */
+/** Identifies the user of a call by its token or, without a token, by the client certificate. */
 final class Credentials implements ServerInterceptor {
 
   private static final Metadata.Key<String> TOKEN = key("token");
@@ -36,7 +36,10 @@ final class Credentials implements ServerInterceptor {
     private final Optional<String> token;
     private final Optional<SSLSession> session;
 
-    /** Whether the token passed an earlier check in the same call. */
+    /**
+     * Whether the token passed an earlier check in the same call. Such a token does not expire
+     * while the call is open.
+     */
     private volatile boolean wasGood;
 
     private Presented(Optional<String> token, Optional<SSLSession> session) {
@@ -114,7 +117,10 @@ final class Credentials implements ServerInterceptor {
     return shown.userOfCertificate().map(accounts::caller).orElse(Caller.ANONYMOUS);
   }
 
-  /** Adds the caller to a command if authentication is enabled. */
+  /**
+   * Adds the caller to a command if authentication is enabled, so that the state machine can check
+   * the caller's permissions.
+   */
   byte[] named(Caller caller, byte[] command) {
     return state.rights().areChecked() ? CallerCommand.encode(caller, command) : command;
   }
@@ -136,7 +142,11 @@ final class Credentials implements ServerInterceptor {
     return all;
   }
 
-  /** Issues a fresh token for the leader, which does not know which tokens are in use here. */
+  /**
+   * Returns the token to send with a forwarded call. An identified caller gets a fresh token,
+   * because the leader might reject the original as expired. Each use extends a token's lifetime,
+   * but only on the member that received the call.
+   */
   private Optional<String> forLeader(Presented shown) {
     Accounts accounts = state.rights().accounts();
     try {
@@ -145,7 +155,7 @@ final class Credentials implements ServerInterceptor {
           ? shown.token
           : Optional.of(tokens.sign(accounts, caller));
     } catch (EtcdFailure unknown) {
-      return shown.token; // The leader may already know this token.
+      return shown.token; // This member may be behind, so let the leader check the token.
     }
   }
 }

@@ -23,7 +23,10 @@ import sys.storage.raft.etcd.api.ResignResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.state.KeyValueState;
 
-/** Leader elections among clients. The first client in a {@link LockQueue} is the leader. */
+/**
+ * Runs elections among clients, which are unrelated to Raft's elections. The first client in a
+ * {@link LockQueue} is the leader.
+ */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);

@@ -12,7 +12,10 @@ import sys.storage.raft.node.member.NodeBusyException;
 import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
-/** Maps failures to etcd's status codes and messages. Client libraries compare both. */
+/**
+ * Maps failures to etcd's status codes and messages. Both must match etcd's exactly, because client
+ * libraries recognize an error by them.
+ */
 final class EtcdErrors {
 
   /**
@@ -26,7 +29,10 @@ final class EtcdErrors {
 
   private EtcdErrors() {}
 
-  /** Whether no member of this cluster would answer the request. */
+  /**
+   * Returns whether the request was refused because this cluster is a standby. A retry is pointless
+   * then, because every member would refuse it.
+   */
   static boolean isFromStandby(Throwable failure) {
     return String.valueOf(of(failure).getStatus().getDescription()).startsWith(STANDBY);
   }
@@ -86,8 +92,8 @@ final class EtcdErrors {
     return switch (unwrapped(failure)) {
       case StatusRuntimeException status ->
           switch (status.getStatus().getCode()) {
-            // Clients attribute these codes to their own side, and would retry even a write that
-            // was executed.
+            // A client takes these codes for a deadline or cancellation of its own. It would then
+            // retry the request, even a write that was already executed.
             case DEADLINE_EXCEEDED, CANCELLED -> timedOut();
             default -> status;
           };

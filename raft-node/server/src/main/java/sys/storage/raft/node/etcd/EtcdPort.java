@@ -50,8 +50,9 @@ public final class EtcdPort implements AutoCloseable {
   private static final long ANSWER_MILLIS = 1_000;
 
   /**
-   * This logger is turned down because gRPC warns about every client that disconnects during a
-   * call. The field keeps it referenced, because a collected logger loses its level.
+   * gRPC's logger, which is limited to severe messages because gRPC warns about every client that
+   * disconnects during a call. This field holds a strong reference, because a logger loses its
+   * level when it is garbage-collected.
    */
   private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 
@@ -91,7 +92,8 @@ public final class EtcdPort implements AutoCloseable {
     var credentials = new Credentials(state, channels);
     var leader = new LeaderCalls(node, addresses, store, tls, credentials);
     var fresh = new LinearizableCalls(self, leader, store, () -> store.readable(false));
-    // Users must be able to log in on a standby, for local reads and watches.
+    // A standby cluster refuses linearizable reads, but users must still log in there for local
+    // reads and watches. Account queries therefore wait only for this cluster's latest state.
     var accounts = new LinearizableCalls(self, leader, store, () -> store.current(false));
     var keys = new KvService(state, self, leader, fresh, credentials, RequestMemory.ofHeap());
     var leases = new LeaseService(node, state, leader, credentials);
@@ -181,7 +183,7 @@ public final class EtcdPort implements AutoCloseable {
     var unused = threads.shutdownGracefully(0, ANSWER_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Returns the port number, which is bound only while the node is a member. */
+  /** Returns the port number. The port listens only while the node is a member of a cluster. */
   public int port() {
     return port;
   }

@@ -9,8 +9,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Sits directly below gRPC in the pipeline, and buffers gRPC's output until the client is known to
- * speak gRPC. For any other client, gRPC's input and output on the connection are discarded.
+ * Holds back gRPC's output until the client is known to speak gRPC. This handler sits directly
+ * before gRPC's handlers in the Netty pipeline, on the socket side. If the client speaks another
+ * protocol, this handler discards gRPC's input and output on the connection.
  */
 final class GrpcOutputBuffer extends ChannelDuplexHandler {
 
@@ -30,8 +31,8 @@ final class GrpcOutputBuffer extends ChannelDuplexHandler {
   }
 
   /**
-   * Leaves the connection to the handlers below. gRPC's writes are discarded but reported as
-   * successful.
+   * Cuts gRPC off from the connection, so that the HTTP gateway can serve it. From now on, gRPC's
+   * writes are discarded but reported as successful.
    */
   void discard() {
     silent = true;

@@ -14,9 +14,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how many requests are received at once. A partly received request occupies memory, and its
- * final size is unknown. Requests over the limit stay with their clients. Nearly all requests
- * arrive immediately; a slow one is aborted if others are waiting.
+ * Limits how many requests are received at once, because a partly received request occupies memory
+ * and its final size is unknown. A request over the limit is not read yet, so flow control holds it
+ * back at the client. Nearly all requests arrive immediately. A slow request is aborted if others
+ * are waiting for its slot.
  */
 final class InboundRequestLimiter implements ServerInterceptor {
 
@@ -31,8 +32,8 @@ final class InboundRequestLimiter implements ServerInterceptor {
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    // A stream may be silent for a long time, and a forwarded request has already fully arrived at
-    // another member.
+    // Two kinds of call are exempt. A client stream may be silent for a long time, and would block
+    // a slot. A forwarded request has already fully arrived at another member, so it is not slow.
     if (CallHeaders.isForwarded()
         || !call.getMethodDescriptor().getType().clientSendsOneMessage()) {
       return next.startCall(call, headers);

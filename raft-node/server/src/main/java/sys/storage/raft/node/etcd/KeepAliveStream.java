@@ -14,7 +14,10 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private final StreamObserver<LeaseKeepAliveResponse> out;
   private final Function<LeaseKeepAliveRequest, CompletableFuture<LeaseKeepAliveResponse>> renew;
 
-  /** The answer to the last renewal; done once it has been sent. */
+  /**
+   * Completes once the latest renewal's response has been sent. The next response waits for this
+   * future, which keeps the responses in order.
+   */
   private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
 
   KeepAliveStream(

@@ -29,17 +29,21 @@ import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
-/** Keys and values. */
+/** Serves etcd's KV RPCs: reads, writes, transactions and compaction. */
 final class KvService extends KVGrpc.KVImplBase {
 
   /**
-   * The size limit of a paged response. A client that sets a key limit continues where a response
-   * ends; kube-apiserver asks for 10,000 objects regardless of their size. By default, many clients
-   * reject messages over 4 MiB, including the header.
+   * The size limit of a response to a request that has a key limit. Such a response may end early,
+   * because the client then asks for the remaining keys. The key limit alone does not bound the
+   * size: kube-apiserver asks for 10,000 objects, however large they are. By default, many clients
+   * reject messages over 4 MiB, so this value leaves room for the response header below that size.
    */
   private static final int PAGE_BYTES = (4 << 20) - 128;
 
-  /** A value is in memory twice: as received and as a command. */
+  /**
+   * A request reserves twice its size, because it is in memory both as received and as an encoded
+   * command.
+   */
   private static final int COPIES = 2;
 
   private final KeyValueState state;

@@ -16,13 +16,16 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
 /**
- * Deletes a range that is too large for one command in parts, in key order. Other commands can run
- * between the parts, and the history never has to hold the whole range. Each part gets its own
- * revision.
+ * Deletes a key range, and splits it into parts if it is too large for one command. The parts are
+ * deleted in key order, and each part gets its own revision. Other commands can run between the
+ * parts. The history of changes never has to hold the whole range at once.
  */
 final class LargeDeletion {
 
-  /** A fraction of what one command may delete, since clients write into the range meanwhile. */
+  /**
+   * The size of one part. It is well below the limit for one command, because clients may write
+   * into a part after it is measured and before it is deleted.
+   */
   private static final int PART_BYTES = 4 << 20;
 
   private final KeyValueState state;
@@ -36,7 +39,8 @@ final class LargeDeletion {
   /** Deletes the range with one command if possible, otherwise in parts. */
   CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request) {
     Executor threads = BlockingCalls.threads();
-    // The member that received the request splits it, because the leader may change between parts.
+    // Only the member that the client called splits the range. A leader that got the request
+    // forwarded might lose its leadership between two parts.
     boolean mayDivide = !CallHeaders.isForwarded() && !request.getPrevKv();
     return deleteAtOnce(request)
         .exceptionallyCompose(

@@ -36,9 +36,9 @@ import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * Runs a request at the leader, which may be this member or another one. A write is sent only once.
- * While no leader is known, the request waits for an election to finish. Thread-safe and
- * non-blocking.
+ * Runs a request at the leader, which may be this member or another one. A write that may have been
+ * executed is never sent again. While no leader is known, the request waits for an election to
+ * finish. Thread-safe and non-blocking.
  */
 final class LeaderCalls implements AutoCloseable {
 
@@ -50,8 +50,9 @@ final class LeaderCalls implements AutoCloseable {
           LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
   /**
-   * Calls that go to the next leader when a leader dies before it answers. Patroni demotes its
-   * primary after a single failed renewal.
+   * Calls that are safe to repeat, and are therefore retried at the next leader if a leader dies
+   * before it answers. The retry matters to Patroni, which demotes its PostgreSQL primary after a
+   * single failed lease renewal.
    */
   private static final Set<MethodDescriptor<?, ?>> IDEMPOTENT =
       Set.of(
@@ -134,7 +135,8 @@ final class LeaderCalls implements AutoCloseable {
    * A request for the leader.
    *
    * @param method the RPC to call if the leader cannot be reached through the {@link Store}
-   * @param isCommand whether the leader only has to execute a command
+   * @param isCommand whether the leader only has to execute a command. A follower can then send the
+   *     command through the store instead of forwarding the RPC
    */
   private record Question<Q, A>(
       MethodDescriptor<Q, A> method, Q request, AtLeader<Q, A> atLeader, boolean isCommand) {}
@@ -173,7 +175,8 @@ final class LeaderCalls implements AutoCloseable {
       return CompletableFuture.failedFuture(EtcdErrors.noLeader());
     }
     CoreStatus status = member.get().status();
-    // Bypass the store while requests are logged, or the leader would not log the request id.
+    // The store can send a command to the leader, but without the request id. While requests are
+    // logged, forward the RPC instead, so that the leader logs the same id.
     boolean byStore = question.isCommand() && mayForward && !RequestLog.isOn();
     if (status.role() == Role.LEADER || (byStore && store.takesCommands())) {
       return question.atLeader().answer(member.get(), question.request());
@@ -225,14 +228,14 @@ final class LeaderCalls implements AutoCloseable {
     }
   }
 
-  /** Has the leader execute a command on behalf of the cluster itself. */
+  /** Has the leader execute a command that no user sent, such as revoking an expired lease. */
   <A extends MessageLite> CompletableFuture<A> executeForCluster(
       RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
     return execute(member, Caller.CLUSTER, false, kind, request, parser);
   }
 
   /**
-   * @param forwarded whether another member waits for the answer
+   * @param forwarded whether another member forwarded the request and waits for the response
    */
   private <A extends MessageLite> CompletableFuture<A> execute(
       RaftMember member,

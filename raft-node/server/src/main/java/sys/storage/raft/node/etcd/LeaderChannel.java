@@ -40,7 +40,9 @@ final class LeaderChannel implements AutoCloseable {
   private long lookedNanos = System.nanoTime() - REST_NANOS;
 
   /**
-   * @param leader has the scheme {@code https} if the connection uses TLS
+   * An open connection and its settings. The connection is replaced when a setting changes.
+   *
+   * @param leader the leader's address, with the scheme {@code https} if the connection uses TLS
    * @param certificate the TLS context that the connection was opened with
    */
   private record Open(URI leader, Optional<SSLContext> certificate, ManagedChannel channel) {}
@@ -66,7 +68,7 @@ final class LeaderChannel implements AutoCloseable {
     if (tls.get().isRequired()) {
       return send(method, request, tls.get().toward(leader), headers);
     }
-    // Finding out whether the leader speaks TLS may block.
+    // Finding out whether the leader speaks TLS may block, so use another thread.
     Executor inContext = Context.current().fixedContextExecutor(Thread::startVirtualThread);
     return CompletableFuture.supplyAsync(() -> tls.get().toward(leader), inContext)
         .thenComposeAsync(spoken -> send(method, request, spoken, headers), inContext)
@@ -122,7 +124,8 @@ final class LeaderChannel implements AutoCloseable {
 
           @Override
           public void onCompleted() {
-            // No effect after a response.
+            // Fail a call that ends without a response. If a response came, this line has no
+            // effect.
             answer.completeExceptionally(EtcdErrors.timedOut());
           }
         });
@@ -130,8 +133,9 @@ final class LeaderChannel implements AutoCloseable {
   }
 
   /**
-   * Makes the next call resolve the name and reconnect, because a replaced pod keeps its name but
-   * gets a new address. Otherwise the channel would use the old address for a minute.
+   * Makes the next call resolve the leader's host name again and reconnect. A replaced pod keeps
+   * its name but gets a new address, and the channel would otherwise use the old address for a
+   * minute.
    */
   private synchronized void lookAgain(ManagedChannel channel) {
     if (System.nanoTime() - lookedNanos > REST_NANOS) {

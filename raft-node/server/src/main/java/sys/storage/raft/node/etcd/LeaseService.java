@@ -42,7 +42,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
 
   private static final Logger log = LoggerFactory.getLogger(LeaseService.class);
 
-  /** A shorter lease would not outlast an election. */
+  /**
+   * The minimum TTL. A shorter lease could run out during a Raft election, when no leader can renew
+   * it.
+   */
   private static final long SHORTEST_SECONDS = 2;
 
   private static final long LONGEST_SECONDS = 9_000_000_000L;
@@ -74,7 +77,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
     }
   }
 
-  /** Gives the lessor access to the state machine's leases, and revokes them through the log. */
+  /**
+   * Lets the {@link Lessor}, which tracks lease expiry, read the state machine's leases and revoke
+   * them through the Raft log.
+   */
   private final class Replicated implements Lessor.Leases {
 
     @Override
@@ -180,7 +186,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   }
 
   private static LeaseKeepAliveResponse renewed(RaftMember member, long id, Renewal renewal) {
-    // A renewal on a standby would not keep the primary from revoking the lease.
+    // A standby cluster refuses renewals. The primary cluster would not learn of the renewal, and
+    // would revoke the lease anyway.
     Optional<NotNow> refusal = member.admission().readRefusal();
     if (refusal.isPresent()) {
       throw EtcdErrors.of(refusal.get());

@@ -22,7 +22,8 @@ final class LinearizableCalls {
   private final Supplier<CompletableFuture<ReadResult>> confirmation;
 
   /**
-   * @param confirmation waits until the member's state may answer
+   * @param confirmation returns a future that completes when this member's state is recent enough
+   *     to answer a query, or when that cannot be confirmed
    */
   LinearizableCalls(
       LocalMember self,
@@ -59,7 +60,7 @@ final class LinearizableCalls {
   }
 
   private <Q, A> CompletableFuture<A> answer(RaftMember member, Q request, Query<Q, A> look) {
-    // Key lookups must not run on the thread that confirms reads.
+    // The query may block, so it must not run on the thread that confirms reads.
     return confirmation
         .get()
         .thenApplyAsync(

@@ -4,7 +4,7 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 
-/** Provides this node's member to the services. */
+/** Gives the services access to the Raft member that runs on this node. */
 final class LocalMember {
 
   private final RaftNode node;

@@ -21,16 +21,19 @@ import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.state.KeyValueState;
 
 /**
- * A queue of waiting clients, built as in etcd's own libraries. Each client has a key under a
- * common prefix, attached to its lease. The client with the oldest key is first. Methods block, so
- * each call needs its own thread.
+ * A queue of clients that wait for a lock or an election, built as in etcd's own libraries. Each
+ * client has a key under a common prefix, and the key is attached to the client's lease. The client
+ * with the oldest key is first. Methods block, so each call needs its own thread.
  */
 final class LockQueue {
 
   private static final long PATIENCE_MILLIS = 7_000;
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
-  /** The TTL of a lease that is granted implicitly and never renewed, as in etcd. */
+  /**
+   * The TTL of the lease that a client gets if it names none. As in etcd, the server never renews
+   * this lease.
+   */
   private static final long OWN_LEASE_SECONDS = 60;
 
   private final KeyValueState state;
@@ -52,10 +55,11 @@ final class LockQueue {
   record Entry(ByteString key, long lease, long created, ResponseHeader header) {}
 
   /**
-   * Joins the queue. If the lease already has an entry, reuses the entry and updates its value.
+   * Adds the caller to the queue. An entry's key is derived from its lease, so each lease has at
+   * most one entry. If that entry already exists, it keeps its position and gets the new value.
    *
-   * @param wishedLease 0 grants a new lease for this caller, because callers with the same lease
-   *     share an entry
+   * @param wishedLease the caller's lease, or 0 if the caller has none. In that case a new lease is
+   *     granted, because all callers without a lease would otherwise share one entry
    */
   Entry enter(ByteString name, long wishedLease, ByteString value) {
     long lease = wishedLease == 0 ? grantOwn() : wishedLease;
@@ -141,7 +145,7 @@ final class LockQueue {
 
   private static RangeRequest.Builder members(ByteString name) {
     ByteString prefix = prefix(name);
-    ByteString end = name.concat(ByteString.copyFromUtf8("0")); // '0' follows '/'.
+    ByteString end = name.concat(ByteString.copyFromUtf8("0")); // '0' is the byte after '/'.
     return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end);
   }
 

@@ -120,15 +120,17 @@ final class MalformedRequestGuard {
     }
   }
 
-  /** The call with the request type that its service expects. */
+  /**
+   * Wraps a call to hide the {@link Request} type, so that the service sees its own request type.
+   */
   private static final class Call<Q, A> extends ServerCall<Q, A> {
 
     private final ServerCall<Request<Q>, A> call;
     private final MethodDescriptor<Q, A> method;
 
     /**
-     * Guards against a service that is unaware that a malformed request has already closed its
-     * call.
+     * Whether the call is closed. A malformed request closes the call without the service's
+     * knowledge, so later messages and a second close from the service must be dropped.
      */
     private final AtomicBoolean closed = new AtomicBoolean();
 

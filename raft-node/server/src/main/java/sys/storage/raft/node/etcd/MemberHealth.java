@@ -16,7 +16,7 @@ import sys.storage.raft.node.member.RaftNode;
 /** Answers etcd's health probes for this member. */
 final class MemberHealth implements Health {
 
-  /** A probe has timed out after this long. */
+  /** How long a probe waits for its read before it reports a failure. */
   private static final long READ_SECONDS = 7;
 
   private static final Set<Status.Code> REFUSED =

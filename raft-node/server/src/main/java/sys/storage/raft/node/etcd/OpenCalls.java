@@ -38,7 +38,10 @@ final class OpenCalls implements ServerInterceptor {
     };
   }
 
-  /** Fails all unanswered calls with an error that leaves their outcome unknown. */
+  /**
+   * Fails all unanswered calls. The error tells the client that its request may or may not have
+   * been executed.
+   */
   void stop() {
     calls.forEach(Open::stop);
   }

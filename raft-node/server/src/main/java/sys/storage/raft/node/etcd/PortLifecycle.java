@@ -14,9 +14,9 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.RaftNode;
 
 /**
- * Opens the port when the node joins a cluster, and closes it when the member is removed.
- * Round-robin gRPC clients skip an endpoint that does not listen, but fail on one that listens and
- * rejects calls.
+ * Opens the port when the node joins a cluster, and closes it when the member is removed. A node
+ * outside a cluster would have to reject every call, so it must not listen. A round-robin gRPC
+ * client skips an endpoint that does not listen, but fails on one that rejects calls.
  */
 final class PortLifecycle implements AutoCloseable {
 
@@ -26,8 +26,8 @@ final class PortLifecycle implements AutoCloseable {
   private static final long TRY_AGAIN_MILLIS = 1_000;
 
   /**
-   * How often the node's membership is checked again. A removal is noticed immediately through the
-   * member's status.
+   * How often the node's membership is polled as a fallback. A removal does not wait for this
+   * interval, because a change of the member's status ends the wait immediately.
    */
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(10);
 
@@ -41,9 +41,10 @@ final class PortLifecycle implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param endStreams ends the streams, which would otherwise never finish
-   * @param endCalls ends calls that take too long
-   * @throws IOException if the port cannot be bound, even if it would only be opened later
+   * @param endStreams ends the streams at shutdown, because they would otherwise never finish
+   * @param endCalls ends the calls that are still unanswered after a grace period at shutdown
+   * @throws IOException if the port cannot be bound. This is checked immediately, even if the node
+   *     is not a member yet
    */
   PortLifecycle(
       RaftNode node,

@@ -17,7 +17,7 @@ final class ProtocolDetector {
   private static final int FRAME_HEADER_BYTES = 9;
   private static final int MAX_FRAME_BYTES = 16 << 10;
 
-  /** Enough to tell {@code PRI} from the methods of HTTP/1.1. */
+  /** Enough bytes to tell {@code PRI}, the start of the HTTP/2 preface, from an HTTP/1.1 method. */
   private static final int TELLING_BYTES = 3;
 
   private static final int PRIORITY_BYTES = 5;
@@ -43,8 +43,9 @@ final class ProtocolDetector {
         return Protocol.UNDECIDED;
       }
       if (!ByteBufUtil.equals(in, in.readerIndex(), preface, 0, known)) {
-        // Another member may be trying TLS here. gRPC rejects that at once, whereas HTTP/1.1 would
-        // wait for a complete line.
+        // This is not HTTP/2. An HTTP/1.1 request starts with its method, so with a capital letter.
+        // Any other first byte may be a TLS handshake from another member. Give such a connection
+        // to gRPC, which rejects it at once. The HTTP/1.1 decoder would wait for a complete line.
         return isLetter(in.getByte(in.readerIndex())) ? Protocol.PAGES_BY_HTTP_1 : Protocol.GRPC;
       }
       return known < preface.readableBytes() ? Protocol.HTTP_2 : frames(in, known);
@@ -95,7 +96,7 @@ final class ProtocolDetector {
           ? Protocol.GRPC
           : Protocol.PAGES_BY_HTTP_2;
     } catch (Http2Exception | IndexOutOfBoundsException _) {
-      return Protocol.GRPC; // gRPC reports the error.
+      return Protocol.GRPC; // Let gRPC report the malformed frame to the client.
     }
   }
 }

@@ -13,20 +13,22 @@ import java.util.function.Supplier;
 import sys.storage.raft.node.gateway.Gateway;
 
 /**
- * Sits below gRPC in each pipeline until the client's first bytes show its protocol. It then hands
- * the connection to gRPC or to the HTTP gateway. For HTTP/2, the first request decides.
+ * Hands a new connection to gRPC or to the HTTP gateway, once the client's first bytes show its
+ * protocol. Until then, this handler sits before gRPC in the Netty pipeline. Both gRPC and the
+ * gateway speak HTTP/2, so the first request decides for an HTTP/2 client.
  */
 final class ProtocolSwitch extends ByteToMessageDecoder {
 
   /**
-   * An empty SETTINGS frame. Many clients wait for the server's settings before their first
-   * request.
+   * An empty HTTP/2 SETTINGS frame. It is sent before the protocol is known, because many clients
+   * wait for the server's settings before they send their first request.
    */
   private static final byte[] SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
 
   /**
-   * After this long, gRPC is assumed. A gRPC client may connect long before its first call, and
-   * expects its settings to be acknowledged.
+   * How long to wait for an HTTP/2 client's first request before assuming gRPC. A gRPC client may
+   * connect long before its first call, and expects the server to acknowledge its settings in the
+   * meantime.
    */
   private static final long PATIENCE_SECONDS = 1;
 

@@ -34,7 +34,7 @@ final class ResponseHeaders {
   }
 
   /**
-   * @param etcdRevision the revision in etcd's numbering
+   * @param etcdRevision the revision in etcd's numbering, where an empty store has revision 1
    */
   static ResponseHeader of(RaftMember member, long etcdRevision) {
     return withoutRevision(member).toBuilder().setRevision(etcdRevision).build();
@@ -49,14 +49,15 @@ final class ResponseHeaders {
   }
 
   /**
-   * Returns the log index that the forwarding member must execute before it relays the response, or
-   * 0.
+   * Returns the log index of the write that a response from the leader reports, or 0 if there is
+   * none. The forwarding member must execute the log up to this index before it relays the
+   * response.
    */
   static long executedIndex(Object answer) {
     return header((Message) answer).getExecutedIndex();
   }
 
-  /** Rewrites another member's response so that it comes from this member. */
+  /** Rewrites the header of another member's response, so that the client sees this member's id. */
   @SuppressWarnings("unchecked") // A builder makes messages of the class that it came from.
   static <A> A ofThis(RaftMember member, A answer) {
     var message = (Message) answer;

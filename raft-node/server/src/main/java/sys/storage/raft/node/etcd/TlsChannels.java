@@ -21,9 +21,9 @@ import sys.storage.raft.node.tls.Callers;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**
- * Handles TLS at the bottom of each pipeline. Plain text is also accepted while the node's TLS mode
- * allows it; the client's first byte shows which one is used. {@link ProtocolSwitch} then detects
- * the application protocol.
+ * Handles TLS for each connection, as the first handler of its Netty pipeline. Plain text is also
+ * accepted while the node's TLS mode allows it. The client's first byte shows whether the client
+ * uses TLS. {@link ProtocolSwitch} then detects the application protocol.
  */
 final class TlsChannels {
 
@@ -33,18 +33,22 @@ final class TlsChannels {
 
   private final NodeTls node;
 
-  /** The plain-text connections. */
+  /** The plain-text connections, which must be closed once the node requires TLS. */
   private final Set<Channel> plain = ConcurrentHashMap.newKeySet();
 
-  /** The TLS connections whose clients were not asked for a certificate. */
+  /**
+   * The TLS connections whose clients were not asked for a certificate. They must be closed once
+   * the node starts to ask for client certificates.
+   */
   private final Set<Channel> unasked = ConcurrentHashMap.newKeySet();
 
   /**
-   * The TLS sessions, for looking up client certificates. gRPC itself is unaware of the TLS layer.
+   * The TLS session of each connection, for looking up client certificates. gRPC cannot provide the
+   * session, because it is unaware of the TLS layer.
    */
   private final Map<AddressPair, SSLSession> sessions = new ConcurrentHashMap<>();
 
-  /** The two addresses of a connection, as a call reports them. */
+  /** Identifies a connection by its two addresses, which a gRPC call also has as attributes. */
   private record AddressPair(SocketAddress client, SocketAddress server) {}
 
   TlsChannels(NodeTls node) {
@@ -66,7 +70,10 @@ final class TlsChannels {
         .map(sessions::get);
   }
 
-  /** Closes the connections that the node's TLS files no longer allow. Call this periodically. */
+  /**
+   * Closes the connections that the node's current TLS settings no longer allow. Call this
+   * periodically, because the settings come from files that can change.
+   */
   void endForbidden() {
     if (node.isRequired()) {
       plain.forEach(TlsChannels::end);
@@ -76,7 +83,7 @@ final class TlsChannels {
     }
   }
 
-  /** Closes a connection below gRPC, because gRPC would wait for all its streams to end. */
+  /** Closes a connection without going through gRPC, which would wait for all streams to end. */
   private static void end(Channel connection) {
     Optional.ofNullable(connection.pipeline().firstContext())
         .ifPresent(
@@ -147,7 +154,8 @@ final class TlsChannels {
         keep(plain, connection);
         context.pipeline().remove(this);
       }
-      // The bytes go to the handler that now has this handler's position.
+      // This handler has left the pipeline. The bytes go to the TLS handler that replaced it or,
+      // for plain text, to the next handler.
       context.fireChannelRead(bytes);
     }
   }

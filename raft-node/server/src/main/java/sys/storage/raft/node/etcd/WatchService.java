@@ -9,7 +9,7 @@ import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.state.KeyValueState;
 
-/** Streams of changes. */
+/** Serves etcd's Watch RPC, which streams changes of keys to clients. */
 final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseable {
 
   private final KeyValueState state;

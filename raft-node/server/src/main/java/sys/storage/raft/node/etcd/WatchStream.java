@@ -23,8 +23,9 @@ import sys.storage.raft.node.watch.Watches;
 import sys.storage.raft.node.watch.WatchingClient;
 
 /**
- * One client stream with its {@link Watches}. A single thread does all the work, and continues only
- * when the client has read what was sent.
+ * One client's gRPC stream with its {@link Watches}. A single thread does all the work for the
+ * stream. That thread pauses until the client has read what was sent, so a slow client cannot fill
+ * the heap.
  */
 final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient {
 
@@ -33,7 +34,10 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
 
   private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  /** Longer than an election takes. */
+  /**
+   * How long this member may lack a leader before it fails a stream that requires one. This is
+   * longer than an election takes, so an ordinary change of leader does not end the stream.
+   */
   private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final KeyValueState state;
@@ -106,8 +110,8 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
   }
 
   /**
-   * Keeps the watches running after the client half-closes the stream, as grpcurl and Rust clients
-   * do.
+   * Does nothing, so that the watches keep running after the client half-closes the stream. grpcurl
+   * and Rust clients half-close the stream and still expect events.
    */
   @Override
   public void onCompleted() {}
@@ -187,7 +191,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
       }
       var unused = news.tryAcquire(1, TimeUnit.SECONDS);
     }
-    news.release(); // Requests may have arrived meanwhile.
+    news.release(); // The wait may have consumed the signal for a new request.
   }
 
   private void tellProgress() {

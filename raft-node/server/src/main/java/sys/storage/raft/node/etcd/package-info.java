@@ -1,4 +1,7 @@
-/** The v3 protocol of etcd: gRPC services over the same state, log and leader as {@code /kv}. */
+/**
+ * Implements the v3 protocol of etcd as gRPC services. The services share their state, log and
+ * leader with the {@code /kv} HTTP API.
+ */
 @NullMarked
 package sys.storage.raft.node.etcd;
 
