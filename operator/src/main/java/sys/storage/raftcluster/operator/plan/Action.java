@@ -19,7 +19,7 @@ public sealed interface Action {
     return Optional.empty();
   }
 
-  /** Whether a membership change starts with this action: counts for the rate limit. */
+  /** Whether this action starts a membership change, and so counts against the rate limit. */
   default boolean startsChange() {
     return false;
   }
@@ -44,7 +44,7 @@ public sealed interface Action {
       return new Hold(reason, text, Optional.empty());
     }
 
-    /** Waits while no membership change is under way. */
+    /** Waits, and makes the status show that no membership change is under way. */
     static Hold atRest(Reason reason, String text) {
       return new Hold(reason, text, Optional.of(ReconfigStep.NONE));
     }
@@ -71,7 +71,7 @@ public sealed interface Action {
 
   record Scale(int from, int to) implements Action {}
 
-  /** Sets how many pods an eviction may take away at once. */
+  /** Sets the PodDisruptionBudget: how many pods may be evicted at once. */
   record LimitDisruption(int maxUnavailable) implements Action {}
 
   /**
@@ -81,8 +81,9 @@ public sealed interface Action {
 
   /**
    * @param uid the pod is deleted only if it still has this UID
-   * @param keptClaim name of the claim that the next pod must reuse. If that claim is being
-   *     deleted, the pod is not deleted. Empty if the disk may be deleted with the pod
+   * @param keptClaim name of the claim that the next pod must reuse; empty if the disk may be
+   *     deleted with the pod. If the named claim is being deleted, the pod is left alone, because
+   *     deleting the pod would destroy the disk
    */
   record DeletePod(String pod, String uid, Optional<String> keptClaim, String why)
       implements Action {}
@@ -103,8 +104,8 @@ public sealed interface Action {
   record GrowClaim(String claim, String version, long bytes) implements Action {}
 
   /**
-   * Marks a claim as belonging to the RaftCluster, and ensures that it is not garbage-collected
-   * with an owner.
+   * Marks a claim as belonging to the RaftCluster. Also ensures that Kubernetes does not
+   * garbage-collect the claim when another object is deleted.
    *
    * @param version the claim is changed only if it still has this resource version
    */
@@ -122,13 +123,16 @@ public sealed interface Action {
   /**
    * The node that a call is meant for.
    *
-   * @param address IP address of its pod
-   * @param configurationIndex the configuration that the decision was made for
+   * @param address IP address of the node's pod
+   * @param configurationIndex log index of the Raft configuration on which the planner based the
+   *     call
    */
   record Addressee(String pod, String address, UUID clusterId, long configurationIndex) {}
 
   /**
-   * @param member the member that was observed to be blank
+   * Creates the Raft cluster with one node as its only voter.
+   *
+   * @param member the member that was observed to be blank, that is, to have no data yet
    */
   record Bootstrap(Addressee node, MemberId member) implements Action {}
 
@@ -136,7 +140,7 @@ public sealed interface Action {
    * Starts a pod that uploads a backup to the first node. That node then creates the cluster from
    * the backup.
    *
-   * @param member the member that was observed to be blank
+   * @param member the member that was observed to be blank, that is, to have no data yet
    */
   record Restore(Addressee node, MemberId member) implements Action {}
 
@@ -154,7 +158,7 @@ public sealed interface Action {
     }
   }
 
-  /** Adds a blank node as a permanent learner. */
+  /** Adds a node that has no data yet as a read replica: a learner that is never promoted. */
   record AddReadReplica(Addressee leader, MemberId member) implements Action {}
 
   record RemoveLearner(Addressee leader, MemberId member) implements Action {}
@@ -195,8 +199,10 @@ public sealed interface Action {
   }
 
   /**
+   * Ends a membership change by making sure that the members know the new configuration.
+   *
    * @param removed members to notify of their removal
-   * @param waitingFor members that are known not to have confirmed yet
+   * @param waitingFor members that are known not to have confirmed the new configuration yet
    */
   record LeaveJoint(Addressee leader, SortedSet<MemberId> removed, SortedSet<MemberId> waitingFor)
       implements Action {
@@ -208,7 +214,7 @@ public sealed interface Action {
 
   // ---- One call that makes a cluster a standby or a primary ------------------------------------
 
-  /** A call of {@link StandbyRole}. */
+  /** A call to a node that {@link StandbyRole} has planned. */
   sealed interface StandbyCall extends Action {
 
     Addressee node();
@@ -220,7 +226,9 @@ public sealed interface Action {
   }
 
   /**
-   * @param access empty to delete the access that the member has stored
+   * Gives a member the endpoints and credentials with which it reaches the primary cluster.
+   *
+   * @param access empty to delete the endpoints and credentials that the member has stored
    */
   record SetPrimaryAccess(Addressee node, Optional<PrimaryAccess> access) implements StandbyCall {
     @Override
@@ -239,7 +247,7 @@ public sealed interface Action {
    */
   record Promote(Addressee node, long roleVersion) implements StandbyCall {}
 
-  // ---- What an unsafe mode does in place of the steps above -----------------------------------
+  // ---- Membership steps that the unsafe modes use in place of the safe ones --------------------
 
   /**
    * Tells one node which members vote, bypassing the Raft log.

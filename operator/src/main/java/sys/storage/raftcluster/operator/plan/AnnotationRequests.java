@@ -7,10 +7,10 @@ import java.util.Optional;
  *
  * @param replaceMember see {@link sys.storage.raftcluster.api.Annotations#REPLACE_MEMBER}
  * @param replacement the operator's record of the replacement's progress, see {@link
- *     sys.storage.raftcluster.api.Annotations#REPLACEMENT}; empty for a request that no manifest
- *     declares
- * @param declared whether an applied manifest declares the replacement, so that the annotation
- *     would reappear if the operator removed it
+ *     sys.storage.raftcluster.api.Annotations#REPLACEMENT}. The operator writes this record only
+ *     for a request that comes from a manifest
+ * @param declared whether the replacement request comes from an applied manifest. If the operator
+ *     removed such an annotation, the next apply would bring it back
  * @param forceNewCluster see {@link sys.storage.raftcluster.api.Annotations#FORCE_NEW_CLUSTER}
  */
 public record AnnotationRequests(

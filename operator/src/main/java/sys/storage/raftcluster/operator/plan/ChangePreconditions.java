@@ -59,9 +59,12 @@ final class ChangePreconditions {
   }
 
   /**
-   * Transfers leadership before the leader is removed, to the remaining voter with the longest log.
-   * (tidb-operator #3341 hard-coded the target, and coreos etcd-operator #1191 had no transfer.) If
-   * all remaining voters are new, the leader completes the change and then steps down.
+   * Transfers leadership before the leader is removed. The target is the remaining voter with the
+   * longest log. If all voters of the next configuration are new, there is no target yet, so the
+   * leader completes the change and then steps down.
+   *
+   * <p>Other operators had bugs here: tidb-operator #3341 hard-coded the target, and coreos
+   * etcd-operator #1191 had no transfer.
    */
   static Optional<Action> transferLeader(Situation situation, SortedSet<MemberId> next) {
     var staying = new TreeSet<>(next);
@@ -95,7 +98,7 @@ final class ChangePreconditions {
             .seen()
             .recorded()
             .lastStart()
-            // Ignore a timestamp in the future, which came from a wrong clock.
+            // A start time in the future came from a wrong clock, and must not block changes.
             .filter(last -> !last.isAfter(situation.now()))
             .map(last -> last.plus(situation.desired().startInterval()));
     return next.filter(time -> time.isAfter(situation.now()))

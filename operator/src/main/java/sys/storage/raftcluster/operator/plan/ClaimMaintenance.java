@@ -6,21 +6,22 @@ import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 
 /**
- * Corrects claims in any state of the cluster: their ownership, their size, and their storage class
- * while they have no volume. No leader is required, because a full volume may be the reason that
- * there is none.
+ * Corrects the PersistentVolumeClaims in any state of the cluster: their ownership, their size and,
+ * while they have no volume, their storage class. These corrections do not wait for a leader,
+ * because a full volume may be the reason that the cluster has none.
  *
- * <p>Claims at ordinals that no current or future member uses are left alone. If a user scales the
- * StatefulSet of three members to thirty pods, the 27 surplus disks must not grow. A claim that is
- * about to be deleted needs no owner either.
+ * <p>Claims at ordinals that no current or future member uses are left alone. For example, if a
+ * user scales the StatefulSet of three members to thirty pods, the 27 surplus disks must not grow.
+ * Such a claim needs no owner either if it is about to be deleted.
  */
 final class ClaimMaintenance {
 
   private ClaimMaintenance() {}
 
   /**
-   * The next correction. If the API server has refused to expand a claim, {@link Housekeeping}
-   * retries that when there is nothing else to do.
+   * Returns the next correction. Skips expanding claims once the API server has refused an
+   * expansion, so that the refusal does not block other work. {@link Housekeeping} retries the
+   * expansion when there is nothing else to do.
    */
   static Optional<Action> next(Desired desired, Observation seen) {
     return own(desired, seen)
@@ -36,7 +37,10 @@ final class ClaimMaintenance {
         .map(claim -> new Action.GrowClaim(claim.name(), claim.version(), desired.storageBytes()));
   }
 
-  /** Removes the owner that earlier releases gave to claims, so they are not garbage-collected. */
+  /**
+   * Removes the owner reference that earlier releases put on claims. With that reference,
+   * Kubernetes would garbage-collect a claim when its owner is deleted.
+   */
   static Optional<Action> free(Observation seen) {
     return seen.claims().values().stream()
         .filter(claim -> claim.collected() && !claim.terminating() && !claim.inherited())
@@ -74,8 +78,8 @@ final class ClaimMaintenance {
   }
 
   /**
-   * The first ordinal above all current and desired members; unlimited if no node knows the
-   * members.
+   * Returns the first ordinal above all current and desired members. If no node reports the
+   * members, returns the largest int, so that every claim counts as used.
    */
   private static int used(Desired desired, Observation seen) {
     return seen.leaderOrLatest()
@@ -85,7 +89,8 @@ final class ClaimMaintenance {
   }
 
   /**
-   * Whether a claim's node reports this cluster's id, so that an inherited claim may be adopted.
+   * Whether the node on this claim reports this cluster's id. A claim that predates the RaftCluster
+   * is adopted only then, because it might otherwise hold another cluster's data.
    */
   private static boolean isOfThisCluster(Observation seen, ObservedClaim claim) {
     return seen.node(claim.ordinal())

@@ -10,8 +10,10 @@ import sys.storage.raftcluster.operator.observe.Seen;
 /**
  * Bootstraps a cluster, once, with the node at ordinal 0 as its only voter. The cluster then grows
  * like any scale-out. The cluster id is recorded first, so a repeated bootstrap creates the same
- * cluster. An empty disk alone never triggers a bootstrap. (Pravega's ZooKeeper operator
- * bootstrapped a second ensemble when it found an empty disk.)
+ * cluster.
+ *
+ * <p>An empty disk alone never triggers a bootstrap, because the cluster may already exist on other
+ * disks. Pravega's ZooKeeper operator made that mistake, and bootstrapped a second ensemble.
  */
 final class ClusterCreation {
 
@@ -31,7 +33,8 @@ final class ClusterCreation {
           Action.Hold.atRest(
               Reason.HIBERNATED, "spec.replicas is 0: raise it to bootstrap the cluster"));
     }
-    // Inherited claims may contain an existing cluster, so wait for their nodes to report first.
+    // Claims that predate this RaftCluster may hold an existing cluster, so wait for their nodes to
+    // report first.
     return formerData(desired, seen)
         .or(
             () ->
@@ -45,8 +48,8 @@ final class ClusterCreation {
   }
 
   /**
-   * Waits for the node of each claim that predates the resource, as it may contain a former
-   * cluster.
+   * Waits until a node answers for each claim that predates the RaftCluster, because such a claim
+   * may hold the data of a former cluster.
    */
   private static Optional<Action> formerData(Desired desired, Observation seen) {
     return seen.claims().headMap(desired.replicas()).values().stream()

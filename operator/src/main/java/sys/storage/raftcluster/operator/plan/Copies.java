@@ -10,9 +10,9 @@ import sys.storage.raftcluster.operator.observe.PodProblem;
 
 /**
  * Handles volumes that were backed up in one namespace and restored in a different one. A node that
- * starts on such a volume detects that it is a copy. It stays inactive, because the original
- * cluster may still be running. On request, {@link Recovery} creates an independent cluster from
- * one copy, as it does after a lost majority.
+ * starts on such a volume detects that the volume is a copy. The node stays inactive, because the
+ * original cluster may still be running. On a user's request, {@link Recovery} creates an
+ * independent cluster from one copy, in the same way as after a lost majority.
  */
 public final class Copies {
 
@@ -48,7 +48,10 @@ public final class Copies {
     return description(desired, seen).map(text -> Action.Hold.asBefore(Reason.COPIED_DATA, text));
   }
 
-  /** The cluster id of the originals, if every node that answers has a copy. */
+  /**
+   * Returns the id of the cluster that the volumes were copied from; empty unless every node that
+   * answers runs on a copy.
+   */
   static Optional<UUID> clusterId(Observation seen) {
     return seen.answering().allMatch(Copies::isCopy)
         ? latest(seen).flatMap(NodeStatus::clusterId)
@@ -57,8 +60,8 @@ public final class Copies {
 
   /**
    * Replaces restored pods that still have the original cluster's pod template. With that template,
-   * a node may look for its peers in the original namespace. Such a pod serves no cluster here, so
-   * it is replaced even if it answers.
+   * a node may look for its peers in the original namespace. Such a pod is replaced even if its
+   * node answers, because the node is inactive and no majority depends on it.
    */
   static Optional<Action> renewPods(Observation seen) {
     return seen.pods().values().stream()
@@ -76,7 +79,10 @@ public final class Copies {
     return node.state().equals(NodeStatus.COPY);
   }
 
-  /** The copied voter with the most up-to-date log. Writes that this copy lacks are lost. */
+  /**
+   * Returns the best copy to create a new cluster from: the voter with the most up-to-date log. The
+   * new cluster loses any write that this copy lacks.
+   */
   private static Optional<NodeStatus> latest(Observation seen) {
     return seen.answering()
         .filter(Copies::isCopy)

@@ -31,7 +31,7 @@ public record Desired(
     int readReplicas,
     boolean standby) {
 
-  /** The desired state of a cluster that is no standby and has no read replicas. */
+  /** The desired state of a cluster that is not a standby and has no read replicas. */
   public Desired(
       Names names,
       int replicas,

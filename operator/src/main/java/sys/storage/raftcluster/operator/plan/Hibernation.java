@@ -22,7 +22,8 @@ public final class Hibernation {
   }
 
   /**
-   * The hibernation step that needs no leader; empty if none applies or a leader must act first.
+   * Returns the next hibernation step that needs no leader. Returns empty if no hibernation is
+   * requested, or if there is a leader, which must first finish any membership change.
    */
   static Optional<Action> plan(Desired desired, Observation seen) {
     if (hasBegun(desired, seen)) {
@@ -46,7 +47,10 @@ public final class Hibernation {
         : Optional.empty();
   }
 
-  /** Stops all pods, unless that would destroy the disk of a voter whose claim was deleted. */
+  /**
+   * Stops all pods, unless a voter's claim is being deleted. Only the pod still keeps such a claim
+   * alive, so stopping the pod would destroy the voter's disk.
+   */
   private static Action stop(Observation seen) {
     return seen.pods().values().stream()
         .filter(pod -> Pods.endsItsDisk(seen, pod))
@@ -72,7 +76,7 @@ public final class Hibernation {
             Reason.WAITING_FOR_PODS, "the cluster hibernates as soon as its pods have stopped");
   }
 
-  /** Reads the latest configuration that any node remembers. */
+  /** Whether the latest configuration that any node reports is a joint configuration. */
   static boolean isJoint(Observation seen) {
     return seen.latest().filter(node -> node.configuration().configuration().isJoint()).isPresent();
   }

@@ -20,7 +20,10 @@ final class Housekeeping {
         .or(() -> restartOrGrow(situation));
   }
 
-  /** A restart that has to wait does not keep a claim from growing. */
+  /**
+   * Restarts an outdated pod. If no restart is due or the restart has to wait, expands a claim that
+   * is too small.
+   */
   private static Optional<Action> restartOrGrow(Situation situation) {
     Optional<Action> restart = restartOutdated(situation);
     return restart.filter(action -> !(action instanceof Action.Hold)).isPresent()
@@ -28,7 +31,7 @@ final class Housekeeping {
         : ClaimMaintenance.grow(situation.desired(), situation.seen()).or(() -> restart);
   }
 
-  /** Scales down only past pods that no active configuration contains. */
+  /** Scales the StatefulSet down, but keeps every pod that the configuration or the spec needs. */
   private static Optional<Action> shrink(Situation situation) {
     int replicas = situation.seen().workload().replicas().orElse(0);
     int needed =
@@ -39,8 +42,8 @@ final class Housekeeping {
   }
 
   /**
-   * Deletes the claim of an unused ordinal once its pod is gone. An inherited claim is left alone,
-   * because a user kept it on purpose.
+   * Deletes the claim of an unused ordinal once its pod is gone. A claim that predates the
+   * RaftCluster is left alone, because a user kept it on purpose.
    */
   private static Optional<Action> deleteSurplusClaim(Situation situation) {
     if (situation.desired().retainStorage()) {
@@ -73,8 +76,8 @@ final class Housekeeping {
   }
 
   /**
-   * Restarts outdated pods one at a time: unready pods and non-voters first, then followers. The
-   * leader is last, and transfers leadership first.
+   * Restarts outdated pods one at a time: unready pods and non-voters first, then followers, then
+   * the leader. The leader transfers leadership before its restart.
    */
   private static Optional<Action> restartOutdated(Situation situation) {
     Configuration configuration = situation.configuration();
@@ -121,12 +124,16 @@ final class Housekeeping {
   }
 
   /**
-   * The other voters whose pods are not steadily ready; empty if the candidate itself is not ready.
+   * Returns the other voters whose pods are not steadily ready. The candidate's restart must wait
+   * for these voters. Returns an empty list if the candidate itself is not ready, because its
+   * restart then takes nothing away from clients.
    *
-   * <p>The leader's view is not enough. The leader may still count a member as healthy whose pod
-   * has just restarted. A member may also be active in a pod that gets no clients, because an
-   * injected container is not running. Readiness must be steady, because a crashing container is
-   * ready from each start until it exits.
+   * <p>The leader's view of the members' health is not enough, for two reasons. The leader may
+   * still count a member as healthy although its pod has just restarted. A member may also be
+   * active while its pod gets no client traffic, because an injected sidecar is not running.
+   *
+   * <p>Readiness must be steady, because a container that keeps crashing counts as ready from each
+   * start until it exits.
    */
   private static List<String> notServing(Situation situation, ObservedPod candidate) {
     return candidate.ready()

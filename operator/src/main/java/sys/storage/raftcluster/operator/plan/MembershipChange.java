@@ -12,7 +12,8 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /**
  * Changes the current voters into the desired ones. New members first join as learners. One joint
- * configuration then changes all voters at once, and is always completed after it is entered.
+ * configuration then changes all voters at once. Once the cluster has entered the joint
+ * configuration, the operator always completes the change.
  */
 final class MembershipChange {
 
@@ -41,8 +42,9 @@ final class MembershipChange {
         switch (shown) {
           case COMMIT_NEW, LEAVE_JOINT, UNSAFE_CONFIGURATION -> true;
           case NONE, ADD_LEARNER, CATCH_UP, LEADER_TRANSFER, ENTER_JOINT, UNSAFE_PEERS ->
-              // In unsafe-early-vote mode, nodes learn the voters from the operator and not from
-              // the log, so a node with outdated voters is no reason for this step.
+              // A node that reports outdated voters normally calls for LeaveJoint. Mode
+              // unsafe-early-vote is the exception, because there the nodes learn the voters from
+              // the operator and not from the log.
               !unaware.isEmpty() && !situation.goesByLists();
         };
     return due
@@ -96,7 +98,9 @@ final class MembershipChange {
   }
 
   /**
-   * Wipes a stale disk. The claim is deleted before its pod, or the next pod would reuse the disk.
+   * Wipes a disk that holds the data of a removed member, so that a new member can join at its
+   * ordinal. The claim is deleted before its pod, because the next pod would otherwise reuse the
+   * disk.
    */
   private static Optional<Action> wipe(Situation situation) {
     for (OrdinalState state : situation.desiredOrdinals()) {
@@ -206,7 +210,10 @@ final class MembershipChange {
         : new Action.EnterJoint(situation.addressee(), next, situation.startsChange());
   }
 
-  /** Requires a catch-up step in this change before any learner is promoted. */
+  /**
+   * Runs a catch-up step before any learner is promoted, unless the status shows that catch-up is
+   * already the current step. Learners that seem to have caught up go through this step too.
+   */
   private static Optional<Action> confirmCaughtUp(Situation situation, SortedSet<MemberId> next) {
     var learners = new TreeSet<>(next);
     learners.retainAll(situation.configuration().learners());

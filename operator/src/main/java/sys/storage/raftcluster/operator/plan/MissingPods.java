@@ -30,7 +30,8 @@ final class MissingPods {
   }
 
   /**
-   * The number of pods that the members' claims need. Retained claims of removed members need none.
+   * Returns how many replicas the StatefulSet needs so that each member's claim has a pod. Claims
+   * that were retained from removed members do not count.
    */
   private static int disks(Desired desired, Observation seen) {
     Set<String> members = seen.recorded().members();

@@ -11,9 +11,10 @@ import sys.storage.raft.core.configuration.MemberId;
  * Computes the voters of the next configuration.
  *
  * <p>New members join together once all of them are ready, because a cluster that grows from 3 to 5
- * gains nothing from 4 voters. A voter whose disk was wiped is swapped as soon as its successor is
- * ready. Surplus voters leave regardless of the other members' readiness. An unhealthy member
- * therefore never blocks its own replacement or the removal of another member.
+ * gains nothing from 4 voters. A voter whose disk was wiped is swapped for its successor, the new
+ * member in the same pod, as soon as the successor is ready. Surplus voters leave regardless of the
+ * other members' readiness. An unhealthy member therefore never blocks its own replacement or the
+ * removal of another member.
  */
 final class NextVoters {
 

@@ -2,12 +2,15 @@ package sys.storage.raftcluster.operator.plan;
 
 import sys.storage.raft.core.configuration.MemberId;
 
-/** The state of the member at one desired ordinal. */
+/** The state of the member at one of the StatefulSet ordinals that the spec asks for. */
 public sealed interface OrdinalState {
 
   int ordinal();
 
-  /** A voter that keeps its vote: its node either has the voter's disk or does not answer. */
+  /**
+   * A voter that stays a voter. Either its node still has the voter's disk, or the node does not
+   * answer and is assumed to have it.
+   */
   record Voting(int ordinal, MemberId member) implements OrdinalState {}
 
   /** A learner that may become a voter. */
@@ -20,7 +23,7 @@ public sealed interface OrdinalState {
    */
   record CatchingUp(int ordinal, MemberId member, boolean active) implements OrdinalState {}
 
-  /** A disk without data that no configuration names: to be added as a learner. */
+  /** A node with an empty disk that is in no configuration yet. It is to be added as a learner. */
   record Blank(int ordinal, MemberId member) implements OrdinalState {}
 
   /** The data of a member that was removed: the disk must be wiped before it is used again. */
@@ -30,7 +33,9 @@ public sealed interface OrdinalState {
   record Foreign(int ordinal, MemberId member) implements OrdinalState {}
 
   /**
-   * @param why what is missing, as a clause
+   * An ordinal with no known member and no node that answers.
+   *
+   * @param why what is missing, as a clause for a status message
    */
   record Absent(int ordinal, String why) implements OrdinalState {}
 }

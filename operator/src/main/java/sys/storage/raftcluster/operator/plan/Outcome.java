@@ -1,6 +1,6 @@
 package sys.storage.raftcluster.operator.plan;
 
-/** The result of an {@link Action}. Only the report uses it; planning does not. */
+/** The result of an {@link Action}. It is only reported to users; the planner never reads it. */
 public sealed interface Outcome {
 
   /** The action was not carried out, because there was nothing to do yet. */

@@ -16,12 +16,12 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  * Chooses the next action. The first rule that applies wins:
  *
  * <ol>
- *   <li>The cluster is paused: wait, but first ensure that no claim can be garbage-collected with
- *       an owner.
+ *   <li>The cluster is paused: wait, but first remove any owner reference that would let Kubernetes
+ *       garbage-collect a claim.
  *   <li>Objects of a former resource with this name still exist: wait.
- *   <li>A foreign object has a name that the cluster needs: wait.
- *   <li>The cluster is to become a standby or a primary, or a member has the wrong access to the
- *       primary: {@link StandbyRole}.
+ *   <li>An object that belongs to someone else has a name that the cluster needs: wait.
+ *   <li>The cluster is to become a standby or a primary, or a member has the wrong endpoints or
+ *       credentials for the primary: {@link StandbyRole}.
  *   <li>A certificate is missing or about to expire, or the members are ready for the next TLS
  *       stage: write the Secret ({@link TlsMaintenance}).
  *   <li>An object is missing or was altered: apply it.
@@ -47,7 +47,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>A standby has no copy of the data yet, or is being promoted: wait.
  * </ol>
  *
- * <p>If the operator is killed at any point, its successor resumes from what it observes.
+ * <p>If the operator is killed at any point, its next instance resumes from what it observes.
  */
 public final class Planner {
 
@@ -128,8 +128,8 @@ public final class Planner {
   }
 
   /**
-   * Waits while a member's pod terminates: the cluster is not settled until Kubernetes recreates
-   * it.
+   * Waits while a member's pod terminates. The cluster does not count as settled until Kubernetes
+   * has recreated the pod.
    */
   private static Optional<Action> endingPod(Situation situation) {
     return situation.seen().pods().values().stream()
@@ -148,7 +148,11 @@ public final class Planner {
     return !(action instanceof Action.Hold);
   }
 
-  /** Combines the reason and text of {@code hold} with the step of {@code rest}. */
+  /**
+   * Reports why a recovery or replacement is waiting, while the status still shows the right step
+   * of the membership change. The reason and text therefore come from {@code hold}, the waiting
+   * request. The step comes from {@code rest}, the action that would apply without that request.
+   */
   private static Action inPlaceOf(Action rest, Action hold) {
     return hold instanceof Action.Hold(Reason reason, String text, var _)
         ? new Action.Hold(reason, text, rest.step())
@@ -156,7 +160,8 @@ public final class Planner {
   }
 
   /**
-   * Waits while a former resource's objects are being deleted, so this cluster cannot inherit them.
+   * Waits while the objects of a former RaftCluster with the same name are being deleted, so that
+   * this cluster does not take them over.
    */
   private static Optional<Action> formerObjects(Observation seen) {
     return seen.workload().former().isEmpty()
@@ -169,8 +174,9 @@ public final class Planner {
   }
 
   /**
-   * Waits if a foreign object has the name of an essential one. The cluster needs its StatefulSet
-   * to run, the admin Secret for calls to its members, and the peer Service to bootstrap.
+   * Waits if an object that belongs to someone else has the name of an object that the cluster
+   * cannot do without. The cluster needs its StatefulSet to run, the admin Secret for calls to its
+   * members, and the peer Service to bootstrap.
    */
   private static Optional<Action> namesTaken(Observation seen) {
     Map<ManagedObject, String> taken = seen.workload().taken();
@@ -206,10 +212,12 @@ public final class Planner {
   }
 
   /**
-   * Replaces a broken pod that a newer template may fix, even without a leader. Otherwise a wrong
-   * image or memory unit could never be corrected. A pod is left to the rolling update if its node
-   * is running and has been ready before, has just started, or answers. Such a pod may be needed
-   * for the next majority.
+   * Replaces a broken pod that a newer template may fix, even without a leader. The rolling update
+   * needs a leader, so without this rule a wrong image or memory unit could never be corrected.
+   *
+   * <p>A pod that may be needed for the next majority is left to the rolling update. This normally
+   * applies if the pod's node is running and one of these is true: the pod has been ready before,
+   * the pod has just started, or the node answers.
    */
   private static Optional<Action> replaceHopeless(Observation seen) {
     return seen.pods().values().stream()
@@ -255,7 +263,8 @@ public final class Planner {
       return Optional.empty();
     }
     if (!situation.seen().recorded().born() && isOneCluster(situation)) {
-      // The claims come from a former resource, so this resource adopts their cluster.
+      // This RaftCluster has not bootstrapped a cluster, so the running one comes from the claims
+      // of a former RaftCluster. Adopt that cluster.
       return Optional.of(new Action.RecordClusterId(Optional.of(situation.clusterId())));
     }
     return Optional.of(

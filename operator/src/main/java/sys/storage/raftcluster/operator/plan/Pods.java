@@ -12,7 +12,10 @@ final class Pods {
 
   private Pods() {}
 
-  /** The highest ordinal that the configuration names, plus one. */
+  /**
+   * Returns how many replicas the StatefulSet needs so that every member has a pod: the highest
+   * ordinal in the configuration, plus one.
+   */
   static int inUse(Desired desired, Configuration configuration) {
     return configuration.members().stream()
         .map(member -> desired.names().ordinal(member.name()))
@@ -23,9 +26,9 @@ final class Pods {
   }
 
   /**
-   * Whether deleting the pod would destroy a voter's disk, because the claim is terminating and
-   * only the pod keeps it. {@link Replacement} then decides by quorum arithmetic whether the pod
-   * may be deleted.
+   * Whether deleting the pod would destroy a voter's disk. That is the case when the claim is
+   * terminating, because Kubernetes removes such a claim as soon as its pod is gone. {@link
+   * Replacement} then decides by quorum arithmetic whether the pod may be deleted.
    */
   static boolean endsItsDisk(Observation seen, ObservedPod pod) {
     ObservedClaim claim = seen.claims().get(pod.ordinal());
@@ -44,8 +47,9 @@ final class Pods {
   }
 
   /**
-   * Whether the pod's disk belongs to a learner that replaces the voter of that name. Only the
-   * leader's view counts, because a learner in another node's configuration may be a voter by now.
+   * Whether the pod's disk belongs to a learner, which may be replacing a voter of the same name.
+   * Only the leader's configuration counts. Another node's configuration may be outdated, and show
+   * a learner that is a voter by now.
    */
   private static boolean isSuccessors(Observation seen, ObservedPod pod) {
     return seen.leader()

@@ -12,13 +12,14 @@ import sys.storage.raft.core.configuration.MemberId;
  * Computes which voters a cluster can spare. Every removal, restart and eviction that the operator
  * allows relies on this class.
  *
- * <p>The invariant: in <em>each</em> active configuration (two of them while joint), the remaining
- * healthy voters are a majority of <em>all</em> its voters. Unhealthy voters count towards the
- * size, but never towards the majority.
+ * <p>The invariant: in <em>each</em> active configuration, the remaining healthy voters are a
+ * majority of <em>all</em> its voters. During a joint configuration, both the old and the new
+ * voters form an active configuration. Unhealthy voters count towards the size, but never towards
+ * the majority.
  */
 public final class QuorumArithmetic {
 
-  /** The largest number of voters at which losing one loses the majority. */
+  /** A cluster with this many voters or fewer loses its majority when one voter fails. */
   private static final int FEW = 2;
 
   private QuorumArithmetic() {}
@@ -45,7 +46,8 @@ public final class QuorumArithmetic {
    * which shows that the previously restarted pod has rejoined. The other voters must also form a
    * majority of each active configuration.
    *
-   * <p>With one or two voters, any restart pauses writes. They are restarted one at a time anyway.
+   * <p>With one or two voters, any restart pauses writes. Such a cluster could otherwise never be
+   * updated, so its voters may still be restarted, one at a time.
    */
   public static boolean mayRestart(
       Configuration configuration, Set<MemberId> healthy, MemberId member) {
@@ -76,16 +78,20 @@ public final class QuorumArithmetic {
 
   /**
    * How many pods may be evicted at once: {@code min over the active configurations of
-   * floor((voters - 1) / 2)}. The budget does not use {@code minAvailable}, because learners would
-   * count as available. In a joint {0,1,2}/{0..4}, the pods 0, 3 and 4 would also satisfy it while
-   * the old majority is lost.
+   * floor((voters - 1) / 2)}.
    *
-   * <p>A voter that is being swapped for its successor is subtracted. The old configuration has
-   * already lost that voter, but Kubernetes cannot tell, because the successor's pod is ready.
+   * <p>The disruption budget does not use {@code minAvailable}, because learners would count as
+   * available. That setting also fails during a joint configuration. For example, in a change from
+   * {0,1,2} to {0..4}, the pods 0, 3 and 4 would satisfy a minimum of three, although the old
+   * voters have lost their majority.
    *
-   * <p>With one or two voters, the formula would block every drain forever. One eviction is
-   * therefore allowed unless the configuration is joint. Writes pause until the pod is back, and
-   * its disk is kept.
+   * <p>Each voter that is being swapped for a new member in the same pod reduces the result by one.
+   * The old configuration has already lost that voter, but Kubernetes cannot tell, because the pod
+   * is ready.
+   *
+   * <p>With one or two voters, the formula gives zero, which would block every drain forever. One
+   * eviction is therefore allowed unless the configuration is joint. Writes pause until the pod is
+   * back, and its disk is kept.
    */
   public static int maxUnavailable(Configuration configuration) {
     if (!configuration.isJoint() && configuration.voters().size() <= FEW) {

@@ -6,13 +6,13 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * Manages the members that receive the log and answer reads, but never vote. They are permanent
- * learners. Their names distinguish them from future voters, so {@link NextVoters} never considers
- * them.
+ * Manages the read replicas: members that receive the log and answer reads, but never vote. They
+ * are permanent learners. Their names distinguish them from learners that will become voters, so
+ * {@link NextVoters} never considers them.
  *
- * <p>A read replica stores only a copy of the data, on a volume that is deleted with its pod. It is
- * therefore never repaired. If anything is wrong with its data, its pod is replaced and starts with
- * an empty disk.
+ * <p>A read replica stores only a copy of the data, on a volume that is deleted with its pod. A
+ * read replica is therefore never repaired. If anything is wrong with its data, its pod is replaced
+ * and starts with an empty disk.
  */
 final class ReadReplicas {
 
@@ -50,8 +50,8 @@ final class ReadReplicas {
   }
 
   /**
-   * Deletes the pod of a read replica that was removed, or that has the data of an abandoned
-   * cluster.
+   * Deletes the pod of a read replica that was removed from the configuration, or that has the data
+   * of an abandoned cluster. The next pod starts with an empty disk and can join again.
    */
   private static Optional<Action> replace(Situation situation) {
     return situation.seen().readReplicas().stream()

@@ -3,8 +3,8 @@ package sys.storage.raftcluster.operator.plan;
 import java.util.Collection;
 
 /**
- * Why the operator does what it does, or does nothing. The name is the reason in conditions, in
- * events and in the log.
+ * Why the operator is waiting instead of acting. The reason's {@link #text} appears in conditions,
+ * in events and in the log.
  */
 public enum Reason {
   PAUSED("Paused"),

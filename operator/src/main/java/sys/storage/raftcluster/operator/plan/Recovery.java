@@ -17,14 +17,14 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /**
- * Recovers from the permanent loss of a majority. One member becomes the only voter of a new
- * cluster, which then grows again. Acknowledged writes that this member lacks are lost. Recovery
- * therefore runs only on a user's request, and never while a majority answers.
+ * Recovers from the permanent loss of a majority. One member, the survivor, becomes the only voter
+ * of a new cluster, which then grows again. Acknowledged writes that the survivor lacks are lost.
+ * Recovery therefore runs only on a user's request, and never while a majority answers.
  *
  * <p>The request is an annotation, which is also the only record of progress. The steps are:
  *
  * <ol>
- *   <li>Record the survivor's disk and the claims to delete later in the annotation.
+ *   <li>Record in the annotation which disk the survivor has and which claims to delete later.
  *   <li>Tell the survivor to create the new cluster.
  *   <li>Write the new cluster id into the status.
  *   <li>Once the new cluster has a leader, delete those claims and then the annotation.
@@ -40,8 +40,8 @@ public final class Recovery {
   private Recovery() {}
 
   /**
-   * The next step without a leader; empty if no recovery is requested or only an election is
-   * pending.
+   * Returns the next recovery step while there is no leader. Returns empty if no recovery is
+   * requested, or if the new cluster already exists and only has to elect its leader.
    */
   static Optional<Action> leaderless(Desired desired, Observation seen) {
     return desired
@@ -75,8 +75,9 @@ public final class Recovery {
   }
 
   /**
-   * Whether a request that names no disk yet has already been carried out. A request in a manifest
-   * reappears in its original form each time the manifest is applied.
+   * Whether the request has already been carried out, although it looks new because it names no
+   * disk. This happens to a request in a manifest: each apply restores the annotation as the user
+   * wrote it.
    */
   private static boolean hasFounded(Observation seen, RecoveryRequest request, UUID clusterId) {
     return request.binding().isEmpty()
@@ -211,7 +212,10 @@ public final class Recovery {
                         .formatted(other, request.clusterId())));
   }
 
-  /** Names the members that make up a majority, by the configuration of any node that answers. */
+  /**
+   * Returns the names of the reachable voters if they form a majority, in which case no recovery is
+   * needed. The nodes may have different configurations, and a majority in any of them counts.
+   */
   private static Optional<String> majority(Observation seen, UUID clusterId) {
     List<NodeStatus> active =
         seen.active().filter(node -> node.clusterId().equals(Optional.of(clusterId))).toList();
@@ -247,8 +251,8 @@ public final class Recovery {
   }
 
   /**
-   * Whether the node has already created its new cluster. The request may have been lost before the
-   * new cluster id reached the status.
+   * Whether the node has already created a new cluster from the given one. The status may not show
+   * this, because the annotation may have been removed before the new cluster id was recorded.
    */
   private static boolean wentOn(NodeStatus node, UUID clusterId) {
     UUID incarnation = node.member().id().incarnation();
@@ -328,7 +332,8 @@ public final class Recovery {
   }
 
   /**
-   * A warning about lost writes while the annotation exists; empty if no new cluster was created.
+   * Returns a warning that the recovery may have lost writes. The warning is present from the
+   * creation of the new cluster until the annotation is removed.
    */
   public static Optional<String> loss(Situation situation) {
     return situation

@@ -85,7 +85,7 @@ record RecoveryRequest(String member, UUID clusterId, Optional<Binding> binding)
   }
 
   /**
-   * Derives the id of the new cluster from the old id and the survivor's incarnation. A repeated
+   * Derives the id of the new cluster from the old id and the id of the survivor's disk. A repeated
    * request therefore gives the same id. If two members each create a new cluster, they get
    * different ids and do not accept each other as peers.
    */

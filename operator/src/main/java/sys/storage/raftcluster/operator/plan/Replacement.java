@@ -15,13 +15,15 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /**
- * Deletes the disk of one member, because a user requested it or because its claim is lost. The
- * empty disk that replaces it is a new member, and {@link MembershipChange} swaps the two.
+ * Deletes the disk of one member, because a user requested it or because the member's claim is
+ * lost. A member is identified by its name and by its incarnation, the id of its disk. The node on
+ * the new, empty disk is therefore a new member, and {@link MembershipChange} swaps it for the old
+ * one.
  *
  * <p>The request is an annotation, which is also the only record of progress. The operator first
- * adds the disk's incarnation and claim UID to it, so that the request never affects a later disk
- * of the same name. The annotation is removed when no configuration contains the old member. There
- * is only one annotation, so only one replacement runs at a time.
+ * adds the disk's incarnation and claim UID to the annotation, so that the request never affects a
+ * later disk of the same name. The annotation is removed when no configuration contains the old
+ * member. There is only one annotation, so only one replacement runs at a time.
  */
 final class Replacement {
 
@@ -79,8 +81,9 @@ final class Replacement {
   }
 
   /**
-   * Handles a request from a manifest: the request stays unchanged, and a second annotation tracks
-   * it.
+   * Handles a request that comes from a manifest. The operator leaves the request's annotation
+   * unchanged, because the next apply would undo any edit. A second annotation records the
+   * progress.
    */
   private static Optional<Action> declared(
       Situation situation, String text, ReplacementRequest request) {
@@ -99,7 +102,10 @@ final class Replacement {
     return carryOut(situation, bound, new Note(Annotations.REPLACEMENT, "", Optional.of(text)));
   }
 
-  /** The record for a disk that is lost while a completed request is still in the manifest. */
+  /**
+   * Returns the note for replacing a lost disk while a completed request is still in the manifest.
+   * The note keeps that request's text, so that the request is not carried out a second time.
+   */
   private static Note beside(String request) {
     return new Note(Annotations.REPLACEMENT, request + " ", Optional.of(request));
   }
@@ -136,8 +142,8 @@ final class Replacement {
   }
 
   /**
-   * Finds a member by name. The voter takes precedence, because a learner of that name is its
-   * successor.
+   * Finds the member to replace by its name. If a voter and a learner share the name, returns the
+   * voter, because the learner is already that voter's replacement.
    */
   private static Optional<MemberId> memberNamed(Situation situation, String name) {
     Configuration configuration = situation.configuration();
@@ -192,8 +198,8 @@ final class Replacement {
   }
 
   /**
-   * The action that must precede deleting the disk, which may be to wait. A learner is never needed
-   * for a majority.
+   * Returns the action that must come before the member's disk is deleted, which may be to wait. A
+   * learner skips the checks that protect the majority, because it does not vote.
    */
   private static Optional<Action> objection(Situation situation, MemberId member) {
     Optional<Action> retained = retained(situation, member);
@@ -231,7 +237,10 @@ final class Replacement {
                         .formatted(member.name(), other.name())));
   }
 
-  /** Whether another incarnation has taken the member's name. */
+  /**
+   * Whether the member's pod now runs on a different disk. A node or a learner then has the
+   * member's name, but another incarnation.
+   */
   private static boolean hasLostItsDisk(Situation situation, MemberId member) {
     boolean anotherAnswers =
         situation
@@ -250,8 +259,9 @@ final class Replacement {
     others.remove(member);
     SortedSet<MemberId> going = onLostClaims(situation);
     if (!going.contains(member)) {
-      // Voters on lost claims may vanish at any time, so they do not count. They do count if this
-      // member's claim is lost too, so that such voters can be replaced one after the other.
+      // Other voters whose claims are lost may vanish at any time, so they do not count towards the
+      // majority. The exception is when this member's claim is lost too. Without that exception,
+      // such voters could block each other's replacement forever.
       others.removeAll(going);
     }
     if (QuorumArithmetic.holds(situation.configuration(), others)) {

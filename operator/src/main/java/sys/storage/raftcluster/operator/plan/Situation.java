@@ -24,7 +24,10 @@ import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.Seen;
 
-/** An observation that has a leader, and the facts derived from it. Makes no decisions. */
+/**
+ * An observation of a cluster that has a leader, and the facts that the planner derives from it.
+ * This class makes no decisions.
+ */
 public final class Situation {
 
   private final Desired desired;
@@ -36,7 +39,7 @@ public final class Situation {
   private final List<OrdinalState> ordinalStates;
 
   /**
-   * @throws IllegalArgumentException when the leader does not name its cluster
+   * @throws IllegalArgumentException when the leader reports no cluster id
    */
   public Situation(Desired desired, Observation seen, NodeStatus leader, Instant now) {
     this.desired = desired;
@@ -95,7 +98,8 @@ public final class Situation {
   }
 
   /**
-   * The active voters that have also caught up. Only these count when another voter is restarted.
+   * The active voters that have also caught up with the leader. Only these count as healthy when
+   * the operator decides whether another voter may be restarted.
    */
   public Set<MemberId> sound() {
     return voters(peer -> peer.active() && peer.caughtUp());
@@ -120,9 +124,10 @@ public final class Situation {
   }
 
   /**
-   * Whether the operator sends the voters directly to each node, bypassing the log (mode
-   * unsafe-early-vote). The initial growth from one voter still uses the log, so that a
-   * demonstration starts from a healthy cluster.
+   * Whether the operator changes the voters by sending the new list directly to each node,
+   * bypassing the Raft log. The operator does so in mode unsafe-early-vote, which exists to
+   * demonstrate how such changes fail. A new cluster still grows from its first voter through the
+   * log, so that the demonstration starts from a healthy cluster.
    */
   boolean goesByLists() {
     return desired.safetyMode() == SafetyMode.UNSAFE_EARLY_VOTE && !beingBorn();
@@ -140,7 +145,7 @@ public final class Situation {
                 state instanceof OrdinalState.Ready || state instanceof OrdinalState.CatchingUp);
   }
 
-  /** Whether the next step begins a change, which the rate limit counts. */
+  /** Whether the next step starts a membership change that counts against the rate limit. */
   boolean startsChange() {
     return !changeUnderWay() && !beingBorn();
   }
@@ -166,10 +171,12 @@ public final class Situation {
   }
 
   /**
-   * Reachable members that have not learned the current configuration. These are remaining voters
-   * that still report the joint or an older configuration, and removed members that still consider
-   * themselves voters. A lagging voter is excluded, because C(new) is committed without it, and it
-   * must not block its own replacement.
+   * Returns the reachable members that have not learned the current configuration. There are two
+   * kinds: voters that still report the joint or an older configuration, and removed members that
+   * still consider themselves voters.
+   *
+   * <p>A voter that lags behind the leader is left out. The new configuration is committed without
+   * that voter, and waiting for the voter could block its own replacement.
    */
   SortedSet<MemberId> unaware() {
     var result = new TreeSet<MemberId>();
@@ -223,8 +230,9 @@ public final class Situation {
       return new OrdinalState.Voting(ordinal, id);
     }
     if (configuration.learners().contains(id)) {
-      // The member may have been removed and added again before it heard of either change. It then
-      // retired permanently on learning of the removal, so its disk is stale.
+      // The configuration lists this learner, but its node may still report that it was removed.
+      // That happens if the member was removed and added again before it heard of either change. A
+      // node retires permanently when it learns of its removal, so its disk is stale.
       return node.state().equals(NodeStatus.REMOVED)
           ? new OrdinalState.Stale(ordinal, id)
           : learner(ordinal, id);
@@ -242,9 +250,13 @@ public final class Situation {
         : new OrdinalState.Foreign(ordinal, id);
   }
 
-  /** Assumes that a node that does not answer is the configuration's member of that name. */
+  /**
+   * Returns the state of an ordinal whose node does not answer. The node's disk is unknown, so the
+   * node is assumed to be the member that has its name in the configuration.
+   */
   private OrdinalState silent(int ordinal, String name) {
-    // Prefer the learner, because it has the newer disk and may be replacing the voter.
+    // If a learner and a voter share the name, the learner is replacing the voter. Prefer the
+    // learner, because it has the newer disk.
     Optional<MemberId> learner = named(configuration.learners(), name);
     if (learner.isPresent()) {
       return learner(ordinal, learner.get());
@@ -265,7 +277,11 @@ public final class Situation {
             : "its pod does not exist");
   }
 
-  /** The member of this name that any active node counts as a voter. */
+  /**
+   * Looks for a voter of this name in the configuration of every active node. In mode
+   * unsafe-early-vote, the nodes receive the new voters one by one, so another node may know a
+   * voter that the leader does not know yet.
+   */
   private Optional<MemberId> listed(String name) {
     return seen.answering()
         .filter(this::isActiveHere)

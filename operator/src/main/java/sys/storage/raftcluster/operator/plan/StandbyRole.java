@@ -15,8 +15,11 @@ import sys.storage.raftcluster.operator.observe.Seen;
 
 /**
  * Makes a cluster a standby while it has {@code spec.replicaOf}, and promotes it when the field is
- * removed. In a running cluster, a step that cannot be taken is skipped and only reported. It must
- * not block other work, because the remedy may be a rolling update.
+ * removed. A standby copies the data of another cluster, its primary. For that, its members need
+ * the <em>access</em>: the primary's endpoints and credentials.
+ *
+ * <p>In a running cluster, a step that cannot be taken is skipped and only reported. Such a step
+ * must not block other work, because the remedy may be a rolling update.
  */
 public final class StandbyRole {
 
@@ -34,8 +37,9 @@ public final class StandbyRole {
   }
 
   /**
-   * The step that must precede the bootstrap. A first member that has the access never accepts a
-   * write, so a new standby waits until that member has it.
+   * Returns the step that must precede the bootstrap. A new standby is bootstrapped only after its
+   * first member has stored the {@link PrimaryAccess}. A member that starts with this access never
+   * accepts a write from a client.
    */
   static Optional<Action> beforeBootstrap(
       Desired desired,
@@ -44,7 +48,9 @@ public final class StandbyRole {
       Action.Addressee first,
       NodeStatus blank) {
     if (!desired.standby()) {
-      // The field was removed before the bootstrap. An empty cluster must not take over.
+      // If the node has stored an access, spec.replicaOf was removed before the bootstrap. Delete
+      // the access, or the empty cluster would start as a standby and then take over from the
+      // primary.
       return accessVersion(blank).map(_ -> new Action.SetPrimaryAccess(first, Optional.empty()));
     }
     if (!knowsStandbys(blank) && pod.outdated()) {
@@ -62,7 +68,8 @@ public final class StandbyRole {
   }
 
   /**
-   * Waits for a change of role that the members complete themselves, to report its end promptly.
+   * Waits while the members finish a promotion or make their first copy of the primary's data. The
+   * members need no help with either. The operator waits only so that it reports the end promptly.
    */
   static Optional<Action> awaited(Desired desired, Observation seen) {
     StandbyStatus status = leader(seen).map(StandbyRole::status).orElse(StandbyStatus.ORDINARY);
@@ -89,7 +96,7 @@ public final class StandbyRole {
                     + " condition"));
   }
 
-  /** Returns what keeps the operator from a step, if a person has to remove the cause. */
+  /** Returns the problem that blocks the next standby step, if a person has to fix it. */
   public static Optional<Action.Hold> obstacle(Desired desired, Observation seen) {
     Stream<NodeStatus> all =
         Stream.concat(
@@ -126,7 +133,10 @@ public final class StandbyRole {
         .filter(it -> it.clusterId().equals(seen.recorded().clusterId()));
   }
 
-  /** Whether the member has stored the access that the spec and the Secret describe now. */
+  /**
+   * Whether the member has stored the primary's endpoints and credentials as the spec and the
+   * Secret currently give them.
+   */
   public static boolean hasAccess(Observation seen, NodeStatus node) {
     return access(seen).map(PrimaryAccess::version).equals(accessVersion(node))
         && accessVersion(node).isPresent();
@@ -173,7 +183,10 @@ public final class StandbyRole {
         .toList();
   }
 
-  /** A fenced cluster has no replicaOf either. Promoting it would create a second primary. */
+  /**
+   * Only a standby is promoted. A fenced cluster, which is a former primary whose standby has taken
+   * over, also lacks {@code spec.replicaOf}. Promoting that cluster would create a second primary.
+   */
   private static boolean mayBePromoted(StandbyStatus status) {
     return status.role().equals(StandbyStatus.STANDBY);
   }
@@ -184,7 +197,10 @@ public final class StandbyRole {
         : !status.role().equals(StandbyStatus.FENCED);
   }
 
-  /** Members keep calling the former primary until it confirms that it accepts no more writes. */
+  /**
+   * Whether the former primary has yet to confirm that it accepts no more writes. Until it does,
+   * the members keep calling it, so they still need its endpoints and credentials.
+   */
   private static boolean isFencingPending(StandbyStatus status) {
     return status.promotion().filter(promotion -> !promotion.formerFenced()).isPresent();
   }
@@ -220,7 +236,10 @@ public final class StandbyRole {
         : Optional.empty();
   }
 
-  /** Names no member, so that the message stays the same during the upgrade. */
+  /**
+   * Waits if a node's release does not support standby clusters. The message names no member, so
+   * that it stays the same while the members are upgraded one by one.
+   */
   private static Optional<Action.Hold> tooOld(Stream<NodeStatus> nodes) {
     return nodes.allMatch(StandbyRole::knowsStandbys)
         ? Optional.empty()

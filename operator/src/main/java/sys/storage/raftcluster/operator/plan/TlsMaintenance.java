@@ -18,7 +18,8 @@ final class TlsMaintenance {
   private TlsMaintenance() {}
 
   /**
-   * The next change to the TLS Secrets. It precedes the StatefulSet, whose pods mount the Secret.
+   * Returns the next change to the TLS Secrets. The planner makes this change before it applies the
+   * StatefulSet, because the pods mount the members' Secret.
    */
   static Optional<Action> next(Observation seen) {
     ObservedTls tls = seen.workload().tls();

@@ -68,8 +68,8 @@ final class UnsafeVoterListChange {
   }
 
   /**
-   * The next node to receive the new voters: blank nodes first, and the leader last, as it may step
-   * down.
+   * Returns the next node to receive the new voters. Nodes without data come first. The leader
+   * comes last, because it may step down when it receives the list.
    */
   private static Optional<NodeStatus> lacking(Situation situation, SortedSet<MemberId> next) {
     return situation

@@ -1,7 +1,8 @@
 /**
- * The decision: {@code plan(desired, observation, now) -> action}. The package has only pure
- * functions over values, and no Kubernetes types, clock or state. Raft's committed configuration is
- * the only record of a change's progress.
+ * Decides the operator's next action: {@code plan(desired, observation, now) -> action}. The
+ * package has only pure functions over values, and no Kubernetes types, clock or state. The
+ * progress of a membership change is read from Raft's committed configuration. The status adds only
+ * the steps that leave no trace in that configuration.
  */
 @NullMarked
 package sys.storage.raftcluster.operator.plan;
