@@ -214,7 +214,7 @@ public sealed interface Action {
 
   // ---- One call that makes a cluster a standby or a primary ------------------------------------
 
-  /** A call to a node that {@link StandbyRole} has planned. */
+  /** A call to a node that {@link StandbyTransition} has planned. */
   sealed interface StandbyCall extends Action {
 
     Addressee node();

@@ -90,7 +90,7 @@ final class ClusterCreation {
         var first =
             new Action.Addressee(
                 name, pod.address().orElse(""), seen.recorded().clusterId().orElseThrow(), 0);
-        yield StandbyRole.beforeBootstrap(desired, seen, pod, first, blank)
+        yield StandbyTransition.beforeBootstrap(desired, seen, pod, first, blank)
             .orElseGet(
                 () ->
                     desired.restores()
@@ -100,7 +100,7 @@ final class ClusterCreation {
       case Seen.Value<NodeStatus> _ when pod.terminating() ->
           waiting(name, "its claim was deleted");
       case Seen.Value<NodeStatus> _ ->
-          Pods.giveUp(pod, "its claim was deleted, so its volume would be deleted with the pod");
+          MemberPods.giveUp(pod, "its claim was deleted, so its volume would be deleted with the pod");
     };
   }
 

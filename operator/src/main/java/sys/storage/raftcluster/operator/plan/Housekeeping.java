@@ -37,7 +37,7 @@ final class Housekeeping {
     int needed =
         Math.max(
             situation.desired().replicas(),
-            Pods.inUse(situation.desired(), situation.configuration()));
+            MemberPods.inUse(situation.desired(), situation.configuration()));
     return replicas > needed ? Optional.of(new Action.Scale(replicas, needed)) : Optional.empty();
   }
 
@@ -53,7 +53,7 @@ final class Housekeeping {
         Math.max(
             Math.max(
                 situation.desired().replicas(),
-                Pods.inUse(situation.desired(), situation.configuration())),
+                MemberPods.inUse(situation.desired(), situation.configuration())),
             situation.seen().workload().replicas().orElse(Integer.MAX_VALUE));
     return situation.seen().claims().tailMap(used).values().stream()
         .filter(claim -> !claim.terminating() && !claim.inherited())
@@ -83,7 +83,7 @@ final class Housekeeping {
     Configuration configuration = situation.configuration();
     return situation.seen().pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(pod -> !Pods.endsItsDisk(situation.seen(), pod))
+        .filter(pod -> !MemberPods.endsItsDisk(situation.seen(), pod))
         .min(Comparator.comparingInt(pod -> rank(situation, pod)))
         .map(
             pod -> {
@@ -107,7 +107,7 @@ final class Housekeeping {
               return handOver(situation, member)
                   .orElseGet(
                       () ->
-                          Pods.restart(
+                          MemberPods.restart(
                               situation.seen(), pod, "the StatefulSet has a newer template"));
             });
   }

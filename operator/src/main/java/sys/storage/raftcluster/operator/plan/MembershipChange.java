@@ -141,7 +141,7 @@ final class MembershipChange {
           claim.name(), claim.uid(), "it holds the data of a member that was removed");
     }
     if (pod != null && !pod.terminating()) {
-      return Pods.giveUp(pod, "its claim is being replaced");
+      return MemberPods.giveUp(pod, "its claim is being replaced");
     }
     return Action.Hold.asBefore(
         Reason.WAITING_FOR_PODS,

@@ -21,7 +21,7 @@ final class MissingPods {
     }
     int needed =
         seen.leaderOrLatest()
-            .map(status -> Pods.inUse(desired, status.configuration().configuration()))
+            .map(status -> MemberPods.inUse(desired, status.configuration().configuration()))
             .orElseGet(() -> disks(desired, seen));
     return seen.workload()
         .replicas()

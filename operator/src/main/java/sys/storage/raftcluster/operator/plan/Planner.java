@@ -21,7 +21,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>Objects of a former resource with this name still exist: wait.
  *   <li>An object that belongs to someone else has a name that the cluster needs: wait.
  *   <li>The cluster is to become a standby or a primary, or a member has the wrong endpoints or
- *       credentials for the primary: {@link StandbyRole}.
+ *       credentials for the primary: {@link StandbyTransition}.
  *   <li>A certificate is missing or about to expire, or the members are ready for the next TLS
  *       stage: write the Secret ({@link TlsMaintenance}).
  *   <li>An object is missing or was altered: apply it.
@@ -30,7 +30,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *       too small: {@link ClaimMaintenance}.
  *   <li>A member has no pod: bring the pod back ({@link MissingPods}).
  *   <li>A pod has not become ready and has an outdated template: replace it.
- *   <li>An outdated pod was restored from another namespace: replace it ({@link Copies}).
+ *   <li>An outdated pod was restored from another namespace: replace it ({@link CopiedVolumes}).
  *   <li>The cluster is not bootstrapped: {@link ClusterCreation}.
  *   <li>The spec asks for no replicas: stop the pods once the configuration is not joint ({@link
  *       Hibernation}).
@@ -66,14 +66,14 @@ public final class Planner {
     }
     return formerObjects(seen)
         .or(() -> namesTaken(seen))
-        .or(() -> StandbyRole.next(desired, seen))
+        .or(() -> StandbyTransition.next(desired, seen))
         .or(() -> TlsMaintenance.next(seen))
         .or(() -> objects(desired, seen))
         .or(() -> unlabelledPods(seen))
         .or(() -> ClaimMaintenance.next(desired, seen))
         .or(() -> MissingPods.restore(desired, seen))
         .or(() -> replaceHopeless(seen))
-        .or(() -> Copies.renewPods(seen))
+        .or(() -> CopiedVolumes.renewPods(seen))
         .or(() -> ClusterCreation.plan(desired, seen))
         .or(() -> Hibernation.plan(desired, seen))
         .orElseGet(
@@ -82,7 +82,7 @@ public final class Planner {
                   case Seen.Unreachable<NodeStatus>(String why) ->
                       UnsafeVoterListChange.goOnWithoutLeader(desired, seen, now)
                           .or(() -> Recovery.leaderless(desired, seen))
-                          .or(() -> Copies.hold(desired, seen))
+                          .or(() -> CopiedVolumes.hold(desired, seen))
                           .orElseGet(() -> Action.Hold.asBefore(Reason.NO_LEADER, why));
                   case Seen.Value<NodeStatus>(NodeStatus leader) ->
                       led(new Situation(desired, seen, leader, now));
@@ -122,7 +122,7 @@ public final class Planner {
             .or(() -> change)
             .or(() -> endingPod(situation))
             .or(() -> TlsMaintenance.awaited(situation.seen()))
-            .or(() -> StandbyRole.awaited(situation.desired(), situation.seen()))
+            .or(() -> StandbyTransition.awaited(situation.desired(), situation.seen()))
             .orElseGet(Action.Settled::new);
     return ordered.map(hold -> inPlaceOf(rest, hold)).orElse(rest);
   }
@@ -223,11 +223,11 @@ public final class Planner {
     return seen.pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
         .filter(pod -> isHopeless(seen, pod))
-        .filter(pod -> !Pods.endsItsDisk(seen, pod))
+        .filter(pod -> !MemberPods.endsItsDisk(seen, pod))
         .findFirst()
         .map(
             pod ->
-                Pods.restart(
+                MemberPods.restart(
                     seen,
                     pod,
                     "it has not become ready, and the pod template has changed since it was"

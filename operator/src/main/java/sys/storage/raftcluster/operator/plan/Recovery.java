@@ -143,7 +143,7 @@ public final class Recovery {
     if (desired.safetyMode() != SafetyMode.SAFE) {
       return refused("recovery requires safetyMode: safe; remove the annotation");
     }
-    Optional<UUID> meant = Copies.clusterId(seen).or(() -> seen.recorded().clusterId());
+    Optional<UUID> meant = CopiedVolumes.clusterId(seen).or(() -> seen.recorded().clusterId());
     if (!meant.equals(Optional.of(request.clusterId()))) {
       return refused(
           ("the annotation names Raft cluster %s, but status.clusterId is %s: make sure that you"

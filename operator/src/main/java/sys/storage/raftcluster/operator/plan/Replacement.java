@@ -182,7 +182,7 @@ final class Replacement {
         .node(ordinal)
         .filter(node -> node.member().id().equals(member))
         .flatMap(_ -> Optional.ofNullable(situation.seen().pods().get(ordinal)))
-        .map(pod -> Pods.giveUp(pod, "its claim is gone"));
+        .map(pod -> MemberPods.giveUp(pod, "its claim is gone"));
   }
 
   /**
@@ -194,7 +194,7 @@ final class Replacement {
     }
     return Optional.ofNullable(situation.seen().pods().get(claim.ordinal()))
         .filter(_ -> claim.held())
-        .map(pod -> Pods.giveUp(pod, why));
+        .map(pod -> MemberPods.giveUp(pod, why));
   }
 
   /**

@@ -19,7 +19,7 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.Records;
 import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.plan.Copies;
+import sys.storage.raftcluster.operator.plan.CopiedVolumes;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Reason;
 import sys.storage.raftcluster.operator.plan.Situation;
@@ -73,7 +73,7 @@ final class Conditions {
   private static Verdict ready(Circumstances it, Phase phase) {
     return switch (phase) {
       case PENDING ->
-          Copies.description(it.desired(), it.seen())
+          CopiedVolumes.description(it.desired(), it.seen())
               .map(text -> new Verdict(false, Reason.COPIED_DATA.text(), text))
               .orElseGet(() -> new Verdict(false, "NotBorn", "no member has started yet"));
       case QUORUM_LOST ->

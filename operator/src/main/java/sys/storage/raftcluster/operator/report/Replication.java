@@ -14,7 +14,7 @@ import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raftcluster.api.StandbyState;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Reason;
-import sys.storage.raftcluster.operator.plan.StandbyRole;
+import sys.storage.raftcluster.operator.plan.StandbyTransition;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 
 /**
@@ -67,13 +67,13 @@ record Replication(StandbyState state, Optional<Condition> condition) {
   /** Returns the earlier failure of this pass's action, if the action is a retry. */
   static Optional<Action.Hold> repeatedFailure(Circumstances it) {
     return it.action() instanceof Action.StandbyCall call
-        ? StandbyRole.failure(it.seen(), call)
+        ? StandbyTransition.failure(it.seen(), call)
         : Optional.empty();
   }
 
   /** Before the bootstrap there is no leader, so only the action shows that a call is failing. */
   private static Optional<Action.Hold> obstacle(Circumstances it) {
-    return StandbyRole.obstacle(it.desired(), it.seen())
+    return StandbyTransition.obstacle(it.desired(), it.seen())
         .or(() -> repeatedFailure(it))
         .or(
             () ->
@@ -96,7 +96,7 @@ record Replication(StandbyState state, Optional<Condition> condition) {
   }
 
   private static StandbyState state(Circumstances it, String updatedAt) {
-    Optional<NodeStatus> leader = StandbyRole.leader(it.seen());
+    Optional<NodeStatus> leader = StandbyTransition.leader(it.seen());
     if (leader.isPresent()) {
       return leader.get().standby().map(now -> state(now, updatedAt)).orElse(StandbyState.NONE);
     }
@@ -136,8 +136,8 @@ record Replication(StandbyState state, Optional<Condition> condition) {
     }
     // A leader that follows with an earlier access may be copying another primary.
     Optional<Verdict> copying =
-        StandbyRole.leader(it.seen())
-            .filter(leader -> StandbyRole.hasAccess(it.seen(), leader))
+        StandbyTransition.leader(it.seen())
+            .filter(leader -> StandbyTransition.hasAccess(it.seen(), leader))
             .flatMap(NodeStatus::standby)
             .filter(status -> status.role().equals(StandbyStatus.STANDBY))
             .flatMap(StandbyStatus::copying)
@@ -157,7 +157,7 @@ record Replication(StandbyState state, Optional<Condition> condition) {
   }
 
   private static Verdict notYet(Circumstances it) {
-    if (it.seen().recorded().born() && StandbyRole.leader(it.seen()).isEmpty()) {
+    if (it.seen().recorded().born() && StandbyTransition.leader(it.seen()).isEmpty()) {
       return new Verdict(false, "NoLeader", "the cluster copies nothing while it has no leader");
     }
     return new Verdict(

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
-import sys.storage.raftcluster.operator.plan.StandbyRole;
+import sys.storage.raftcluster.operator.plan.StandbyTransition;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 
 /** The conditions that report the result of a change of role: Promoted and Diverged. */
@@ -20,7 +20,7 @@ final class Switchover {
     if (it.desired().standby()) {
       return Optional.empty();
     }
-    Optional<NodeStatus> leader = StandbyRole.leader(it.seen());
+    Optional<NodeStatus> leader = StandbyTransition.leader(it.seen());
     String role = Replication.of(it).state().role();
     if (Replication.copies(role)) {
       return Optional.of(Conditions.condition(it, PROMOTED, promoting(role)));

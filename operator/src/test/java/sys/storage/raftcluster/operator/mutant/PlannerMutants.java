@@ -30,12 +30,12 @@ final class PlannerMutants {
             "a fenced cluster is promoted",
             "It has no replicaOf either, and would become a second primary.",
             killedBy("FencedStaysFenced"),
-            in("plan.StandbyRole", new CallReplaced("mayBePromoted", "equals", "isOrIsFenced"))),
+            in("plan.StandbyTransition", new CallReplaced("mayBePromoted", "equals", "isOrIsFenced"))),
         mutant(
             "the access is deleted while fencing is pending",
             "No member could tell the former primary to stop accepting writes.",
             killedBy("AccessStaysUntilFenced"),
-            in("plan.StandbyRole", new Returns("isFencingPending", false))));
+            in("plan.StandbyTransition", new Returns("isFencingPending", false))));
   }
 
   static List<Mutant> all() {

@@ -60,7 +60,7 @@ class ThreadDeathTest {
     "'', state.KeyValueState, apply",
     "state-comparison, admin.StateComparison, compareAll",
     "api, api.HealthRoutes, problemOfService",
-    "api, api.FastPathKvRoute, take"
+    "api, api.FastPathKvHandler, take"
   })
   void anErrorElsewhereEndsTheProcessToo(
       String thread, String type, String method, @TempDir Path root) throws Exception {

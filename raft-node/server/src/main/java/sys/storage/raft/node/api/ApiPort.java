@@ -29,7 +29,7 @@ public final class ApiPort implements AutoCloseable {
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
 
   private final WatchRoute watch;
-  private final PageRoutes page;
+  private final WebPageRoutes page;
   private final HttpPort port;
   private final Store store;
   private final Passwords passwords = new Passwords();
@@ -63,7 +63,7 @@ public final class ApiPort implements AutoCloseable {
     var forwarder = new Forwarder(node.self().name(), calls, storeCalls);
     var router = new LeaderRouter(node, state, addresses, forwarder, store, storeCalls);
     watch = new WatchRoute(router);
-    page = new PageRoutes(member, new ClusterFeed(member, node.self(), addresses, calls));
+    page = new WebPageRoutes(member, new ClusterFeed(member, node.self(), addresses, calls));
     RequestMetrics.watches(metrics.registry(), "http", watch::open);
     var streams = new StreamMetrics(metrics.registry());
     RequestMemory memory = RequestMemory.ofHeap();
@@ -77,17 +77,17 @@ public final class ApiPort implements AutoCloseable {
             ClientQuota.divided("http", HttpPort.clientConnections(), connectionsPerClient)
                 .showIn(metrics.registry()),
             tls.map(it -> new PortTls(it, Callers.CLIENTS)),
-            Optional.of(new FastPathKvRoute(node, state, memory, drain, metrics, store)),
+            Optional.of(new FastPathKvHandler(node, state, memory, drain, metrics, store)),
             config -> {
               users.addTo(config.routes);
               new KvRoutes(router).addTo(config.routes);
-              new RangeRoutes(router).addTo(config.routes);
-              new OperateDataRoutes(router, addresses).addTo(config.routes);
+              new KvListAndBatchRoutes(router).addTo(config.routes);
+              new ExampleApiRoutes(router, addresses).addTo(config.routes);
               new HealthRoutes(
                       node,
                       member,
                       drain,
-                      readReplica ? Optional.of(new InitialSync(store)) : Optional.empty())
+                      readReplica ? Optional.of(new ReadReplicaSyncCheck(store)) : Optional.empty())
                   .addTo(config.routes);
               new StandbyRoutes(cluster).addTo(config.routes);
               watch.addTo(config.routes);

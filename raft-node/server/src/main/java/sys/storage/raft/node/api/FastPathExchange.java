@@ -57,7 +57,7 @@ final class FastPathExchange {
       new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
   private static final HttpField BY_ACCEPT = new PreEncodedHttpField(HttpHeader.VARY, "Accept");
 
-  private final FastPathKvRoute route;
+  private final FastPathKvHandler route;
   private final Request request;
   private final Response response;
   private final Callback callback;
@@ -65,7 +65,7 @@ final class FastPathExchange {
   private final RequestMemory.Reservation taken;
 
   FastPathExchange(
-      FastPathKvRoute route,
+      FastPathKvHandler route,
       Request request,
       Response response,
       Callback callback,

@@ -34,7 +34,7 @@ final class HealthRoutes {
   private final RaftNode node;
   private final MemberFeed member;
   private final ShutdownDrain drain;
-  private final Optional<InitialSync> copy;
+  private final Optional<ReadReplicaSyncCheck> copy;
 
   /**
    * The status and the latest log entries. The entries omit their keys, because any client may read
@@ -46,7 +46,7 @@ final class HealthRoutes {
    * @param copy tracks whether a read replica has received its initial data; empty for a member
    *     that is meant to vote
    */
-  HealthRoutes(RaftNode node, MemberFeed member, ShutdownDrain drain, Optional<InitialSync> copy) {
+  HealthRoutes(RaftNode node, MemberFeed member, ShutdownDrain drain, Optional<ReadReplicaSyncCheck> copy) {
     this.node = node;
     this.member = member;
     this.drain = drain;
@@ -119,6 +119,6 @@ final class HealthRoutes {
     long lag = core.commitIndex() - core.appliedIndex();
     return lag > READY_LAG_ENTRIES
         ? Optional.of("%d committed entries are not applied yet".formatted(lag))
-        : copy.flatMap(InitialSync::missing);
+        : copy.flatMap(ReadReplicaSyncCheck::missing);
   }
 }

@@ -22,7 +22,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.HttpRoute.Trait;
-import sys.storage.raft.node.http.PeerCertificate;
+import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.KeyValueState;
@@ -141,7 +141,7 @@ final class RequestAuth {
         () ->
             RequestParser.header(ctx, KvHeaders.FORWARDED).isPresent()
                 ? Optional.empty()
-                : PeerCertificate.of(ctx.req()));
+                : ClientCertificates.of(ctx.req()));
   }
 
   /**

@@ -18,7 +18,7 @@ import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * A single-key request that is simple enough for {@link FastPathKvRoute}. The request has no
+ * A single-key request that is simple enough for {@link FastPathKvHandler}. The request has no
  * conditional header and no session headers. Its only allowed query parameter is {@code
  * consistency=local} on a read. Its key needs no percent-decoding.
  *

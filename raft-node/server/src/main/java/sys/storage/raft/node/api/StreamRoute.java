@@ -9,7 +9,7 @@ import org.eclipse.jetty.ee10.websocket.server.JettyWebSocketServerContainer;
 import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletContainerInitializer;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.PeerCertificate;
+import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.member.RaftNode;
@@ -101,7 +101,7 @@ final class StreamRoute {
    */
   private StreamUser.Login login(JettyServerUpgradeRequest request) {
     Optional<String> authorization = Optional.ofNullable(request.getHeader("Authorization"));
-    Optional<X509Certificate> certificate = PeerCertificate.of(request.getHttpServletRequest());
+    Optional<X509Certificate> certificate = ClientCertificates.of(request.getHttpServletRequest());
     return () -> users.caller(authorization, () -> certificate);
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.http.HeadRequests;
+import sys.storage.raft.node.http.HeadAsGetHandler;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
@@ -120,7 +120,7 @@ final class WatchRoute {
       RequestMemory.Reservation taken) {
     try {
       OutputStream out = ServerSentEvents.begin(ctx);
-      if (!HeadRequests.isHead(ctx)) {
+      if (!HeadAsGetHandler.isHead(ctx)) {
         follow(state, prefix, from, out, SpooledResponse.of(ctx), taken);
       }
     } catch (IOException | ProblemException e) {

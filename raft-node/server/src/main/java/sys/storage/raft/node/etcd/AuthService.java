@@ -70,17 +70,17 @@ final class AuthService extends AuthGrpc.AuthImplBase {
           .build();
 
   private final KeyValueState state;
-  private final LeaderCalls leader;
-  private final LinearizableCalls fresh;
-  private final Credentials credentials;
+  private final EtcdRequestRouter leader;
+  private final LinearizableQueries fresh;
+  private final CallerAuthenticator credentials;
   private final Passwords passwords;
   private final SecureRandom random = new SecureRandom();
 
   AuthService(
       KeyValueState state,
-      LeaderCalls leader,
-      LinearizableCalls fresh,
-      Credentials credentials,
+      EtcdRequestRouter leader,
+      LinearizableQueries fresh,
+      CallerAuthenticator credentials,
       Passwords passwords) {
     this.state = state;
     this.leader = leader;
@@ -273,7 +273,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   private <Q, A> void look(
       MethodDescriptor<Q, A> method, Q request, StreamObserver<A> out, Question<Q, A> question) {
-    LeaderCalls.respond(
+    EtcdRequestRouter.respond(
         fresh.ask(
             method,
             request,

@@ -46,9 +46,9 @@ final class AuthorizationInterceptor implements ServerInterceptor {
           MaintenanceGrpc.getAlarmMethod());
 
   private final KeyValueState state;
-  private final Credentials credentials;
+  private final CallerAuthenticator credentials;
 
-  AuthorizationInterceptor(KeyValueState state, Credentials credentials) {
+  AuthorizationInterceptor(KeyValueState state, CallerAuthenticator credentials) {
     this.state = state;
     this.credentials = credentials;
   }

@@ -59,9 +59,9 @@ public final class EtcdPort implements AutoCloseable {
   private final int port;
   private final PortLifecycle lifecycle;
   private final EventLoopGroup threads;
-  private final LeaderCalls leader;
+  private final EtcdRequestRouter leader;
 
-  private EtcdPort(int port, PortLifecycle lifecycle, EventLoopGroup threads, LeaderCalls leader) {
+  private EtcdPort(int port, PortLifecycle lifecycle, EventLoopGroup threads, EtcdRequestRouter leader) {
     this.port = port;
     this.lifecycle = lifecycle;
     this.threads = threads;
@@ -88,13 +88,13 @@ public final class EtcdPort implements AutoCloseable {
       throws IOException {
     GRPC_LOG.setLevel(Level.SEVERE);
     var self = new LocalMember(node);
-    Optional<TlsChannels> channels = tls.map(TlsChannels::new);
-    var credentials = new Credentials(state, channels);
-    var leader = new LeaderCalls(node, addresses, store, tls, credentials);
-    var fresh = new LinearizableCalls(self, leader, store, () -> store.readable(false));
+    Optional<TlsConnections> channels = tls.map(TlsConnections::new);
+    var credentials = new CallerAuthenticator(state, channels);
+    var leader = new EtcdRequestRouter(node, addresses, store, tls, credentials);
+    var fresh = new LinearizableQueries(self, leader, store, () -> store.readable(false));
     // A standby cluster refuses linearizable reads, but users must still log in there for local
     // reads and watches. Account queries therefore wait only for this cluster's latest state.
-    var accounts = new LinearizableCalls(self, leader, store, () -> store.current(false));
+    var accounts = new LinearizableQueries(self, leader, store, () -> store.current(false));
     var keys = new KvService(state, self, leader, fresh, credentials, RequestMemory.ofHeap());
     var leases = new LeaseService(node, state, leader, credentials);
     var watches = new WatchService(state, self, credentials);
@@ -110,7 +110,7 @@ public final class EtcdPort implements AutoCloseable {
         threads.scheduleWithFixedDelay(
             () -> {
               inboundLimiter.endSlowOnes();
-              channels.ifPresent(TlsChannels::endForbidden);
+              channels.ifPresent(TlsConnections::endForbidden);
               store.connect();
             },
             1,
@@ -149,7 +149,7 @@ public final class EtcdPort implements AutoCloseable {
         NettyServerBuilder.forAddress(address)
             .bossEventLoopGroup(threads)
             .workerEventLoopGroup(threads)
-            .channelFactory(() -> new LimitedServerChannel(quota, channels, gateway))
+            .channelFactory(() -> new ConnectionLimitingServerChannel(quota, channels, gateway))
             .withChildOption(
                 ChannelOption.ALLOCATOR,
                 new PooledByteBufAllocator(
@@ -178,7 +178,7 @@ public final class EtcdPort implements AutoCloseable {
     }
   }
 
-  private static void end(EventLoopGroup threads, LeaderCalls leader) {
+  private static void end(EventLoopGroup threads, EtcdRequestRouter leader) {
     leader.close();
     var unused = threads.shutdownGracefully(0, ANSWER_MILLIS, TimeUnit.MILLISECONDS);
   }

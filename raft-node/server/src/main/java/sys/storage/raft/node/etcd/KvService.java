@@ -48,18 +48,18 @@ final class KvService extends KVGrpc.KVImplBase {
 
   private final KeyValueState state;
   private final LocalMember self;
-  private final LeaderCalls leader;
-  private final LinearizableCalls fresh;
-  private final Credentials credentials;
+  private final EtcdRequestRouter leader;
+  private final LinearizableQueries fresh;
+  private final CallerAuthenticator credentials;
   private final RequestMemory memory;
-  private final LargeDeletion deletion;
+  private final RangeDeleter deletion;
 
   KvService(
       KeyValueState state,
       LocalMember self,
-      LeaderCalls leader,
-      LinearizableCalls fresh,
-      Credentials credentials,
+      EtcdRequestRouter leader,
+      LinearizableQueries fresh,
+      CallerAuthenticator credentials,
       RequestMemory memory) {
     this.state = state;
     this.self = self;
@@ -67,7 +67,7 @@ final class KvService extends KVGrpc.KVImplBase {
     this.fresh = fresh;
     this.credentials = credentials;
     this.memory = memory;
-    this.deletion = new LargeDeletion(state, leader);
+    this.deletion = new RangeDeleter(state, leader);
   }
 
   /** Validates a request before it is submitted to the cluster. */
@@ -89,7 +89,7 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void range(RangeRequest request, StreamObserver<RangeResponse> out) {
     if (passes(() -> EtcdChecks.check(request), out)) {
-      LeaderCalls.respond(range(request), out);
+      EtcdRequestRouter.respond(range(request), out);
     }
   }
 
@@ -152,7 +152,7 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void put(PutRequest request, StreamObserver<PutResponse> out) {
     if (passes(() -> EtcdChecks.check(request), out)) {
-      LeaderCalls.respond(
+      EtcdRequestRouter.respond(
           holding(
               request,
               () -> leader.command(KVGrpc.getPutMethod(), Kind.PUT, request, PutResponse.parser())),
@@ -178,7 +178,7 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void deleteRange(DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> out) {
     if (passes(() -> EtcdChecks.check(request), out)) {
-      LeaderCalls.respond(delete(request), out);
+      EtcdRequestRouter.respond(delete(request), out);
     }
   }
 
@@ -189,7 +189,7 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void txn(TxnRequest request, StreamObserver<TxnResponse> out) {
     if (passes(() -> EtcdChecks.check(request), out)) {
-      LeaderCalls.respond(holding(request, () -> txn(request)), out);
+      EtcdRequestRouter.respond(holding(request, () -> txn(request)), out);
     }
   }
 
@@ -199,7 +199,7 @@ final class KvService extends KVGrpc.KVImplBase {
 
   @Override
   public void compact(CompactionRequest request, StreamObserver<CompactionResponse> out) {
-    LeaderCalls.respond(
+    EtcdRequestRouter.respond(
         leader.command(
             KVGrpc.getCompactMethod(), Kind.COMPACT, request, CompactionResponse.parser()),
         out);

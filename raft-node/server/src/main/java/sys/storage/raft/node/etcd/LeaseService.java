@@ -53,12 +53,12 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
 
   private final RaftNode node;
   private final KeyValueState state;
-  private final LeaderCalls leader;
-  private final Credentials credentials;
+  private final EtcdRequestRouter leader;
+  private final CallerAuthenticator credentials;
   private final Lessor lessor = new Lessor(new Replicated(), System::nanoTime);
   private final Thread looking;
 
-  LeaseService(RaftNode node, KeyValueState state, LeaderCalls leader, Credentials credentials) {
+  LeaseService(RaftNode node, KeyValueState state, EtcdRequestRouter leader, CallerAuthenticator credentials) {
     this.node = node;
     this.state = state;
     this.leader = leader;
@@ -108,7 +108,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
       out.onError(EtcdErrors.of(new EtcdFailure(Reason.LEASE_TOO_LONG)));
       return;
     }
-    LeaderCalls.respond(grant(request), out);
+    EtcdRequestRouter.respond(grant(request), out);
   }
 
   /** Grants a lease, with a random id if the request specifies none. */

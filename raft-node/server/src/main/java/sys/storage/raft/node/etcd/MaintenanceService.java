@@ -43,9 +43,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private final KeyValueState state;
   private final LocalMember self;
   private final Store store;
-  private final Credentials credentials;
+  private final CallerAuthenticator credentials;
 
-  MaintenanceService(KeyValueState state, LocalMember self, Store store, Credentials credentials) {
+  MaintenanceService(KeyValueState state, LocalMember self, Store store, CallerAuthenticator credentials) {
     this.state = state;
     this.self = self;
     this.store = store;
@@ -171,7 +171,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
       out.onError(badTarget());
       return;
     }
-    LeaderCalls.respond(
+    EtcdRequestRouter.respond(
         member
             .request(id -> new Event.TransferLeadership(id, target, status.operatorEpoch()))
             .thenApply(

@@ -21,7 +21,7 @@ final class RangeDownload implements BlockingCalls.Work {
   private final KvService keys;
   private final KeyValueState state;
   private final RaftMember member;
-  private final Credentials credentials;
+  private final CallerAuthenticator credentials;
   private final RequestMemory memory;
   private final RangeRequest request;
   private final FlowControlledSender<RangeStreamResponse> out;
@@ -30,7 +30,7 @@ final class RangeDownload implements BlockingCalls.Work {
       KvService keys,
       KeyValueState state,
       RaftMember member,
-      Credentials credentials,
+      CallerAuthenticator credentials,
       RequestMemory memory,
       RangeRequest request,
       ServerCallStreamObserver<RangeStreamResponse> out) {

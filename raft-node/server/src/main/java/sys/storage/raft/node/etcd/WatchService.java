@@ -14,10 +14,10 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
 
   private final KeyValueState state;
   private final LocalMember self;
-  private final Credentials credentials;
+  private final CallerAuthenticator credentials;
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
 
-  WatchService(KeyValueState state, LocalMember self, Credentials credentials) {
+  WatchService(KeyValueState state, LocalMember self, CallerAuthenticator credentials) {
     this.state = state;
     this.self = self;
     this.credentials = credentials;

@@ -43,7 +43,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
   private final KeyValueState state;
   private final RaftMember member;
   private final ServerCallStreamObserver<WatchResponse> out;
-  private final Credentials credentials;
+  private final CallerAuthenticator credentials;
   private final boolean needsLeader;
   private final Consumer<WatchStream> ended;
   private final Semaphore news = new Semaphore(0);
@@ -63,7 +63,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
       KeyValueState state,
       RaftMember member,
       ServerCallStreamObserver<WatchResponse> out,
-      Credentials credentials,
+      CallerAuthenticator credentials,
       boolean needsLeader,
       Consumer<WatchStream> ended) {
     this.state = state;

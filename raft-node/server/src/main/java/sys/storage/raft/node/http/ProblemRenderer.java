@@ -64,14 +64,14 @@ public final class ProblemRenderer {
         ProblemException.class,
         (e, ctx) -> {
           e.headers().forEach(ctx::header);
-          write(ctx, PeerCertificate.isSecure(ctx) ? sentOnByTls(e.problem()) : e.problem());
+          write(ctx, ClientCertificates.isSecure(ctx) ? sentOnByTls(e.problem()) : e.problem());
         });
     config.routes.exception(HttpResponseException.class, ProblemRenderer::refusedByServer);
     config.routes.exception(Exception.class, ProblemRenderer::failed);
     config.jetty.modifyServer(
         server -> {
           server.setErrorHandler(new JettyErrors(maxHeadBytes));
-          server.insertHandler(new HeadRequests());
+          server.insertHandler(new HeadAsGetHandler());
         });
   }
 

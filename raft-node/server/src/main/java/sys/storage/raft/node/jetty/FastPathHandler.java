@@ -22,7 +22,7 @@ public abstract class FastPathHandler extends Handler.Wrapper {
 
   private final AtomicInteger inHand = new AtomicInteger();
 
-  private Optional<AdmissionHandler> gate = Optional.empty();
+  private Optional<RequestIntakeHandler> gate = Optional.empty();
 
   private Executor answers =
       _ -> {
@@ -35,7 +35,7 @@ public abstract class FastPathHandler extends Handler.Wrapper {
    * @param gate chooses the threads for the regular path, where requests may block
    * @param thread the executor that writes the fast path's responses
    */
-  final void standBehind(AdmissionHandler gate, SelectorExecutor thread) {
+  final void standBehind(RequestIntakeHandler gate, SelectorExecutor thread) {
     this.gate = Optional.of(gate);
     this.answers = thread;
   }

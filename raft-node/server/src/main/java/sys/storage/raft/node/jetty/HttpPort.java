@@ -24,7 +24,7 @@ import sys.storage.raft.node.tls.PortTls;
 
 /**
  * A listening HTTP port. Each port has its own threads and connection quota, so that the clients of
- * one port cannot starve another port. Requests pass through {@link AdmissionHandler} before they
+ * one port cannot starve another port. Requests pass through {@link RequestIntakeHandler} before they
  * reach a route.
  */
 public final class HttpPort implements AutoCloseable {
@@ -36,7 +36,7 @@ public final class HttpPort implements AutoCloseable {
    * The pool has more threads than requests are allowed to block. The extra threads keep reading,
    * writing and accepting connections.
    */
-  private static final int MAX_THREADS = AdmissionHandler.PLATFORM_SLOTS + 64;
+  private static final int MAX_THREADS = RequestIntakeHandler.PLATFORM_SLOTS + 64;
 
   /**
    * The connection limit of an internal port. It is low because the only clients are a few members,
@@ -65,10 +65,10 @@ public final class HttpPort implements AutoCloseable {
 
   private final Javalin javalin;
 
-  private final AdmissionHandler gate;
+  private final RequestIntakeHandler gate;
   private final Optional<FastPathHandler> quick;
 
-  private HttpPort(Javalin javalin, AdmissionHandler gate, Optional<FastPathHandler> quick) {
+  private HttpPort(Javalin javalin, RequestIntakeHandler gate, Optional<FastPathHandler> quick) {
     this.javalin = javalin;
     this.gate = gate;
     this.quick = quick;
@@ -117,9 +117,9 @@ public final class HttpPort implements AutoCloseable {
       Optional<PortTls> tls,
       Optional<FastPathHandler> quick,
       Consumer<JavalinConfig> routes) {
-    var limit = new ConnectionLimit(quota);
-    var rate = new MinimumDataRate();
-    var gate = new AdmissionHandler(memory, limit, SPOOLS, rate);
+    var limit = new ConnectionLimiter(quota);
+    var rate = new MinimumDataRateEnforcer();
+    var gate = new RequestIntakeHandler(memory, limit, SPOOLS, rate);
     Javalin javalin =
         Javalin.create(
             config -> {
@@ -216,7 +216,7 @@ public final class HttpPort implements AutoCloseable {
 
   /** Returns how many client connections this process can support. */
   public static int clientConnections() {
-    return ConnectionLimit.ofProcess();
+    return ConnectionLimiter.ofProcess();
   }
 
   /** Returns the port that is actually bound. */

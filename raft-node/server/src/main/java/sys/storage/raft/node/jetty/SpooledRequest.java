@@ -23,7 +23,7 @@ final class SpooledRequest extends Request.Wrapper {
   private static final int PART_BYTES = 32 << 10;
 
   private final SpoolSpace space;
-  private final MinimumDataRate rate;
+  private final MinimumDataRateEnforcer rate;
   private final Spool spool;
   private final Runnable onSpooled;
 
@@ -33,13 +33,13 @@ final class SpooledRequest extends Request.Wrapper {
   private Optional<Content.Chunk> failure = Optional.empty();
   private boolean complete;
   private final AtomicLong bytes = new AtomicLong();
-  private Optional<MinimumDataRate.Transfer> slow = Optional.empty();
+  private Optional<MinimumDataRateEnforcer.Transfer> slow = Optional.empty();
 
   /**
    * @param onSpooled called on another thread when spooling ends, but only if {@link #collect}
    *     returned false; must not block
    */
-  SpooledRequest(Request request, SpoolSpace space, MinimumDataRate rate, Runnable onSpooled) {
+  SpooledRequest(Request request, SpoolSpace space, MinimumDataRateEnforcer rate, Runnable onSpooled) {
     super(request);
     this.space = space;
     this.rate = rate;
@@ -87,8 +87,8 @@ final class SpooledRequest extends Request.Wrapper {
   private void awaitMore() {
     if (slow.isEmpty()) {
       EndPoint client = getConnectionMetaData().getConnection().getEndPoint();
-      MinimumDataRate.Transfer transfer =
-          new MinimumDataRate.Transfer() {
+      MinimumDataRateEnforcer.Transfer transfer =
+          new MinimumDataRateEnforcer.Transfer() {
             @Override
             long movedBytes() {
               return bytes.get();

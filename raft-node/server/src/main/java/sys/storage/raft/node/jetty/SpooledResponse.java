@@ -32,7 +32,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
   private final SpoolSpace space;
-  private final MinimumDataRate rate;
+  private final MinimumDataRateEnforcer rate;
   private final EndPoint client;
   private final Callback exchange;
   private final Runnable whenWritten;
@@ -55,7 +55,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   private boolean ending;
 
   private Optional<Throwable> failure = Optional.empty();
-  private Optional<MinimumDataRate.Transfer> slow = Optional.empty();
+  private Optional<MinimumDataRateEnforcer.Transfer> slow = Optional.empty();
   private volatile long sentBytes;
 
   /**
@@ -69,7 +69,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
       Response response,
       Callback exchange,
       SpoolSpace space,
-      MinimumDataRate rate,
+      MinimumDataRateEnforcer rate,
       Runnable whenWritten) {
     super(request, response);
     this.exchange = exchange;
@@ -215,7 +215,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
     }
   }
 
-  private final class SlowReader extends MinimumDataRate.Transfer {
+  private final class SlowReader extends MinimumDataRateEnforcer.Transfer {
     private final long before;
 
     private SlowReader(long before) {

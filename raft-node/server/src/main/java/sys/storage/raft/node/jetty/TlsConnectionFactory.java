@@ -175,7 +175,7 @@ final class TlsConnectionFactory extends DetectorConnectionFactory {
    * TLS socket: the TLS layer and the protocol inside it. This listener ignores the TLS layer.
    * Counting the inner protocol is enough, because both have the same lifetime.
    */
-  record ConnectionCounter(ConnectionLimit limit) implements Connection.Listener {
+  record ConnectionCounter(ConnectionLimiter limit) implements Connection.Listener {
 
     @Override
     public void onOpened(Connection connection) {

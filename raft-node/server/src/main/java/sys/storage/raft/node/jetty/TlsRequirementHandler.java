@@ -9,7 +9,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.client.Problem;
-import sys.storage.raft.node.http.PeerCertificate;
+import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.ProblemRenderer;
 import sys.storage.raft.node.tls.PortTls;
@@ -30,14 +30,14 @@ final class TlsRequirementHandler extends Handler.Wrapper {
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     Optional<ProblemException> refusal =
-        AdmissionHandler.isHealthCheck(request) ? Optional.empty() : refusal(request);
+        RequestIntakeHandler.isHealthCheck(request) ? Optional.empty() : refusal(request);
     if (refusal.isEmpty()) {
       return super.handle(request, response, callback);
     }
     Problem problem = refusal.get().problem();
     response.setStatus(problem.status());
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, ProblemRenderer.MEDIA_TYPE);
-    if (!PeerCertificate.isSecure(request)) {
+    if (!ClientCertificates.isSecure(request)) {
       response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
     }
     boolean typeAsUri = request.getHeaders().contains(HttpHeader.ACCEPT);
@@ -46,14 +46,14 @@ final class TlsRequirementHandler extends Handler.Wrapper {
   }
 
   private Optional<ProblemException> refusal(Request request) {
-    if (!PeerCertificate.isSecure(request)) {
+    if (!ClientCertificates.isSecure(request)) {
       return tls.refusesPlainText()
           ? Optional.of(
               ProblemException.badRequest(
                   "this member requires TLS for everything except health checks: use an https URL"))
           : Optional.empty();
     }
-    return tls.asksClients() && PeerCertificate.of(request).isEmpty()
+    return tls.asksClients() && ClientCertificates.of(request).isEmpty()
         ? Optional.of(
             ProblemException.unauthorized(
                 "this member requires a client certificate: connect with one that a CA of"

@@ -27,7 +27,7 @@ public final class Store implements AutoCloseable {
 
   private final RaftNode node;
   private final LeaderLink leader;
-  private final LinearizableReads reads;
+  private final ReadBarrier reads;
   private final TimeoutSweeper limit = new TimeoutSweeper(TIMEOUT_MILLIS);
   private final TimeoutSweeper lag = new TimeoutSweeper(LAG_MILLIS);
 
@@ -45,7 +45,7 @@ public final class Store implements AutoCloseable {
   public Store(RaftNode node, LeaderLink leader) {
     this.node = node;
     this.leader = leader;
-    this.reads = new LinearizableReads(node, leader);
+    this.reads = new ReadBarrier(node, leader);
   }
 
   /**

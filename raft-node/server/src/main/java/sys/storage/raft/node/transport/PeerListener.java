@@ -23,7 +23,7 @@ import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.PeerCertificate;
+import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.Uncaught;
 
@@ -151,7 +151,7 @@ final class PeerListener {
       throw refuse(
           ctx, "it belongs to cluster '%s', but this is cluster %s".formatted(cluster, mine.get()));
     }
-    PeerCertificate.of(ctx.req())
+    ClientCertificates.of(ctx.req())
         .flatMap(certificate -> strangerIn(certificate, header(ctx, HandshakeHeaders.FROM)))
         .ifPresent(
             why -> {

@@ -89,7 +89,7 @@ public final class Acknowledgements {
     if (index < atLeast) {
       findings.report(
           new Violation(
-              "LinearizableReads",
+              "ReadBarrier",
               "%s answered a read at index %d, and %d was acknowledged before it began"
                   .formatted(node, index, atLeast)));
     }
@@ -98,7 +98,7 @@ public final class Acknowledgements {
     if (other != null && other != value) {
       findings.report(
           new Violation(
-              "LinearizableReads",
+              "ReadBarrier",
               "%s read %d from key %d at index %d, another node %d"
                   .formatted(node, value, key, index, other)));
     }

@@ -21,17 +21,17 @@ final class ReadMutants {
         mutant(
             "reads without a round",
             "A leader that was replaced does not know it (section 6.4).",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core("Replication", new Returns("confirmedRound", Long.MAX_VALUE))),
         mutant(
             "an old answer confirms new reads",
             "Whoever answers a round of the past may follow another leader now (etcd #20418).",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core("Replication", new CallGives("onHeartbeatResponse", "readRound", Long.MAX_VALUE))),
         mutant(
             "reads before an entry of the own term is committed",
             "Until then a leader does not know what is committed (section 6.4, step 1).",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core(
                 "Leader",
                 new CallGives("read", "leads", true),
@@ -40,28 +40,28 @@ final class ReadMutants {
         mutant(
             "a read does not wait for what is committed",
             "The state machine may lag behind the commit index (section 6.4, step 3).",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core("Reads", new CallGives("beginRound", "commit", 0L))),
         mutant(
             "the lease never ends",
             "Others elect a leader when they have not heard of this one (section 6.4.1).",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core("Reads", new Returns("isLeaseValid", true))),
         mutant(
             "the lease counts on followers for the leader's own timeout",
             "While the setting is changed they may have a shorter one, and are free sooner.",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core("Replication", new Returns("promisedNanos", Long.MAX_VALUE))),
         mutant(
             "the lease takes no account of the drift of clocks",
             "A voter whose clock is faster is free before the lease ends (section 6.4.1).",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core("Reads", new CallGives("isRecent", "leaseDriftFraction", 0.0))),
         mutant(
             "the lease outlives a suspension of the machine",
             "Its monotonic clock stands still while the others elect a leader (CLOCK_MONOTONIC of"
                 + " Linux).",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core(
                 "Reads",
                 new CallsInstead("isRecent", "wall", "now"),
@@ -69,7 +69,7 @@ final class ReadMutants {
         mutant(
             "the lease outlives a transfer",
             "The target campaigns in spite of it, perhaps late (etcd #12704).",
-            killedBy("ReadsSeeCommitted", "LinearizableReads"),
+            killedBy("ReadsSeeCommitted", "ReadBarrier"),
             core(
                 "Leader",
                 new CallGives("read", "isEmpty", true),

@@ -155,7 +155,7 @@ public sealed interface Fact {
   /**
    * A guarantee has been violated. This can hold only in an unsafe mode.
    *
-   * @param promise such as LinearizableReads
+   * @param promise such as ReadBarrier
    */
   record Violated(String promise) implements Fact {}
 }

@@ -10,13 +10,13 @@ import sys.storage.raft.node.store.Store;
  * Until then, local reads would see an empty or very stale store. A voter needs no such check,
  * because a learner is promoted to voter only after it has the data.
  */
-final class InitialSync {
+final class ReadReplicaSyncCheck {
 
   private final Store store;
   private CompletableFuture<ReadResult> question =
       CompletableFuture.failedFuture(new IllegalStateException("not asked yet"));
 
-  InitialSync(Store store) {
+  ReadReplicaSyncCheck(Store store) {
     this.store = store;
   }
 

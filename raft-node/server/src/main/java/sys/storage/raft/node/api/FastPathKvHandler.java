@@ -22,7 +22,7 @@ import sys.storage.raft.node.telemetry.NodeMetrics;
  * thread. Nearly all requests qualify. The others take the regular path, {@link KvRoutes}, which
  * gives identical responses and also reports invalid requests.
  */
-final class FastPathKvRoute extends FastPathHandler {
+final class FastPathKvHandler extends FastPathHandler {
 
   private static final int MAX_BODY_BYTES = 8 << 10;
 
@@ -39,7 +39,7 @@ final class FastPathKvRoute extends FastPathHandler {
   private final NodeMetrics metrics;
   private final Store store;
 
-  FastPathKvRoute(
+  FastPathKvHandler(
       RaftNode node,
       KeyValueState state,
       RequestMemory memory,

@@ -16,7 +16,7 @@ import sys.storage.raft.node.http.ClientQuota;
  * quota may stay open for one request, so that clients get an error message and health checks still
  * work. Any further connections are closed immediately.
  */
-final class ConnectionLimit implements Connection.Listener {
+final class ConnectionLimiter implements Connection.Listener {
 
   /**
    * The most heap that one connection uses: its buffers, part of a response and a pending request.
@@ -36,7 +36,7 @@ final class ConnectionLimit implements Connection.Listener {
   private final Map<Connection, InetAddress> clients = new ConcurrentHashMap<>();
   private final Map<Connection, ClientQuota.Limit> beyond = new ConcurrentHashMap<>();
 
-  ConnectionLimit(ClientQuota quota) {
+  ConnectionLimiter(ClientQuota quota) {
     this.quota = quota;
   }
 

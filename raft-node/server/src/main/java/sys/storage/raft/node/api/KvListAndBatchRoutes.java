@@ -22,7 +22,7 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 
 /** Serves {@code /kv}: GET lists keys one page at a time, and POST executes an atomic batch. */
-final class RangeRoutes {
+final class KvListAndBatchRoutes {
 
   static final int MAX_PAGE_KEYS = 1_000;
 
@@ -32,7 +32,7 @@ final class RangeRoutes {
 
   private final LeaderRouter router;
 
-  RangeRoutes(LeaderRouter router) {
+  KvListAndBatchRoutes(LeaderRouter router) {
     this.router = router;
   }
 
@@ -69,7 +69,7 @@ final class RangeRoutes {
 
   private static void answer(Context ctx, KeyValueState state, RangeQuery query, boolean stale) {
     RequestAuth.of(ctx).requireRead(ctx, query.prefix());
-    switch (RequestMemory.of(ctx).read(() -> state.range(query), RangeRoutes::pageBytes)) {
+    switch (RequestMemory.of(ctx).read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)) {
       case Read.Found<Page>(Page page, long revision, long index) -> {
         Replies.position(ctx, index, revision);
         Replies.json(ctx, new KeyJson.Range(page, revision, index, stale));

@@ -8,9 +8,9 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /** Determines how deleting a pod affects its member's disk, and how many pods the members need. */
-final class Pods {
+final class MemberPods {
 
-  private Pods() {}
+  private MemberPods() {}
 
   /**
    * Returns how many replicas the StatefulSet needs so that every member has a pod: the highest

@@ -15,7 +15,7 @@ import sys.storage.raft.node.transport.LeaderLink;
  * follower asks the leader for a read index and waits until it has executed the log up to that
  * index. One such round serves all reads that are waiting.
  */
-final class LinearizableReads {
+final class ReadBarrier {
 
   /**
    * The timeout for a follower's round. Even a busy leader answers within this time. Without a
@@ -32,7 +32,7 @@ final class LinearizableReads {
   private final ReadRounds<ReadResult> lease = new ReadRounds<>(() -> ask(true));
   private volatile long lateNanos = System.nanoTime() - REST_NANOS;
 
-  LinearizableReads(RaftNode node, LeaderLink leader) {
+  ReadBarrier(RaftNode node, LeaderLink leader) {
     this.node = node;
     this.leader = leader;
   }

@@ -12,17 +12,17 @@ import sys.storage.raft.node.http.ClientQuota;
  * A server channel that immediately closes connections over the quota, because every open
  * connection uses memory.
  */
-final class LimitedServerChannel extends NioServerSocketChannel {
+final class ConnectionLimitingServerChannel extends NioServerSocketChannel {
 
   private final ClientQuota quota;
-  private final Optional<TlsChannels> tls;
+  private final Optional<TlsConnections> tls;
   private final Gateway gateway;
 
   /**
    * @param tls empty if the port accepts only plain text
    * @param gateway serves clients that do not speak gRPC
    */
-  LimitedServerChannel(ClientQuota quota, Optional<TlsChannels> tls, Gateway gateway) {
+  ConnectionLimitingServerChannel(ClientQuota quota, Optional<TlsConnections> tls, Gateway gateway) {
     this.quota = quota;
     this.tls = tls;
     this.gateway = gateway;

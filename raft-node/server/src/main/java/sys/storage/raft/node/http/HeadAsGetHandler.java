@@ -12,11 +12,11 @@ import org.eclipse.jetty.util.Callback;
  * knows the real method and omits the response body. Without this handler, Javalin would answer
  * HEAD with 200 for every path that has a GET route, without running the route.
  */
-public final class HeadRequests extends Handler.Wrapper {
+public final class HeadAsGetHandler extends Handler.Wrapper {
 
-  private static final String MARK = HeadRequests.class.getName();
+  private static final String MARK = HeadAsGetHandler.class.getName();
 
-  HeadRequests() {}
+  HeadAsGetHandler() {}
 
   /**
    * Returns whether the client sent HEAD. A route that streams an endless response must then stop

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.http.HeadRequests;
+import sys.storage.raft.node.http.HeadAsGetHandler;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.jetty.SpooledResponse;
@@ -31,7 +31,7 @@ import sys.storage.raft.node.page.WebPage;
  * GET /events} streams the page's data as server-sent events. With {@code ?alone=true}, the stream
  * covers only this member. The other members request that form to build their view of the cluster.
  */
-final class PageRoutes {
+final class WebPageRoutes {
 
   /**
    * The limit on open event streams. It counts both browsers and the other members, which subscribe
@@ -65,13 +65,13 @@ final class PageRoutes {
             WebPage.resources(WebPage.class, "member.js"));
   }
 
-  PageRoutes(MemberFeed member, ClusterFeed cluster) {
+  WebPageRoutes(MemberFeed member, ClusterFeed cluster) {
     this.member = member;
     this.cluster = cluster;
   }
 
   void addTo(RoutesConfig routes) {
-    routes.get(HttpRoute.PAGE.path(), PageRoutes::page);
+    routes.get(HttpRoute.PAGE.path(), WebPageRoutes::page);
     routes.get(HttpRoute.EVENTS.path(), this::events);
   }
 
@@ -106,7 +106,7 @@ final class PageRoutes {
     }
     try {
       OutputStream out = ServerSentEvents.begin(ctx);
-      if (HeadRequests.isHead(ctx)) {
+      if (HeadAsGetHandler.isHead(ctx)) {
         return;
       }
       if (alone) {

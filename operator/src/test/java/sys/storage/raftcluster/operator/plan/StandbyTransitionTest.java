@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
-class StandbyRoleTest {
+class StandbyTransitionTest {
 
   private static final Action.Addressee FIRST =
       new Action.Addressee("demo-0", "10.0.0.0", Scene.CLUSTER, 0);

@@ -35,7 +35,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
  * answers a write with status 200 and names the leader in the body. Unlike in the example project,
  * a write reports success only after it is committed.
  */
-final class OperateDataRoutes {
+final class ExampleApiRoutes {
 
   private static final int MAX_BODY_BYTES = 4 << 20;
   private static final int MAX_KEYS = 10_000;
@@ -44,7 +44,7 @@ final class OperateDataRoutes {
   private final LeaderRouter router;
   private final PeerAddresses addresses;
 
-  OperateDataRoutes(LeaderRouter router, PeerAddresses addresses) {
+  ExampleApiRoutes(LeaderRouter router, PeerAddresses addresses) {
     this.router = router;
     this.addresses = addresses;
   }
@@ -179,7 +179,7 @@ final class OperateDataRoutes {
   private static void all(Context ctx, KeyValueState state) {
     RequestAuth.of(ctx).requireRead(ctx, Optional.empty());
     var query = new RangeQuery(Optional.empty(), Optional.empty(), MAX_KEYS, OptionalLong.empty());
-    if (RequestMemory.of(ctx).read(() -> state.range(query), RangeRoutes::pageBytes)
+    if (RequestMemory.of(ctx).read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)
         instanceof Read.Found<Page>(Page page, long revision, long index)) {
       if (page.more()) {
         throw ProblemException.tooLarge(
@@ -190,7 +190,7 @@ final class OperateDataRoutes {
       Replies.position(ctx, index, revision);
       String text =
           page.items().stream()
-              .map(OperateDataRoutes::print)
+              .map(ExampleApiRoutes::print)
               .collect(Collectors.joining(" ", "map[", "]"));
       Replies.json(ctx, Map.of("data", text));
     }

@@ -40,7 +40,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
  * executed is never sent again. While no leader is known, the request waits for an election to
  * finish. Thread-safe and non-blocking.
  */
-final class LeaderCalls implements AutoCloseable {
+final class EtcdRequestRouter implements AutoCloseable {
 
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final long LOOK_AGAIN_MILLIS = 10;
@@ -65,18 +65,18 @@ final class LeaderCalls implements AutoCloseable {
   private final PeerAddresses addresses;
   private final Store store;
   private final LeaderChannel channel;
-  private final Credentials credentials;
+  private final CallerAuthenticator credentials;
   private final Metadata mark;
 
   /**
    * @param tls empty if the node does not use TLS
    */
-  LeaderCalls(
+  EtcdRequestRouter(
       RaftNode node,
       PeerAddresses addresses,
       Store store,
       Optional<NodeTls> tls,
-      Credentials credentials) {
+      CallerAuthenticator credentials) {
     this.node = node;
     this.addresses = addresses;
     this.store = store;

@@ -10,9 +10,9 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
 /** Looks up the certificate that a client presented on its connection. */
-public final class PeerCertificate {
+public final class ClientCertificates {
 
-  private PeerCertificate() {}
+  private ClientCertificates() {}
 
   /** Returns whether a request arrived over TLS. */
   public static boolean isSecure(Context request) {

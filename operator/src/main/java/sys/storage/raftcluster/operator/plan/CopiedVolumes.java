@@ -14,9 +14,9 @@ import sys.storage.raftcluster.operator.observe.PodProblem;
  * original cluster may still be running. On a user's request, {@link Recovery} creates an
  * independent cluster from one copy, in the same way as after a lost majority.
  */
-public final class Copies {
+public final class CopiedVolumes {
 
-  private Copies() {}
+  private CopiedVolumes() {}
 
   /**
    * A message that says that the disks are copies, and what a user can do. Empty if they are not
@@ -53,7 +53,7 @@ public final class Copies {
    * answers runs on a copy.
    */
   static Optional<UUID> clusterId(Observation seen) {
-    return seen.answering().allMatch(Copies::isCopy)
+    return seen.answering().allMatch(CopiedVolumes::isCopy)
         ? latest(seen).flatMap(NodeStatus::clusterId)
         : Optional.empty();
   }
@@ -66,9 +66,9 @@ public final class Copies {
   static Optional<Action> renewPods(Observation seen) {
     return seen.pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(pod -> seen.node(pod.ordinal()).filter(Copies::isCopy).isPresent() || isOf(pod))
+        .filter(pod -> seen.node(pod.ordinal()).filter(CopiedVolumes::isCopy).isPresent() || isOf(pod))
         .findFirst()
-        .map(pod -> Pods.restart(seen, pod, "it was restored from another namespace"));
+        .map(pod -> MemberPods.restart(seen, pod, "it was restored from another namespace"));
   }
 
   private static boolean isOf(ObservedPod pod) {
@@ -85,7 +85,7 @@ public final class Copies {
    */
   private static Optional<NodeStatus> latest(Observation seen) {
     return seen.answering()
-        .filter(Copies::isCopy)
+        .filter(CopiedVolumes::isCopy)
         .filter(node -> node.configuration().configuration().isVoter(node.member().id()))
         .max(
             Comparator.comparingLong(NodeStatus::lastTerm)

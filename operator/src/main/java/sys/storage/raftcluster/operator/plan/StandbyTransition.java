@@ -21,12 +21,12 @@ import sys.storage.raftcluster.operator.observe.Seen;
  * <p>In a running cluster, a step that cannot be taken is skipped and only reported. Such a step
  * must not block other work, because the remedy may be a rolling update.
  */
-public final class StandbyRole {
+public final class StandbyTransition {
 
   /** The feature level that introduced standby clusters. */
   private static final int FEATURE_LEVEL = 7;
 
-  private StandbyRole() {}
+  private StandbyTransition() {}
 
   /** The next call to a running cluster; empty if none is needed or possible. */
   static Optional<Action> next(Desired desired, Observation seen) {
@@ -54,7 +54,7 @@ public final class StandbyRole {
       return accessVersion(blank).map(_ -> new Action.SetPrimaryAccess(first, Optional.empty()));
     }
     if (!knowsStandbys(blank) && pod.outdated()) {
-      return Optional.of(Pods.restart(seen, pod, "its release does not support standby clusters"));
+      return Optional.of(MemberPods.restart(seen, pod, "its release does not support standby clusters"));
     }
     Optional<Action.Hold> lacking = noAccess(seen).or(() -> tooOld(Stream.of(blank)));
     if (lacking.isPresent()) {
@@ -72,7 +72,7 @@ public final class StandbyRole {
    * members need no help with either. The operator waits only so that it reports the end promptly.
    */
   static Optional<Action> awaited(Desired desired, Observation seen) {
-    StandbyStatus status = leader(seen).map(StandbyRole::status).orElse(StandbyStatus.ORDINARY);
+    StandbyStatus status = leader(seen).map(StandbyTransition::status).orElse(StandbyStatus.ORDINARY);
     if (!desired.standby()) {
       return status.role().equals(StandbyStatus.PROMOTING)
           ? Optional.of(
@@ -241,7 +241,7 @@ public final class StandbyRole {
    * that it stays the same while the members are upgraded one by one.
    */
   private static Optional<Action.Hold> tooOld(Stream<NodeStatus> nodes) {
-    return nodes.allMatch(StandbyRole::knowsStandbys)
+    return nodes.allMatch(StandbyTransition::knowsStandbys)
         ? Optional.empty()
         : Optional.of(
             Action.Hold.atRest(

@@ -19,7 +19,7 @@ import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.tls.UserNames;
 
 /** Identifies the user of a call by its token or, without a token, by the client certificate. */
-final class Credentials implements ServerInterceptor {
+final class CallerAuthenticator implements ServerInterceptor {
 
   private static final Metadata.Key<String> TOKEN = key("token");
 
@@ -60,12 +60,12 @@ final class Credentials implements ServerInterceptor {
 
   private final KeyValueState state;
   private final Tokens tokens = new Tokens();
-  private final Optional<TlsChannels> tls;
+  private final Optional<TlsConnections> tls;
 
   /**
    * @param tls provides the client certificates; empty if the port accepts only plain text
    */
-  Credentials(KeyValueState state, Optional<TlsChannels> tls) {
+  CallerAuthenticator(KeyValueState state, Optional<TlsConnections> tls) {
     this.state = state;
     this.tls = tls;
   }

@@ -15,7 +15,7 @@ import org.eclipse.jetty.util.component.AbstractLifeCycle;
  * connection holds memory or disk space, and counts towards the port's connection limit. An idle
  * timeout is not enough, because an occasional byte resets it.
  */
-final class MinimumDataRate extends AbstractLifeCycle implements Connection.Listener {
+final class MinimumDataRateEnforcer extends AbstractLifeCycle implements Connection.Listener {
 
   /**
    * The minimum rate, which is low enough that even slow links exceed it. At this rate, 1 MiB takes

@@ -20,7 +20,7 @@ import sys.storage.raft.node.state.command.EtcdFailure.Reason;
  * deleted in key order, and each part gets its own revision. Other commands can run between the
  * parts. The history of changes never has to hold the whole range at once.
  */
-final class LargeDeletion {
+final class RangeDeleter {
 
   /**
    * The size of one part. It is well below the limit for one command, because clients may write
@@ -29,9 +29,9 @@ final class LargeDeletion {
   private static final int PART_BYTES = 4 << 20;
 
   private final KeyValueState state;
-  private final LeaderCalls leader;
+  private final EtcdRequestRouter leader;
 
-  LargeDeletion(KeyValueState state, LeaderCalls leader) {
+  RangeDeleter(KeyValueState state, EtcdRequestRouter leader) {
     this.state = state;
     this.leader = leader;
   }

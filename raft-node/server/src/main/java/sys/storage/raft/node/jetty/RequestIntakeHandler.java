@@ -25,14 +25,14 @@ import sys.storage.raft.node.member.Uncaught;
 /**
  * Decides whether, when and on which thread a request reaches its route.
  *
- * <p>If a connection exceeds the port's {@link ConnectionLimit}, this handler refuses the request
+ * <p>If a connection exceeds the port's {@link ConnectionLimiter}, this handler refuses the request
  * with 503 and closes the connection. A health check on such a connection is still answered.
  *
  * <p>The handler also protects all routes from slow clients. A request reaches its route only after
  * its body has arrived. The request's thread is released as soon as the route has written the
  * response, even if sending the response takes longer.
  */
-final class AdmissionHandler extends Handler.Wrapper {
+final class RequestIntakeHandler extends Handler.Wrapper {
 
   /**
    * At most this many requests run on the port's platform threads at once. On two busy cores, a
@@ -45,14 +45,14 @@ final class AdmissionHandler extends Handler.Wrapper {
   private static final String PROBLEM = "application/problem+json";
 
   private final RequestMemory memory;
-  private final ConnectionLimit connections;
+  private final ConnectionLimiter connections;
   private final SpoolSpace space;
-  private final MinimumDataRate rate;
+  private final MinimumDataRateEnforcer rate;
   private final Semaphore platformSlots = new Semaphore(PLATFORM_SLOTS);
   private final AtomicInteger inHand = new AtomicInteger();
 
-  AdmissionHandler(
-      RequestMemory memory, ConnectionLimit connections, SpoolSpace space, MinimumDataRate rate) {
+  RequestIntakeHandler(
+      RequestMemory memory, ConnectionLimiter connections, SpoolSpace space, MinimumDataRateEnforcer rate) {
     this.memory = memory;
     this.connections = connections;
     this.space = space;

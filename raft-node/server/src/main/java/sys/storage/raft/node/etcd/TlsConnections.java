@@ -25,7 +25,7 @@ import sys.storage.raft.node.tls.NodeTls;
  * accepted while the node's TLS mode allows it. The client's first byte shows whether the client
  * uses TLS. {@link ProtocolSwitch} then detects the application protocol.
  */
-final class TlsChannels {
+final class TlsConnections {
 
   private static final int HANDSHAKE = 0x16;
   private static final long FIRST_BYTE_SECONDS = 10;
@@ -51,7 +51,7 @@ final class TlsChannels {
   /** Identifies a connection by its two addresses, which a gRPC call also has as attributes. */
   private record AddressPair(SocketAddress client, SocketAddress server) {}
 
-  TlsChannels(NodeTls node) {
+  TlsConnections(NodeTls node) {
     this.node = node;
   }
 
@@ -76,10 +76,10 @@ final class TlsChannels {
    */
   void endForbidden() {
     if (node.isRequired()) {
-      plain.forEach(TlsChannels::end);
+      plain.forEach(TlsConnections::end);
     }
     if (node.asksClients()) {
-      unasked.forEach(TlsChannels::end);
+      unasked.forEach(TlsConnections::end);
     }
   }
 

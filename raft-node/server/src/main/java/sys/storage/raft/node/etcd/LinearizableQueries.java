@@ -14,10 +14,10 @@ import sys.storage.raft.node.store.Store;
  * Answers linearizable queries: locally if this member can confirm that it is up to date, otherwise
  * at the leader.
  */
-final class LinearizableCalls {
+final class LinearizableQueries {
 
   private final LocalMember self;
-  private final LeaderCalls leader;
+  private final EtcdRequestRouter leader;
   private final Store store;
   private final Supplier<CompletableFuture<ReadResult>> confirmation;
 
@@ -25,9 +25,9 @@ final class LinearizableCalls {
    * @param confirmation returns a future that completes when this member's state is recent enough
    *     to answer a query, or when that cannot be confirmed
    */
-  LinearizableCalls(
+  LinearizableQueries(
       LocalMember self,
-      LeaderCalls leader,
+      EtcdRequestRouter leader,
       Store store,
       Supplier<CompletableFuture<ReadResult>> confirmation) {
     this.confirmation = confirmation;
@@ -44,7 +44,7 @@ final class LinearizableCalls {
 
   <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request, Query<Q, A> look) {
     RaftMember member = self.present();
-    LeaderCalls.AtLeader<Q, A> fresh = (at, asked) -> answer(at, asked, look);
+    EtcdRequestRouter.AtLeader<Q, A> fresh = (at, asked) -> answer(at, asked, look);
     // A forwarded request is meant for the leader, and must not be forwarded again.
     if (CallHeaders.isForwarded() || !store.answersReads()) {
       return leader.ask(method, request, fresh);
