@@ -73,7 +73,7 @@ final class Ordinary {
   private void draw(String ours) throws IOException {
     List<Bars.Bar> bars =
         spreads().entrySet().stream()
-            .filter(spread -> spread.getKey().endsWith("processor time for each"))
+            .filter(spread -> spread.getKey().endsWith("CPU time for each"))
             .map(
                 spread ->
                     spread

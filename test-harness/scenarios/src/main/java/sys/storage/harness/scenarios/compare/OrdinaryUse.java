@@ -99,7 +99,7 @@ final class OrdinaryUse implements AutoCloseable {
     }
     add(name + ", a second", "", writes * 1e9 / (System.nanoTime() - begin));
     add(
-        name + ", processor time for each",
+        name + ", CPU time for each",
         "ms",
         (members.processorNanos() - processor) / 1e6 / writes);
   }
@@ -109,7 +109,7 @@ final class OrdinaryUse implements AutoCloseable {
     Histogram micros = write(length);
     String name = "%d writes a second over all members, %s".formatted(WRITES_PER_SECOND, when);
     add(
-        name + ", processor time for each",
+        name + ", CPU time for each",
         "ms",
         (members.processorNanos() - processor) / 1e6 / micros.getTotalCount());
     add(name + ", p50", "ms", micros.getValueAtPercentile(50) / 1e3);
@@ -139,7 +139,7 @@ final class OrdinaryUse implements AutoCloseable {
     long begin = System.nanoTime();
     Thread.sleep(length);
     double share = (double) (members.processorNanos() - processor) / (System.nanoTime() - begin);
-    add("idle, of one processor", "%", share * 100);
+    add("idle, share of one core", "%", share * 100);
     add("idle, memory of a member", "MB", members.residentBytes() / 1e6);
   }
 

@@ -126,7 +126,7 @@ public final class Report {
   private static String load(ProcessorUse.Seen seen) {
     return String.format(
         Locale.ROOT,
-        "other processes used %.0f %% of the processor time meanwhile; load average %.1f on %d cores",
+        "other processes used %.0f %% of the CPU time meanwhile; load average %.1f on %d cores",
         seen.othersShare() * 100,
         seen.loadAverage(),
         seen.cores());
