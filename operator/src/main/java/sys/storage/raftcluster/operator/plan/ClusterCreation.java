@@ -100,7 +100,8 @@ final class ClusterCreation {
       case Seen.Value<NodeStatus> _ when pod.terminating() ->
           waiting(name, "its claim was deleted");
       case Seen.Value<NodeStatus> _ ->
-          MemberPods.giveUp(pod, "its claim was deleted, so its volume would be deleted with the pod");
+          MemberPods.giveUp(
+              pod, "its claim was deleted, so its volume would be deleted with the pod");
     };
   }
 

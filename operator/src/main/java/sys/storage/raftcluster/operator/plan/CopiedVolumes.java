@@ -66,7 +66,8 @@ public final class CopiedVolumes {
   static Optional<Action> renewPods(Observation seen) {
     return seen.pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(pod -> seen.node(pod.ordinal()).filter(CopiedVolumes::isCopy).isPresent() || isOf(pod))
+        .filter(
+            pod -> seen.node(pod.ordinal()).filter(CopiedVolumes::isCopy).isPresent() || isOf(pod))
         .findFirst()
         .map(pod -> MemberPods.restart(seen, pod, "it was restored from another namespace"));
   }

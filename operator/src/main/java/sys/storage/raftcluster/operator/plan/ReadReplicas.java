@@ -65,7 +65,9 @@ final class ReadReplicas {
                     .filter(node -> !follows(situation, node))
                     .isPresent())
         .findFirst()
-        .map(replica -> MemberPods.giveUp(replica.pod(), "its data does not belong to this cluster"));
+        .map(
+            replica ->
+                MemberPods.giveUp(replica.pod(), "its data does not belong to this cluster"));
   }
 
   private static boolean follows(Situation situation, NodeStatus node) {

@@ -54,7 +54,8 @@ public final class StandbyTransition {
       return accessVersion(blank).map(_ -> new Action.SetPrimaryAccess(first, Optional.empty()));
     }
     if (!knowsStandbys(blank) && pod.outdated()) {
-      return Optional.of(MemberPods.restart(seen, pod, "its release does not support standby clusters"));
+      return Optional.of(
+          MemberPods.restart(seen, pod, "its release does not support standby clusters"));
     }
     Optional<Action.Hold> lacking = noAccess(seen).or(() -> tooOld(Stream.of(blank)));
     if (lacking.isPresent()) {
@@ -72,7 +73,8 @@ public final class StandbyTransition {
    * members need no help with either. The operator waits only so that it reports the end promptly.
    */
   static Optional<Action> awaited(Desired desired, Observation seen) {
-    StandbyStatus status = leader(seen).map(StandbyTransition::status).orElse(StandbyStatus.ORDINARY);
+    StandbyStatus status =
+        leader(seen).map(StandbyTransition::status).orElse(StandbyStatus.ORDINARY);
     if (!desired.standby()) {
       return status.role().equals(StandbyStatus.PROMOTING)
           ? Optional.of(

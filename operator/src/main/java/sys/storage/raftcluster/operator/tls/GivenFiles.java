@@ -108,7 +108,7 @@ final class GivenFiles {
         return refused(
             NOT_YET_VALID,
             "contains a certificate that is not valid before %s: wait until then, or provide one that is valid now"
-                    .formatted(certificate.getNotBefore().toInstant()));
+                .formatted(certificate.getNotBefore().toInstant()));
       }
     }
     if (!isForBothSides(files.certificate())) {

@@ -30,7 +30,9 @@ final class PlannerMutants {
             "a fenced cluster is promoted",
             "It has no replicaOf either, and would become a second primary.",
             killedBy("FencedStaysFenced"),
-            in("plan.StandbyTransition", new CallReplaced("mayBePromoted", "equals", "isOrIsFenced"))),
+            in(
+                "plan.StandbyTransition",
+                new CallReplaced("mayBePromoted", "equals", "isOrIsFenced"))),
         mutant(
             "the access is deleted while fencing is pending",
             "No member could tell the former primary to stop accepting writes.",

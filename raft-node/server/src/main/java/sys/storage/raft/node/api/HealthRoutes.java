@@ -46,7 +46,8 @@ final class HealthRoutes {
    * @param copy tracks whether a read replica has received its initial data; empty for a member
    *     that is meant to vote
    */
-  HealthRoutes(RaftNode node, MemberFeed member, ShutdownDrain drain, Optional<ReadReplicaSyncCheck> copy) {
+  HealthRoutes(
+      RaftNode node, MemberFeed member, ShutdownDrain drain, Optional<ReadReplicaSyncCheck> copy) {
     this.node = node;
     this.member = member;
     this.drain = drain;

@@ -61,7 +61,8 @@ public final class EtcdPort implements AutoCloseable {
   private final EventLoopGroup threads;
   private final EtcdRequestRouter leader;
 
-  private EtcdPort(int port, PortLifecycle lifecycle, EventLoopGroup threads, EtcdRequestRouter leader) {
+  private EtcdPort(
+      int port, PortLifecycle lifecycle, EventLoopGroup threads, EtcdRequestRouter leader) {
     this.port = port;
     this.lifecycle = lifecycle;
     this.threads = threads;

@@ -58,7 +58,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   private final Lessor lessor = new Lessor(new Replicated(), System::nanoTime);
   private final Thread looking;
 
-  LeaseService(RaftNode node, KeyValueState state, EtcdRequestRouter leader, CallerAuthenticator credentials) {
+  LeaseService(
+      RaftNode node,
+      KeyValueState state,
+      EtcdRequestRouter leader,
+      CallerAuthenticator credentials) {
     this.node = node;
     this.state = state;
     this.leader = leader;

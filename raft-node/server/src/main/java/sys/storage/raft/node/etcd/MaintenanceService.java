@@ -45,7 +45,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private final Store store;
   private final CallerAuthenticator credentials;
 
-  MaintenanceService(KeyValueState state, LocalMember self, Store store, CallerAuthenticator credentials) {
+  MaintenanceService(
+      KeyValueState state, LocalMember self, Store store, CallerAuthenticator credentials) {
     this.state = state;
     this.self = self;
     this.store = store;

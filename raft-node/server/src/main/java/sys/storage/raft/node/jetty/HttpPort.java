@@ -24,8 +24,8 @@ import sys.storage.raft.node.tls.PortTls;
 
 /**
  * A listening HTTP port. Each port has its own threads and connection quota, so that the clients of
- * one port cannot starve another port. Requests pass through {@link RequestIntakeHandler} before they
- * reach a route.
+ * one port cannot starve another port. Requests pass through {@link RequestIntakeHandler} before
+ * they reach a route.
  */
 public final class HttpPort implements AutoCloseable {
 

@@ -52,7 +52,10 @@ final class RequestIntakeHandler extends Handler.Wrapper {
   private final AtomicInteger inHand = new AtomicInteger();
 
   RequestIntakeHandler(
-      RequestMemory memory, ConnectionLimiter connections, SpoolSpace space, MinimumDataRateEnforcer rate) {
+      RequestMemory memory,
+      ConnectionLimiter connections,
+      SpoolSpace space,
+      MinimumDataRateEnforcer rate) {
     this.memory = memory;
     this.connections = connections;
     this.space = space;

@@ -39,7 +39,8 @@ final class SpooledRequest extends Request.Wrapper {
    * @param onSpooled called on another thread when spooling ends, but only if {@link #collect}
    *     returned false; must not block
    */
-  SpooledRequest(Request request, SpoolSpace space, MinimumDataRateEnforcer rate, Runnable onSpooled) {
+  SpooledRequest(
+      Request request, SpoolSpace space, MinimumDataRateEnforcer rate, Runnable onSpooled) {
     super(request);
     this.space = space;
     this.rate = rate;

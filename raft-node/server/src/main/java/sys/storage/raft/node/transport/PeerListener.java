@@ -22,8 +22,8 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ClientCertificates;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.Uncaught;
 

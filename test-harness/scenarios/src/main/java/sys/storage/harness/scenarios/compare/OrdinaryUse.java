@@ -98,10 +98,7 @@ final class OrdinaryUse implements AutoCloseable {
           .forEach(CompletableFuture::join);
     }
     add(name + ", a second", "", writes * 1e9 / (System.nanoTime() - begin));
-    add(
-        name + ", CPU time for each",
-        "ms",
-        (members.processorNanos() - processor) / 1e6 / writes);
+    add(name + ", CPU time for each", "ms", (members.processorNanos() - processor) / 1e6 / writes);
   }
 
   private void steady(Duration length, String when) {

@@ -260,9 +260,9 @@ public final class World {
   }
 
   /**
-   * The guarantees that were violated in an unsafe mode. The guarantees to users are
-   * {@link #LINEARIZABILITY} and {@link #EQUAL_STATES}. The protocol's own guarantees appear under
-   * the names of their invariants.
+   * The guarantees that were violated in an unsafe mode. The guarantees to users are {@link
+   * #LINEARIZABILITY} and {@link #EQUAL_STATES}. The protocol's own guarantees appear under the
+   * names of their invariants.
    */
   public SortedSet<String> violated() {
     var violated = new TreeSet<String>(findings.violated().keySet());
