@@ -3,7 +3,7 @@ package sys.storage.raftcluster.operator;
 import java.time.Duration;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
-import sys.storage.raftcluster.operator.plan.Reason;
+import sys.storage.raftcluster.operator.plan.HoldReason;
 
 /**
  * Chooses the delay until the next pass: short during a change, long when the cluster is idle.
@@ -43,7 +43,7 @@ final class Pace {
   private static Duration pending(Action action, Duration underWay) {
     return switch (action) {
       case Action.Settled _ -> AT_REST;
-      case Action.Hold(Reason reason, String _, var _) ->
+      case Action.Hold(HoldReason reason, String _, var _) ->
           reason.needsPerson() || reason.isRest() ? AT_REST : waiting(underWay);
       case Action _ -> NEXT_STEP;
     };

@@ -19,10 +19,10 @@ import sys.storage.raftcluster.operator.observe.NodeObserver;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.Records;
 import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.plan.Desired;
+import sys.storage.raftcluster.operator.plan.DesiredState;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Planner;
-import sys.storage.raftcluster.operator.plan.Reason;
+import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.report.Circumstances;
 import sys.storage.raftcluster.operator.report.Confession;
 import sys.storage.raftcluster.operator.report.Descriptions;
@@ -134,14 +134,14 @@ public final class Reconciliation {
   private static boolean isRest(Action action) {
     return switch (action) {
       case Action.Settled _ -> true;
-      case Action.Hold(Reason reason, String _, var _) -> reason.isRest();
+      case Action.Hold(HoldReason reason, String _, var _) -> reason.isRest();
       case Action _ -> false;
     };
   }
 
   private Circumstances decide(RaftCluster cluster, KubernetesObjects objects)
       throws InterruptedException {
-    Desired desired = SpecReader.of(cluster);
+    DesiredState desired = SpecReader.of(cluster);
     Observation seen = observer.observe(Records.of(statusOf(cluster)), objects);
     Action action = Planner.plan(desired, seen, clock.instant());
     return new Circumstances(

@@ -8,7 +8,7 @@ import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.operator.plan.AnnotationRequests;
-import sys.storage.raftcluster.operator.plan.Desired;
+import sys.storage.raftcluster.operator.plan.DesiredState;
 import sys.storage.raftcluster.operator.plan.RateLimit;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -33,11 +33,11 @@ final class SpecReader {
    * @throws IllegalArgumentException when the spec has a value that the API server should have
    *     rejected
    */
-  static Desired of(RaftCluster cluster) {
+  static DesiredState of(RaftCluster cluster) {
     RaftClusterSpec spec = cluster.getSpec();
     Duration spread = RateLimit.parse(spec.reconfig().rateLimit()).interval();
     Duration cooldown = Duration.ofSeconds(spec.reconfig().cooldownSeconds());
-    return new Desired(
+    return new DesiredState(
         new Names(cluster.getMetadata().getName()),
         spec.replicas(),
         spec.safetyMode(),

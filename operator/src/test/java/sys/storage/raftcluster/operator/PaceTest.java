@@ -8,12 +8,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
-import sys.storage.raftcluster.operator.plan.Reason;
+import sys.storage.raftcluster.operator.plan.HoldReason;
 
 final class PaceTest {
 
   private static final Action.Hold WAIT =
-      new Action.Hold(Reason.WAITING_FOR_PODS, "one is awaited", Optional.empty());
+      new Action.Hold(HoldReason.WAITING_FOR_PODS, "one is awaited", Optional.empty());
 
   @ParameterizedTest
   @CsvSource({"PT-5S, 250", "PT0S, 250", "PT4S, 250", "PT16S, 1000", "PT32S, 2000", "PT24H, 2000"})

@@ -37,15 +37,15 @@ public sealed interface Action {
    *
    * @param text an explanation that a user can act on
    */
-  record Hold(Reason reason, String text, Optional<ReconfigStep> step) implements Action {
+  record Hold(HoldReason reason, String text, Optional<ReconfigStep> step) implements Action {
 
     /** Waits, and keeps the step that the status currently shows. */
-    static Hold asBefore(Reason reason, String text) {
+    static Hold asBefore(HoldReason reason, String text) {
       return new Hold(reason, text, Optional.empty());
     }
 
     /** Waits, and makes the status show that no membership change is under way. */
-    static Hold atRest(Reason reason, String text) {
+    static Hold atRest(HoldReason reason, String text) {
       return new Hold(reason, text, Optional.of(ReconfigStep.NONE));
     }
   }

@@ -32,7 +32,7 @@ final class ChangePreconditions {
     dead.removeAll(healthy);
     return Optional.of(
         Action.Hold.atRest(
-            Reason.SCALE_IN_REFUSED,
+            HoldReason.SCALE_IN_REFUSED,
             ("changing the voters to %s would lose the majority because of unhealthy members"
                     + " (%s): bring them back, or set replicas back to %d")
                 .formatted(
@@ -82,7 +82,7 @@ final class ChangePreconditions {
             .orElseGet(
                 () ->
                     Action.Hold.asBefore(
-                        Reason.NO_TRANSFER_TARGET,
+                        HoldReason.NO_TRANSFER_TARGET,
                         ("the leader %s must be removed, but no remaining voter has caught up"
                                 + " with it yet")
                             .formatted(situation.leader().member().name()))));
@@ -105,7 +105,7 @@ final class ChangePreconditions {
         .map(
             time ->
                 Action.Hold.atRest(
-                    Reason.RATE_LIMITED,
+                    HoldReason.RATE_LIMITED,
                     "the next membership change starts at %s: spec.reconfig allows one every %d s"
                         .formatted(
                             time, Math.max(1, situation.desired().startInterval().toSeconds()))));

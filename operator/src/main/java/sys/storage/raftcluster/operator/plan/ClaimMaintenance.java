@@ -23,13 +23,13 @@ final class ClaimMaintenance {
    * expansion, so that the refusal does not block other work. {@link Housekeeping} retries the
    * expansion when there is nothing else to do.
    */
-  static Optional<Action> next(Desired desired, Observation seen) {
+  static Optional<Action> next(DesiredState desired, Observation seen) {
     return own(desired, seen)
         .or(() -> makeAnew(seen))
         .or(() -> seen.recorded().growthRefused() ? Optional.empty() : grow(desired, seen));
   }
 
-  static Optional<Action> grow(Desired desired, Observation seen) {
+  static Optional<Action> grow(DesiredState desired, Observation seen) {
     return seen.claims().headMap(used(desired, seen)).values().stream()
         .filter(claim -> claim.bound() && !claim.terminating())
         .filter(claim -> claim.bytes() < desired.storageBytes())
@@ -64,11 +64,11 @@ final class ClaimMaintenance {
     return claim.terminating()
         ? Optional.ofNullable(seen.pods().get(claim.ordinal()))
             .filter(pod -> claim.held() && !pod.terminating())
-            .map(pod -> MemberPods.giveUp(pod, "its claim is being recreated: " + why))
+            .map(pod -> MemberPodRules.giveUp(pod, "its claim is being recreated: " + why))
         : Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
   }
 
-  private static Optional<Action> own(Desired desired, Observation seen) {
+  private static Optional<Action> own(DesiredState desired, Observation seen) {
     int cared = desired.retainStorage() ? Integer.MAX_VALUE : used(desired, seen);
     return seen.claims().headMap(cared).values().stream()
         .filter(claim -> !claim.asWanted() && !claim.terminating())
@@ -81,9 +81,9 @@ final class ClaimMaintenance {
    * Returns the first ordinal above all current and desired members. If no node reports the
    * members, returns the largest int, so that every claim counts as used.
    */
-  private static int used(Desired desired, Observation seen) {
+  private static int used(DesiredState desired, Observation seen) {
     return seen.leaderOrLatest()
-        .map(status -> MemberPods.inUse(desired, status.configuration().configuration()))
+        .map(status -> MemberPodRules.inUse(desired, status.configuration().configuration()))
         .map(inUse -> Math.max(inUse, desired.replicas()))
         .orElse(Integer.MAX_VALUE);
   }

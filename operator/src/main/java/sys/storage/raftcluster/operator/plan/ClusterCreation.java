@@ -20,7 +20,7 @@ final class ClusterCreation {
   private ClusterCreation() {}
 
   /** The next step of the bootstrap; empty once the cluster exists. */
-  static Optional<Action> plan(Desired desired, Observation seen) {
+  static Optional<Action> plan(DesiredState desired, Observation seen) {
     if (seen.recorded().born() || belongsToACluster(seen)) {
       return Optional.empty();
     }
@@ -31,7 +31,7 @@ final class ClusterCreation {
     if (desired.replicas() == 0) {
       return Optional.of(
           Action.Hold.atRest(
-              Reason.HIBERNATED, "spec.replicas is 0: raise it to bootstrap the cluster"));
+              HoldReason.HIBERNATED, "spec.replicas is 0: raise it to bootstrap the cluster"));
     }
     // Claims that predate this RaftCluster may hold an existing cluster, so wait for their nodes to
     // report first.
@@ -51,7 +51,7 @@ final class ClusterCreation {
    * Waits until a node answers for each claim that predates the RaftCluster, because such a claim
    * may hold the data of a former cluster.
    */
-  private static Optional<Action> formerData(Desired desired, Observation seen) {
+  private static Optional<Action> formerData(DesiredState desired, Observation seen) {
     return seen.claims().headMap(desired.replicas()).values().stream()
         .filter(ObservedClaim::inherited)
         .filter(claim -> seen.node(claim.ordinal()).isEmpty())
@@ -66,18 +66,18 @@ final class ClusterCreation {
             .isPresent();
     return broken
         ? Action.Hold.atRest(
-            Reason.FORMER_DATA,
+            HoldReason.FORMER_DATA,
             ("claim %s is older than this RaftCluster and may hold the data of a former cluster."
                     + " Its member does not answer: get its pod to start, or delete the claim")
                 .formatted(claim.name()))
         : Action.Hold.atRest(
-            Reason.WAITING_FOR_PODS,
+            HoldReason.WAITING_FOR_PODS,
             ("claim %s is older than this RaftCluster: waiting for its member to report what data"
                     + " it holds")
                 .formatted(claim.name()));
   }
 
-  private static Action bootstrap(Desired desired, Observation seen) {
+  private static Action bootstrap(DesiredState desired, Observation seen) {
     ObservedPod pod = seen.pods().get(0);
     Seen<NodeStatus> node = seen.nodes().get(0);
     String name = desired.names().pod(0);
@@ -100,7 +100,7 @@ final class ClusterCreation {
       case Seen.Value<NodeStatus> _ when pod.terminating() ->
           waiting(name, "its claim was deleted");
       case Seen.Value<NodeStatus> _ ->
-          MemberPods.giveUp(
+          MemberPodRules.giveUp(
               pod, "its claim was deleted, so its volume would be deleted with the pod");
     };
   }
@@ -116,6 +116,6 @@ final class ClusterCreation {
 
   private static Action waiting(String name, String why) {
     return Action.Hold.atRest(
-        Reason.WAITING_FOR_PODS, "waiting for the first voter, %s: %s".formatted(name, why));
+        HoldReason.WAITING_FOR_PODS, "waiting for the first voter, %s: %s".formatted(name, why));
   }
 }

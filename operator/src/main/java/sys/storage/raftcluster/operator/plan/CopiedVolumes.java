@@ -22,7 +22,7 @@ public final class CopiedVolumes {
    * A message that says that the disks are copies, and what a user can do. Empty if they are not
    * copies, or if one of them already leads a new cluster.
    */
-  public static Optional<String> description(Desired desired, Observation seen) {
+  public static Optional<String> description(DesiredState desired, Observation seen) {
     if (seen.leader().asOptional().isPresent()) {
       return Optional.empty();
     }
@@ -44,8 +44,8 @@ public final class CopiedVolumes {
                                     node.member().name())));
   }
 
-  static Optional<Action> hold(Desired desired, Observation seen) {
-    return description(desired, seen).map(text -> Action.Hold.asBefore(Reason.COPIED_DATA, text));
+  static Optional<Action> hold(DesiredState desired, Observation seen) {
+    return description(desired, seen).map(text -> Action.Hold.asBefore(HoldReason.COPIED_DATA, text));
   }
 
   /**
@@ -69,7 +69,7 @@ public final class CopiedVolumes {
         .filter(
             pod -> seen.node(pod.ordinal()).filter(CopiedVolumes::isCopy).isPresent() || isOf(pod))
         .findFirst()
-        .map(pod -> MemberPods.restart(seen, pod, "it was restored from another namespace"));
+        .map(pod -> MemberPodRules.restart(seen, pod, "it was restored from another namespace"));
   }
 
   private static boolean isOf(ObservedPod pod) {

@@ -16,7 +16,7 @@ public final class Hibernation {
   /**
    * Whether the StatefulSet has been scaled to zero for hibernation. Pods may still be stopping.
    */
-  public static boolean hasBegun(Desired desired, Observation seen) {
+  public static boolean hasBegun(DesiredState desired, Observation seen) {
     return desired.replicas() == 0
         && seen.workload().replicas().filter(replicas -> replicas == 0).isPresent();
   }
@@ -25,7 +25,7 @@ public final class Hibernation {
    * Returns the next hibernation step that needs no leader. Returns empty if no hibernation is
    * requested, or if there is a leader, which must first finish any membership change.
    */
-  static Optional<Action> plan(Desired desired, Observation seen) {
+  static Optional<Action> plan(DesiredState desired, Observation seen) {
     if (hasBegun(desired, seen)) {
       return Optional.of(sleep(seen));
     }
@@ -34,7 +34,7 @@ public final class Hibernation {
         : Optional.of(
             isJoint(seen)
                 ? Action.Hold.asBefore(
-                    Reason.NO_LEADER,
+                    HoldReason.NO_LEADER,
                     "a membership change is in progress: the cluster hibernates after a leader"
                         + " completes it")
                 : stop(seen));
@@ -53,12 +53,12 @@ public final class Hibernation {
    */
   private static Action stop(Observation seen) {
     return seen.pods().values().stream()
-        .filter(pod -> MemberPods.endsItsDisk(seen, pod))
+        .filter(pod -> MemberPodRules.endsItsDisk(seen, pod))
         .findFirst()
         .<Action>map(
             pod ->
                 Action.Hold.atRest(
-                    Reason.HIBERNATION_REFUSED,
+                    HoldReason.HIBERNATION_REFUSED,
                     ("the claim of %s was deleted, so stopping its pod would delete its volume:"
                             + " set spec.replicas back so that the operator replaces the member"
                             + " first")
@@ -69,11 +69,11 @@ public final class Hibernation {
   private static Action sleep(Observation seen) {
     return seen.pods().isEmpty()
         ? Action.Hold.atRest(
-            Reason.HIBERNATED,
+            HoldReason.HIBERNATED,
             "spec.replicas is 0: volumes and membership are kept; raise spec.replicas to resume"
                 + " the cluster")
         : Action.Hold.atRest(
-            Reason.WAITING_FOR_PODS, "the cluster hibernates as soon as its pods have stopped");
+            HoldReason.WAITING_FOR_PODS, "the cluster hibernates as soon as its pods have stopped");
   }
 
   /** Whether the latest configuration that any node reports is a joint configuration. */

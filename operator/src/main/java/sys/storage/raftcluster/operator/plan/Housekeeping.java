@@ -8,7 +8,10 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.Readiness;
 
-/** Cleans up surplus and outdated objects, without changing the membership. */
+/**
+ * Removes surplus objects and updates outdated ones, without changing the membership. Restarts are
+ * delegated to {@link RollingUpdate}.
+ */
 final class Housekeeping {
 
   private Housekeeping() {}
@@ -25,7 +28,7 @@ final class Housekeeping {
    * is too small.
    */
   private static Optional<Action> restartOrGrow(Situation situation) {
-    Optional<Action> restart = restartOutdated(situation);
+    Optional<Action> restart = RollingUpdate.next(situation);
     return restart.filter(action -> !(action instanceof Action.Hold)).isPresent()
         ? restart
         : ClaimMaintenance.grow(situation.desired(), situation.seen()).or(() -> restart);
@@ -37,7 +40,7 @@ final class Housekeeping {
     int needed =
         Math.max(
             situation.desired().replicas(),
-            MemberPods.inUse(situation.desired(), situation.configuration()));
+            MemberPodRules.inUse(situation.desired(), situation.configuration()));
     return replicas > needed ? Optional.of(new Action.Scale(replicas, needed)) : Optional.empty();
   }
 
@@ -53,7 +56,7 @@ final class Housekeeping {
         Math.max(
             Math.max(
                 situation.desired().replicas(),
-                MemberPods.inUse(situation.desired(), situation.configuration())),
+                MemberPodRules.inUse(situation.desired(), situation.configuration())),
             situation.seen().workload().replicas().orElse(Integer.MAX_VALUE));
     return situation.seen().claims().tailMap(used).values().stream()
         .filter(claim -> !claim.terminating() && !claim.inherited())
@@ -73,92 +76,5 @@ final class Housekeeping {
         .maxUnavailable()
         .filter(current -> current != allowed)
         .map(_ -> new Action.LimitDisruption(allowed));
-  }
-
-  /**
-   * Restarts outdated pods one at a time: unready pods and non-voters first, then followers, then
-   * the leader. The leader transfers leadership before its restart.
-   */
-  private static Optional<Action> restartOutdated(Situation situation) {
-    Configuration configuration = situation.configuration();
-    return situation.seen().pods().values().stream()
-        .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(pod -> !MemberPods.endsItsDisk(situation.seen(), pod))
-        .min(Comparator.comparingInt(pod -> rank(situation, pod)))
-        .map(
-            pod -> {
-              Optional<MemberId> member = member(configuration, pod);
-              var sound = situation.sound();
-              boolean allowed =
-                  member
-                      .map(id -> QuorumArithmetic.mayRestart(configuration, sound, id))
-                      .orElse(true);
-              if (!allowed || anotherIsOnItsWay(situation, pod)) {
-                List<String> missing = notServing(situation, pod);
-                return Action.Hold.asBefore(
-                    Reason.RESTART_DEFERRED,
-                    "%s is outdated; it restarts when all other members are healthy%s"
-                        .formatted(
-                            pod.name(),
-                            missing.isEmpty()
-                                ? ""
-                                : " and these pods are ready: " + String.join(", ", missing)));
-              }
-              return handOver(situation, member)
-                  .orElseGet(
-                      () ->
-                          MemberPods.restart(
-                              situation.seen(), pod, "the StatefulSet has a newer template"));
-            });
-  }
-
-  private static Optional<Action> handOver(Situation situation, Optional<MemberId> member) {
-    return member
-        .filter(id -> id.equals(situation.leader().member().id()))
-        .flatMap(_ -> situation.heir(situation.configuration().voters()))
-        .map(target -> new Action.TransferLeader(situation.addressee(), target, false, false));
-  }
-
-  private static boolean anotherIsOnItsWay(Situation situation, ObservedPod candidate) {
-    return !notServing(situation, candidate).isEmpty();
-  }
-
-  /**
-   * Returns the other voters whose pods are not steadily ready. The candidate's restart must wait
-   * for these voters. Returns an empty list if the candidate itself is not ready, because its
-   * restart then takes nothing away from clients.
-   *
-   * <p>The leader's view of the members' health is not enough, for two reasons. The leader may
-   * still count a member as healthy although its pod has just restarted. A member may also be
-   * active while its pod gets no client traffic, because an injected sidecar is not running.
-   *
-   * <p>Readiness must be steady, because a container that keeps crashing counts as ready from each
-   * start until it exits.
-   */
-  private static List<String> notServing(Situation situation, ObservedPod candidate) {
-    return candidate.ready()
-        ? situation.configuration().voters().stream()
-            .map(MemberId::name)
-            .filter(voter -> !voter.equals(candidate.name()) && !isSteady(situation, voter))
-            .toList()
-        : List.of();
-  }
-
-  private static boolean isSteady(Situation situation, String member) {
-    return situation.seen().pods().values().stream()
-        .filter(pod -> pod.name().equals(member))
-        .anyMatch(pod -> pod.readiness() == Readiness.STEADY && !pod.terminating());
-  }
-
-  private static int rank(Situation situation, ObservedPod pod) {
-    Optional<MemberId> member = member(situation.configuration(), pod);
-    if (member.isEmpty() || !pod.ready()) {
-      return 0;
-    }
-    return member.get().equals(situation.leader().member().id()) ? 2 : 1;
-  }
-
-  private static Optional<MemberId> member(Configuration configuration, ObservedPod pod) {
-    return Situation.named(configuration.voters(), pod.name());
   }
 }

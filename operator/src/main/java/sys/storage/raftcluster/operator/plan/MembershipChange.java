@@ -27,7 +27,7 @@ final class MembershipChange {
     if (!situation.leader().configuration().committed()) {
       return Optional.of(
           Action.Hold.asBefore(
-              Reason.WAITING_FOR_COMMIT,
+              HoldReason.WAITING_FOR_COMMIT,
               "configuration %d is not committed yet: it needs a majority of %s"
                   .formatted(
                       situation.leader().configuration().index(),
@@ -108,7 +108,7 @@ final class MembershipChange {
         case OrdinalState.Foreign(int ordinal, MemberId member) -> {
           return Optional.of(
               Action.Hold.atRest(
-                  Reason.FOREIGN_DATA,
+                  HoldReason.FOREIGN_DATA,
                   ("%s holds data of another Raft cluster: delete claim %s and the pod so that a"
                           + " new member can join")
                       .formatted(member.name(), situation.desired().names().claim(ordinal))));
@@ -130,7 +130,7 @@ final class MembershipChange {
     String claimName = situation.desired().names().claim(ordinal);
     if (situation.desired().retainStorage()) {
       return Action.Hold.atRest(
-          Reason.STALE_CLAIM_RETAINED,
+          HoldReason.STALE_CLAIM_RETAINED,
           "claim %s holds the data of a removed member and retainStorage is true: delete the claim and pod %s to let a new member join"
               .formatted(claimName, member.name()));
     }
@@ -141,10 +141,10 @@ final class MembershipChange {
           claim.name(), claim.uid(), "it holds the data of a member that was removed");
     }
     if (pod != null && !pod.terminating()) {
-      return MemberPods.giveUp(pod, "its claim is being replaced");
+      return MemberPodRules.giveUp(pod, "its claim is being replaced");
     }
     return Action.Hold.asBefore(
-        Reason.WAITING_FOR_PODS,
+        HoldReason.WAITING_FOR_PODS,
         "%s is being replaced with an empty disk".formatted(member.name()));
   }
 
@@ -191,7 +191,7 @@ final class MembershipChange {
     SortedSet<MemberId> next = NextVoters.of(situation);
     if (next.equals(voters)) {
       return NextVoters.missing(situation)
-          .map(text -> Action.Hold.asBefore(Reason.WAITING_FOR_PODS, text));
+          .map(text -> Action.Hold.asBefore(HoldReason.WAITING_FOR_PODS, text));
     }
     return Optional.of(
         ChangePreconditions.refused(situation, next, situation.configuration().learners())

@@ -14,14 +14,14 @@ final class MissingPods {
    * any node reports determines the members. If no node answers, each claim of a member listed in
    * the status gets a pod. If the status lists no members, every claim gets one.
    */
-  static Optional<Action> restore(Desired desired, Observation seen) {
+  static Optional<Action> restore(DesiredState desired, Observation seen) {
     if (desired.replicas() == 0
         && (Hibernation.hasBegun(desired, seen) || !Hibernation.isJoint(seen))) {
       return Optional.empty();
     }
     int needed =
         seen.leaderOrLatest()
-            .map(status -> MemberPods.inUse(desired, status.configuration().configuration()))
+            .map(status -> MemberPodRules.inUse(desired, status.configuration().configuration()))
             .orElseGet(() -> disks(desired, seen));
     return seen.workload()
         .replicas()
@@ -33,7 +33,7 @@ final class MissingPods {
    * Returns how many replicas the StatefulSet needs so that each member's claim has a pod. Claims
    * that were retained from removed members do not count.
    */
-  private static int disks(Desired desired, Observation seen) {
+  private static int disks(DesiredState desired, Observation seen) {
     Set<String> members = seen.recorded().members();
     return !seen.recorded().born()
         ? 0

@@ -37,7 +37,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>There is no leader: wait. The exceptions are {@link UnsafeVoterListChange} and a requested
  *       {@link Recovery}, which also applies to copied disks.
  *   <li>The configuration is joint: finish the change ({@link MembershipChange#finish}).
- *   <li>A member is to be replaced: delete its disk ({@link Replacement}).
+ *   <li>A member is to be replaced: delete its disk ({@link MemberReplacement}).
  *   <li>Recovery has created a new cluster: delete the former cluster's disks ({@link Recovery}).
  *   <li>There are too few or too many members: {@link MembershipChange#next}.
  *   <li>There are too few or too many read replicas: {@link ReadReplicas}.
@@ -54,13 +54,13 @@ public final class Planner {
   private Planner() {}
 
   /** What to do next. Pure: the same arguments give the same action. */
-  public static Action plan(Desired desired, Observation seen, Instant now) {
+  public static Action plan(DesiredState desired, Observation seen, Instant now) {
     if (desired.paused()) {
       return ClaimMaintenance.free(seen)
           .orElseGet(
               () ->
                   Action.Hold.asBefore(
-                      Reason.PAUSED,
+                      HoldReason.PAUSED,
                       "spec.paused is true: the operator changes nothing until it is set to"
                           + " false"));
     }
@@ -72,7 +72,7 @@ public final class Planner {
         .or(() -> unlabelledPods(seen))
         .or(() -> ClaimMaintenance.next(desired, seen))
         .or(() -> MissingPods.restore(desired, seen))
-        .or(() -> replaceHopeless(seen))
+        .or(() -> replaceBrokenPod(seen))
         .or(() -> CopiedVolumes.renewPods(seen))
         .or(() -> ClusterCreation.plan(desired, seen))
         .or(() -> Hibernation.plan(desired, seen))
@@ -83,7 +83,7 @@ public final class Planner {
                       UnsafeVoterListChange.goOnWithoutLeader(desired, seen, now)
                           .or(() -> Recovery.leaderless(desired, seen))
                           .or(() -> CopiedVolumes.hold(desired, seen))
-                          .orElseGet(() -> Action.Hold.asBefore(Reason.NO_LEADER, why));
+                          .orElseGet(() -> Action.Hold.asBefore(HoldReason.NO_LEADER, why));
                   case Seen.Value<NodeStatus>(NodeStatus leader) ->
                       led(new Situation(desired, seen, leader, now));
                 });
@@ -101,7 +101,7 @@ public final class Planner {
    * block the others.
    */
   private static Action change(Situation situation) {
-    Optional<Action> ordered = Recovery.led(situation).or(() -> Replacement.next(situation));
+    Optional<Action> ordered = Recovery.led(situation).or(() -> MemberReplacement.next(situation));
     if (ordered.filter(Planner::acts).isPresent()) {
       return ordered.get();
     }
@@ -139,7 +139,7 @@ public final class Planner {
         .map(
             pod ->
                 Action.Hold.asBefore(
-                    Reason.WAITING_FOR_PODS,
+                    HoldReason.WAITING_FOR_PODS,
                     "pod %s was deleted and will be recreated as soon as it has terminated"
                         .formatted(pod.name())));
   }
@@ -154,7 +154,7 @@ public final class Planner {
    * request. The step comes from {@code rest}, the action that would apply without that request.
    */
   private static Action inPlaceOf(Action rest, Action hold) {
-    return hold instanceof Action.Hold(Reason reason, String text, var _)
+    return hold instanceof Action.Hold(HoldReason reason, String text, var _)
         ? new Action.Hold(reason, text, rest.step())
         : rest;
   }
@@ -168,7 +168,7 @@ public final class Planner {
         ? Optional.empty()
         : Optional.of(
             Action.Hold.asBefore(
-                Reason.FORMER_OBJECTS,
+                HoldReason.FORMER_OBJECTS,
                 "objects of a former RaftCluster with this name are still being deleted: %s"
                     .formatted(String.join(", ", seen.workload().former()))));
   }
@@ -188,10 +188,10 @@ public final class Planner {
         .map(
             piece ->
                 Action.Hold.asBefore(
-                    Reason.NAME_TAKEN, Reason.nameTaken(List.of(taken.get(piece)))));
+                    HoldReason.NAME_TAKEN, HoldReason.nameTaken(List.of(taken.get(piece)))));
   }
 
-  private static Optional<Action> objects(Desired desired, Observation seen) {
+  private static Optional<Action> objects(DesiredState desired, Observation seen) {
     Workload workload = seen.workload();
     for (ManagedObject piece : ManagedObject.values()) {
       if (workload.wrong().containsKey(piece)) {
@@ -215,26 +215,25 @@ public final class Planner {
    * Replaces a broken pod that a newer template may fix, even without a leader. The rolling update
    * needs a leader, so without this rule a wrong image or memory unit could never be corrected.
    *
-   * <p>A pod that may be needed for the next majority is left to the rolling update. This normally
-   * applies if the pod's node is running and one of these is true: the pod has been ready before,
-   * the pod has just started, or the node answers.
+   * <p>A pod that is still starting or has been ready before is normally left to the rolling update,
+   * because the next majority may need its member.
    */
-  private static Optional<Action> replaceHopeless(Observation seen) {
+  private static Optional<Action> replaceBrokenPod(Observation seen) {
     return seen.pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(pod -> isHopeless(seen, pod))
-        .filter(pod -> !MemberPods.endsItsDisk(seen, pod))
+        .filter(pod -> isBroken(seen, pod))
+        .filter(pod -> !MemberPodRules.endsItsDisk(seen, pod))
         .findFirst()
         .map(
             pod ->
-                MemberPods.restart(
+                MemberPodRules.restart(
                     seen,
                     pod,
                     "it has not become ready, and the pod template has changed since it was"
                         + " created"));
   }
 
-  private static boolean isHopeless(Observation seen, ObservedPod pod) {
+  private static boolean isBroken(Observation seen, ObservedPod pod) {
     boolean answers = seen.node(pod.ordinal()).isPresent();
     return switch (pod.readiness()) {
       case DOWN -> !answers;
@@ -269,7 +268,7 @@ public final class Planner {
     }
     return Optional.of(
         Action.Hold.asBefore(
-            Reason.FOREIGN_DATA,
+            HoldReason.FOREIGN_DATA,
             ("the members belong to Raft cluster %s, but this RaftCluster has cluster ID %s:"
                     + " delete the claims of the other cluster")
                 .formatted(situation.clusterId(), recorded.get())));

@@ -67,7 +67,7 @@ final class ReadReplicas {
         .findFirst()
         .map(
             replica ->
-                MemberPods.giveUp(replica.pod(), "its data does not belong to this cluster"));
+                MemberPodRules.giveUp(replica.pod(), "its data does not belong to this cluster"));
   }
 
   private static boolean follows(Situation situation, NodeStatus node) {

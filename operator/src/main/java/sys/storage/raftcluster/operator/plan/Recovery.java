@@ -43,7 +43,7 @@ public final class Recovery {
    * Returns the next recovery step while there is no leader. Returns empty if no recovery is
    * requested, or if the new cluster already exists and only has to elect its leader.
    */
-  static Optional<Action> leaderless(Desired desired, Observation seen) {
+  static Optional<Action> leaderless(DesiredState desired, Observation seen) {
     return desired
         .requests()
         .forceNewCluster()
@@ -55,7 +55,7 @@ public final class Recovery {
   }
 
   private static Optional<Action> leaderless(
-      Desired desired, Observation seen, RecoveryRequest request) {
+      DesiredState desired, Observation seen, RecoveryRequest request) {
     if (seen.recorded().clusterId().filter(id -> hasFounded(seen, request, id)).isPresent()) {
       return Optional.empty();
     }
@@ -89,7 +89,7 @@ public final class Recovery {
             .anyMatch(clusterId::equals);
   }
 
-  private static Action proceed(Desired desired, Observation seen, RecoveryRequest request) {
+  private static Action proceed(DesiredState desired, Observation seen, RecoveryRequest request) {
     NodeStatus survivor = node(desired, seen, request).orElseThrow();
     MemberId id = survivor.member().id();
     if (request.binding().isEmpty()) {
@@ -126,7 +126,7 @@ public final class Recovery {
   }
 
   private static SortedSet<String> claimsOfOthers(
-      Desired desired, Observation seen, RecoveryRequest request) {
+      DesiredState desired, Observation seen, RecoveryRequest request) {
     int own = desired.names().ordinal(request.member()).orElseThrow();
     return desired.retainStorage()
         ? new TreeSet<>()
@@ -139,7 +139,7 @@ public final class Recovery {
   // ---- Reasons to refuse ----------------------------------------------------------------------
 
   private static Optional<Action> objection(
-      Desired desired, Observation seen, RecoveryRequest request) {
+      DesiredState desired, Observation seen, RecoveryRequest request) {
     if (desired.safetyMode() != SafetyMode.SAFE) {
       return refused("recovery requires safetyMode: safe; remove the annotation");
     }
@@ -163,13 +163,13 @@ public final class Recovery {
   }
 
   private static Optional<Action> survivorObjection(
-      Desired desired, Observation seen, RecoveryRequest request) {
+      DesiredState desired, Observation seen, RecoveryRequest request) {
     Optional<NodeStatus> answer = node(desired, seen, request);
     if (answer.isEmpty()) {
       return request.binding().isPresent()
           ? Optional.of(
               Action.Hold.asBefore(
-                  Reason.NO_LEADER,
+                  HoldReason.NO_LEADER,
                   "waiting for "
                       + request.member()
                       + ", the member chosen for recovery, to answer"))
@@ -261,7 +261,7 @@ public final class Recovery {
   }
 
   private static Optional<NodeStatus> node(
-      Desired desired, Observation seen, RecoveryRequest request) {
+      DesiredState desired, Observation seen, RecoveryRequest request) {
     var ordinal = desired.names().ordinal(request.member());
     return ordinal.isPresent() ? seen.node(ordinal.getAsInt()) : Optional.empty();
   }
@@ -305,7 +305,7 @@ public final class Recovery {
       if (former.contains(claim.uid())) {
         any = true;
         Optional<Action> next =
-            Replacement.giveUp(situation, claim, "it belongs to the former cluster");
+            MemberReplacement.giveUp(situation, claim, "it belongs to the former cluster");
         if (next.isPresent()) {
           return next;
         }
@@ -363,6 +363,6 @@ public final class Recovery {
   }
 
   private static Optional<Action> refused(String text) {
-    return Optional.of(Action.Hold.asBefore(Reason.RECOVERY_REFUSED, text));
+    return Optional.of(Action.Hold.asBefore(HoldReason.RECOVERY_REFUSED, text));
   }
 }

@@ -30,7 +30,7 @@ import sys.storage.raftcluster.operator.observe.Seen;
  */
 public final class Situation {
 
-  private final Desired desired;
+  private final DesiredState desired;
   private final Observation seen;
   private final NodeStatus leader;
   private final Instant now;
@@ -41,7 +41,7 @@ public final class Situation {
   /**
    * @throws IllegalArgumentException when the leader reports no cluster id
    */
-  public Situation(Desired desired, Observation seen, NodeStatus leader, Instant now) {
+  public Situation(DesiredState desired, Observation seen, NodeStatus leader, Instant now) {
     this.desired = desired;
     this.seen = seen;
     this.leader = leader;
@@ -56,7 +56,7 @@ public final class Situation {
     this.ordinalStates = ordinalStates();
   }
 
-  public Desired desired() {
+  public DesiredState desired() {
     return desired;
   }
 

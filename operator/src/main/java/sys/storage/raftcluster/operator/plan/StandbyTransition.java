@@ -29,7 +29,7 @@ public final class StandbyTransition {
   private StandbyTransition() {}
 
   /** The next call to a running cluster; empty if none is needed or possible. */
-  static Optional<Action> next(Desired desired, Observation seen) {
+  static Optional<Action> next(DesiredState desired, Observation seen) {
     return needed(desired, seen).stream()
         .filter(call -> !isPostponed(seen, call))
         .findFirst()
@@ -42,7 +42,7 @@ public final class StandbyTransition {
    * accepts a write from a client.
    */
   static Optional<Action> beforeBootstrap(
-      Desired desired,
+      DesiredState desired,
       Observation seen,
       ObservedPod pod,
       Action.Addressee first,
@@ -55,7 +55,7 @@ public final class StandbyTransition {
     }
     if (!knowsStandbys(blank) && pod.outdated()) {
       return Optional.of(
-          MemberPods.restart(seen, pod, "its release does not support standby clusters"));
+          MemberPodRules.restart(seen, pod, "its release does not support standby clusters"));
     }
     Optional<Action.Hold> lacking = noAccess(seen).or(() -> tooOld(Stream.of(blank)));
     if (lacking.isPresent()) {
@@ -72,13 +72,13 @@ public final class StandbyTransition {
    * Waits while the members finish a promotion or make their first copy of the primary's data. The
    * members need no help with either. The operator waits only so that it reports the end promptly.
    */
-  static Optional<Action> awaited(Desired desired, Observation seen) {
+  static Optional<Action> awaited(DesiredState desired, Observation seen) {
     StandbyStatus status =
         leader(seen).map(StandbyTransition::status).orElse(StandbyStatus.ORDINARY);
     if (!desired.standby()) {
       return status.role().equals(StandbyStatus.PROMOTING)
           ? Optional.of(
-              Action.Hold.atRest(Reason.PROMOTING, "the cluster is taking over from its primary"))
+              Action.Hold.atRest(HoldReason.PROMOTING, "the cluster is taking over from its primary"))
           : Optional.empty();
     }
     boolean decided =
@@ -93,13 +93,13 @@ public final class StandbyTransition {
         ? Optional.empty()
         : Optional.of(
             Action.Hold.atRest(
-                Reason.WAITING_FOR_PRIMARY,
+                HoldReason.WAITING_FOR_PRIMARY,
                 "the cluster has not caught up with its primary yet: see the Replicating"
                     + " condition"));
   }
 
   /** Returns the problem that blocks the next standby step, if a person has to fix it. */
-  public static Optional<Action.Hold> obstacle(Desired desired, Observation seen) {
+  public static Optional<Action.Hold> obstacle(DesiredState desired, Observation seen) {
     Stream<NodeStatus> all =
         Stream.concat(
             seen.answering(),
@@ -113,7 +113,7 @@ public final class StandbyTransition {
                 .findFirst());
   }
 
-  /** Returns the report of a call that keeps failing. */
+  /** Returns a hold that explains the error if this admin call has failed repeatedly. */
   public static Optional<Action.Hold> failure(Observation seen, Action.StandbyCall call) {
     String task =
         switch (call) {
@@ -124,7 +124,7 @@ public final class StandbyTransition {
           case Action.Promote _ -> "the leader does not start the promotion";
         };
     return failing(seen, call)
-        .map(it -> Action.Hold.atRest(Reason.STANDBY_CALL_FAILS, task + ": " + it.why()));
+        .map(it -> Action.Hold.atRest(HoldReason.STANDBY_CALL_FAILS, task + ": " + it.why()));
   }
 
   /** Returns the leader, unless it belongs to another cluster than the recorded one. */
@@ -144,14 +144,14 @@ public final class StandbyTransition {
         && accessVersion(node).isPresent();
   }
 
-  private static List<Action.StandbyCall> needed(Desired desired, Observation seen) {
+  private static List<Action.StandbyCall> needed(DesiredState desired, Observation seen) {
     return leader(seen)
         .map(leader -> desired.standby() ? toFollow(desired, seen, leader) : toLead(seen, leader))
         .orElse(List.of());
   }
 
   private static List<Action.StandbyCall> toFollow(
-      Desired desired, Observation seen, NodeStatus leader) {
+      DesiredState desired, Observation seen, NodeStatus leader) {
     if (access(seen).isEmpty()) {
       return List.of();
     }
@@ -218,7 +218,7 @@ public final class StandbyTransition {
         .sorted(Comparator.comparing(node -> !node.member().equals(leader.member())));
   }
 
-  private static boolean mayLead(Desired desired, NodeStatus leader, NodeStatus node) {
+  private static boolean mayLead(DesiredState desired, NodeStatus leader, NodeStatus node) {
     return leader.configuration().configuration().isVoter(node.member().id())
         || desired.names().ordinal(node.member().name()).stream()
             .anyMatch(ordinal -> ordinal < desired.replicas());
@@ -234,7 +234,7 @@ public final class StandbyTransition {
 
   private static Optional<Action.Hold> noAccess(Observation seen) {
     return seen.workload().primary().access() instanceof Seen.Unreachable<PrimaryAccess>(String why)
-        ? Optional.of(Action.Hold.atRest(Reason.ACCESS_UNUSABLE, why))
+        ? Optional.of(Action.Hold.atRest(HoldReason.ACCESS_UNUSABLE, why))
         : Optional.empty();
   }
 
@@ -247,7 +247,7 @@ public final class StandbyTransition {
         ? Optional.empty()
         : Optional.of(
             Action.Hold.atRest(
-                Reason.UPGRADE_NEEDED,
+                HoldReason.UPGRADE_NEEDED,
                 ("a member runs a release that does not support standby clusters: set spec.image"
                         + " to a release with feature level %d or higher")
                     .formatted(FEATURE_LEVEL)));

@@ -46,7 +46,7 @@ final class TlsMaintenance {
     return tls.template() == TlsStage.Template.ABSENT && !seen.recorded().born()
         ? tls.refusal()
             .map(Refusal::text)
-            .map(text -> Action.Hold.asBefore(Reason.CERTIFICATE_REFUSED, text))
+            .map(text -> Action.Hold.asBefore(HoldReason.CERTIFICATE_REFUSED, text))
         : Optional.empty();
   }
 
@@ -59,7 +59,7 @@ final class TlsMaintenance {
         ? Optional.empty()
         : Optional.of(
             Action.Hold.atRest(
-                Reason.WAITING_FOR_CERTIFICATES,
+                HoldReason.WAITING_FOR_CERTIFICATES,
                 tls.asked()
                     ? "the members will require TLS as soon as all of them have a certificate"
                     : "the members stop using TLS as soon as all of them allow plain text, which"

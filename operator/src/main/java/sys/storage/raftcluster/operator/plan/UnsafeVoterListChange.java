@@ -30,7 +30,7 @@ final class UnsafeVoterListChange {
     Optional<NodeStatus> node = lacking(situation, next);
     if (node.isEmpty()) {
       return NextVoters.missing(situation)
-          .map(text -> Action.Hold.asBefore(Reason.WAITING_FOR_PODS, text));
+          .map(text -> Action.Hold.asBefore(HoldReason.WAITING_FOR_PODS, text));
     }
     boolean starts = begins && !isUnderWay(situation, next);
     var answering = situation.seen().answering().map(NodeStatus::member).map(Member::id).toList();
@@ -55,7 +55,7 @@ final class UnsafeVoterListChange {
    * voters, they may be unable to elect one. The operator needs no leader to update the remaining
    * nodes.
    */
-  static Optional<Action> goOnWithoutLeader(Desired desired, Observation seen, Instant now) {
+  static Optional<Action> goOnWithoutLeader(DesiredState desired, Observation seen, Instant now) {
     return seen.active()
         .max(
             Comparator.comparingLong((NodeStatus node) -> node.configuration().index())

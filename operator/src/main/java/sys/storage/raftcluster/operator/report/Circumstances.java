@@ -12,7 +12,7 @@ import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.Seen;
 import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.plan.Desired;
+import sys.storage.raftcluster.operator.plan.DesiredState;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Situation;
 
@@ -23,7 +23,7 @@ import sys.storage.raftcluster.operator.plan.Situation;
  */
 public record Circumstances(
     RaftCluster cluster,
-    Desired desired,
+    DesiredState desired,
     Observation seen,
     Action action,
     Outcome outcome,

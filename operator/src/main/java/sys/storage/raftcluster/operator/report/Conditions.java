@@ -21,7 +21,7 @@ import sys.storage.raftcluster.operator.observe.Records;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.CopiedVolumes;
 import sys.storage.raftcluster.operator.plan.Outcome;
-import sys.storage.raftcluster.operator.plan.Reason;
+import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Situation;
 
 /** Builds the conditions of the status, with one method for each condition. */
@@ -74,7 +74,7 @@ final class Conditions {
     return switch (phase) {
       case PENDING ->
           CopiedVolumes.description(it.desired(), it.seen())
-              .map(text -> new Verdict(false, Reason.COPIED_DATA.text(), text))
+              .map(text -> new Verdict(false, HoldReason.COPIED_DATA.text(), text))
               .orElseGet(() -> new Verdict(false, "NotBorn", "no member has started yet"));
       case QUORUM_LOST ->
           new Verdict(

@@ -15,7 +15,7 @@ import sys.storage.raftcluster.operator.observe.Unrepaired;
 import sys.storage.raftcluster.operator.observe.Workload;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
-import sys.storage.raftcluster.operator.plan.Reason;
+import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Recovery;
 import sys.storage.raftcluster.operator.plan.Situation;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
@@ -113,7 +113,7 @@ final class Health {
   private static Optional<Trouble> namesTaken(Circumstances it) {
     return Optional.of(new TreeSet<>(it.seen().workload().taken().values()))
         .filter(taken -> !taken.isEmpty())
-        .map(taken -> new Trouble(Reason.NAME_TAKEN.text(), Reason.nameTaken(taken)));
+        .map(taken -> new Trouble(HoldReason.NAME_TAKEN.text(), HoldReason.nameTaken(taken)));
   }
 
   /**

@@ -13,7 +13,7 @@ import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raftcluster.api.StandbyState;
 import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.plan.Reason;
+import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.StandbyTransition;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 
@@ -78,7 +78,7 @@ record Replication(StandbyState state, Optional<Condition> condition) {
         .or(
             () ->
                 it.action() instanceof Action.Hold hold
-                        && hold.reason() == Reason.STANDBY_CALL_FAILS
+                        && hold.reason() == HoldReason.STANDBY_CALL_FAILS
                     ? Optional.of(hold)
                     : Optional.empty());
   }

@@ -10,7 +10,7 @@ import sys.storage.harness.model.Specs;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.plan.Reason;
+import sys.storage.raftcluster.operator.plan.HoldReason;
 
 /**
  * One cluster from its birth, under blows, to the end: then everything is well again, nobody asks
@@ -171,12 +171,12 @@ public final class Sequence {
     passes++;
     noteStale();
     Optional<Action> done = run.pass();
-    if (done.isPresent() && done.get() instanceof Action.Hold(Reason reason, var _, var _)) {
-      if (reason == Reason.SCALE_IN_REFUSED) {
+    if (done.isPresent() && done.get() instanceof Action.Hold(HoldReason reason, var _, var _)) {
+      if (reason == HoldReason.SCALE_IN_REFUSED) {
         world.met(Rare.SCALE_IN_REFUSED);
-      } else if (reason == Reason.RESTART_DEFERRED) {
+      } else if (reason == HoldReason.RESTART_DEFERRED) {
         world.met(Rare.RESTART_DEFERRED);
-      } else if (reason == Reason.RECOVERY_REFUSED) {
+      } else if (reason == HoldReason.RECOVERY_REFUSED) {
         world.met(Rare.RECOVERY_REFUSED);
         world.annotate(FORCE_NEW_CLUSTER, world.orderThatWasLost());
       }
@@ -224,8 +224,8 @@ public final class Sequence {
   }
 
   private static boolean isSleep(Action action) {
-    return action instanceof Action.Hold(Reason reason, var _, var _)
-        && reason == Reason.HIBERNATED;
+    return action instanceof Action.Hold(HoldReason reason, var _, var _)
+        && reason == HoldReason.HIBERNATED;
   }
 
   private void settle() {

@@ -123,7 +123,7 @@ final class PlannerMutants {
             "a leader is restarted as it is",
             "Writes wait for an election (coreos etcd-operator #1191).",
             killedBy("LeadersHandOver"),
-            in("plan.Housekeeping", new Returns("handOver", Optional.empty()))),
+            in("plan.RollingUpdate", new Returns("handOver", Optional.empty()))),
         mutant(
             "a leader that leaves does not hand over",
             "The same, in a membership change (tidb-operator #3341).",
@@ -144,12 +144,12 @@ final class PlannerMutants {
             "Each restart is one more voter down.",
             killedBy("OneVoterAtATime", "RestartsKeepMajorities"),
             in("plan.QuorumArithmetic", new Returns("mayRestart", true)),
-            in("plan.Housekeeping", new Returns("anotherIsOnItsWay", false))),
+            in("plan.RollingUpdate", new Returns("anotherIsOnItsWay", false))),
         mutant(
             "a disk is given up whatever the others hold",
             "A request does not skip the arithmetic.",
             killedBy("RestartsKeepMajorities", "MembersKeepTheirClaims", "DataStaysOnMajorities"),
-            in("plan.Replacement", new Returns("neededForMajority", Optional.empty()))),
+            in("plan.MemberReplacement", new Returns("neededForMajority", Optional.empty()))),
         mutant(
             "learners vote before they have caught up",
             "A majority of empty disks elects anybody.",

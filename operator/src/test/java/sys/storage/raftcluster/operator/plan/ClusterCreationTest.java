@@ -35,7 +35,7 @@ class ClusterCreationTest {
         .isEqualTo(
             new Action.Restore(new Action.Addressee("demo-0", "10.0.0.0", CLUSTER, 0), member(0)));
     assertThat(new Scene().restores().plan()).as("once born").isEqualTo(new Action.Settled());
-    holds(new Scene().unborn().restores().inheritedClaim(2).silentNode(2), Reason.WAITING_FOR_PODS);
+    holds(new Scene().unborn().restores().inheritedClaim(2).silentNode(2), HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
@@ -46,8 +46,8 @@ class ClusterCreationTest {
 
   @Test
   void theFirstPodIsWaitedFor() {
-    holds(new Scene().unborn().silentNode(0), Reason.WAITING_FOR_PODS);
-    holds(new Scene().unborn().noPod(0), Reason.WAITING_FOR_PODS);
+    holds(new Scene().unborn().silentNode(0), HoldReason.WAITING_FOR_PODS);
+    holds(new Scene().unborn().noPod(0), HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
@@ -60,8 +60,8 @@ class ClusterCreationTest {
 
   @Test
   void aClaimOfAFormerClusterIsAskedBeforeAnythingIsBorn() {
-    holds(new Scene().unborn().inheritedClaim(2).silentNode(2), Reason.WAITING_FOR_PODS);
-    holds(new Scene().unborn().inheritedClaim(2).noPod(2), Reason.WAITING_FOR_PODS);
+    holds(new Scene().unborn().inheritedClaim(2).silentNode(2), HoldReason.WAITING_FOR_PODS);
+    holds(new Scene().unborn().inheritedClaim(2).noPod(2), HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
@@ -71,7 +71,7 @@ class ClusterCreationTest {
 
   @Test
   void claimsOfTwoClustersAreNotTakenOver() {
-    holds(former().running(1), Reason.FOREIGN_DATA);
+    holds(former().running(1), HoldReason.FOREIGN_DATA);
   }
 
   /** The identity that was drawn for a resource over claims of an older one. */
@@ -92,11 +92,11 @@ class ClusterCreationTest {
             .blank(0, successor(0))
             .blank(1, successor(1))
             .blank(2, successor(2)),
-        Reason.NO_LEADER);
+        HoldReason.NO_LEADER);
   }
 
   @Test
   void aNodeThatRemembersAClusterPreventsClusterCreation() {
-    holds(new Scene().unborn().running(2), Reason.NO_LEADER);
+    holds(new Scene().unborn().running(2), HoldReason.NO_LEADER);
   }
 }

@@ -34,7 +34,7 @@ class CopiesTest {
 
   @Test
   void itSaysWhatTheDisksAreAndHowTheyBecomeAClusterOfTheirOwn() {
-    holds(restored(), Reason.COPIED_DATA);
+    holds(restored(), HoldReason.COPIED_DATA);
     assertThat(restored().plan())
         .isInstanceOfSatisfying(
             Action.Hold.class,
@@ -76,7 +76,7 @@ class CopiesTest {
     assertThat(restored().forces(BOUND).plan())
         .isInstanceOfSatisfying(
             Action.ForceNewCluster.class, it -> assertThat(it.newClusterId()).isEqualTo(NEW));
-    holds(restored().forces("demo-1/" + new UUID(9, 9)), Reason.RECOVERY_REFUSED);
+    holds(restored().forces("demo-1/" + new UUID(9, 9)), HoldReason.RECOVERY_REFUSED);
   }
 
   @Test

@@ -20,7 +20,7 @@ class FirstRulesTest {
 
   @Test
   void aPausedClusterIsLeftAlone() {
-    holds(new Scene().paused().wanted(5).wrong(ManagedObject.STATEFUL_SET), Reason.PAUSED);
+    holds(new Scene().paused().wanted(5).wrong(ManagedObject.STATEFUL_SET), HoldReason.PAUSED);
   }
 
   @Test
@@ -50,25 +50,25 @@ class FirstRulesTest {
 
   @Test
   void aPodThatFailedOnceAndAnswersIsNotTakenAwayWithoutALeader() {
-    holds(new Scene().leaderless().outdatedAndFailedBefore(1), Reason.NO_LEADER);
+    holds(new Scene().leaderless().outdatedAndFailedBefore(1), HoldReason.NO_LEADER);
   }
 
   @Test
   void nothingOfAFormerResourceOfThisNameIsTakenOver() {
     holds(
         new Scene().unborn().leftOver("StatefulSet demo").wrong(ManagedObject.STATEFUL_SET),
-        Reason.FORMER_OBJECTS);
+        HoldReason.FORMER_OBJECTS);
   }
 
   @Test
   void withoutALeaderNothingIsDecided() {
-    holds(new Scene().leaderless().wanted(5), Reason.NO_LEADER);
-    holds(new Scene().leaderless().wanted(1), Reason.NO_LEADER);
+    holds(new Scene().leaderless().wanted(5), HoldReason.NO_LEADER);
+    holds(new Scene().leaderless().wanted(1), HoldReason.NO_LEADER);
   }
 
   @Test
   void nodesOfAnotherClusterAreNotTouched() {
-    holds(new Scene().recordedAs(new UUID(44, 0)), Reason.FOREIGN_DATA);
+    holds(new Scene().recordedAs(new UUID(44, 0)), HoldReason.FOREIGN_DATA);
   }
 
   @Test

@@ -41,7 +41,7 @@ class HibernationTest {
   @Test
   void aJointChangeIsFinishedFirst() {
     assertThat(growingToFive().plan()).isEqualTo(new Action.CommitNew(LEADER));
-    holds(growingToFive().leaderless(), Reason.NO_LEADER);
+    holds(growingToFive().leaderless(), HoldReason.NO_LEADER);
     assertThat(new Scene().wanted(0).shows(ReconfigStep.LEAVE_JOINT).plan())
         .isInstanceOf(Action.LeaveJoint.class);
   }
@@ -55,8 +55,8 @@ class HibernationTest {
   /** Found after 24,000 sequences of {@code make test-planner}. */
   @Test
   void aVoterWhoseClaimWasDeletedUnderItsPodDoesNotSleep() {
-    holds(new Scene().wanted(0).claimDeletedUnderPod(1), Reason.HIBERNATION_REFUSED);
-    holds(new Scene().wanted(0).leaderless().claimDeletedUnderPod(1), Reason.HIBERNATION_REFUSED);
+    holds(new Scene().wanted(0).claimDeletedUnderPod(1), HoldReason.HIBERNATION_REFUSED);
+    holds(new Scene().wanted(0).leaderless().claimDeletedUnderPod(1), HoldReason.HIBERNATION_REFUSED);
   }
 
   @Test
@@ -67,13 +67,13 @@ class HibernationTest {
 
   @Test
   void podsThatAreStillStoppingAreAwaitedAndNotBroughtBack() {
-    holds(new Scene().wanted(0).statefulSetOf(0), Reason.WAITING_FOR_PODS);
-    holds(asleep().running(1), Reason.WAITING_FOR_PODS);
+    holds(new Scene().wanted(0).statefulSetOf(0), HoldReason.WAITING_FOR_PODS);
+    holds(asleep().running(1), HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
   void itSleepsWithItsClaims() {
-    holds(asleep(), Reason.HIBERNATED);
+    holds(asleep(), HoldReason.HIBERNATED);
   }
 
   @Test
@@ -85,7 +85,7 @@ class HibernationTest {
   @Test
   void aClusterThatWasNeverBornWaits() {
     var unborn = new Scene().unborn().wanted(0).statefulSetOf(0).noPod(0).noPod(1).noPod(2);
-    holds(unborn.noClaim(0).noClaim(1).noClaim(2), Reason.HIBERNATED);
+    holds(unborn.noClaim(0).noClaim(1).noClaim(2), HoldReason.HIBERNATED);
     assertThat(unborn.wanted(3).plan()).isEqualTo(new Action.Scale(0, 3));
   }
 

@@ -33,7 +33,7 @@ class JointChangeTest {
 
   @Test
   void isWaitedForWhileItIsNotCommitted() {
-    holds(joint().uncommitted(), Reason.WAITING_FOR_COMMIT);
+    holds(joint().uncommitted(), HoldReason.WAITING_FOR_COMMIT);
   }
 
   @Test

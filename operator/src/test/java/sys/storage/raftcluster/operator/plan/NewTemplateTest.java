@@ -34,14 +34,14 @@ class NewTemplateTest {
 
   @Test
   void waitsWhileAnotherMemberIsUnhealthy() {
-    holds(new Scene().outdated(1).notHeard(member(2)), Reason.RESTART_DEFERRED);
-    holds(new Scene().outdated(1).lags(member(2)), Reason.RESTART_DEFERRED);
+    holds(new Scene().outdated(1).notHeard(member(2)), HoldReason.RESTART_DEFERRED);
+    holds(new Scene().outdated(1).lags(member(2)), HoldReason.RESTART_DEFERRED);
   }
 
   @Test
   void waitsForThePodThatWasDeletedBefore() {
     // The leader still counts demo-2: its process was there a moment ago.
-    holds(new Scene().outdated(1).noPod(2), Reason.RESTART_DEFERRED);
+    holds(new Scene().outdated(1).noPod(2), HoldReason.RESTART_DEFERRED);
   }
 
   @Test
@@ -49,7 +49,7 @@ class NewTemplateTest {
     // A container that others have added is ready from each start to its end.
     holds(
         new Scene().outdated(2).pods(Readiness.READY, false, 1),
-        Reason.RESTART_DEFERRED,
+        HoldReason.RESTART_DEFERRED,
         "these pods are ready: demo-1");
   }
 

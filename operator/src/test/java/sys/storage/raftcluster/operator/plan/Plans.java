@@ -11,14 +11,14 @@ final class Plans {
 
   private Plans() {}
 
-  static void holds(Scene scene, Reason reason) {
+  static void holds(Scene scene, HoldReason reason) {
     holds(scene, reason, "");
   }
 
   /**
    * @param words that the explanation has
    */
-  static void holds(Scene scene, Reason reason, String words) {
+  static void holds(Scene scene, HoldReason reason, String words) {
     assertThat(scene.plan())
         .isInstanceOfSatisfying(
             Action.Hold.class,

@@ -62,10 +62,10 @@ class ReadReplicasTest {
   }
 
   private static Action plan(int wanted, Scene scene, ObservedReplica... replicas) {
-    Desired asked = scene.desired();
+    DesiredState asked = scene.desired();
     Observation seen = scene.observation();
     return Planner.plan(
-        new Desired(
+        new DesiredState(
             asked.names(),
             asked.replicas(),
             asked.safetyMode(),

@@ -48,7 +48,7 @@ class RecoveryTest {
 
   @Test
   void nothingHappensWithoutARequest() {
-    holds(oneIsLeft(), Reason.NO_LEADER);
+    holds(oneIsLeft(), HoldReason.NO_LEADER);
   }
 
   @Test
@@ -68,7 +68,7 @@ class RecoveryTest {
 
   @Test
   void itIsAwaitedWhileItStartsAgain() {
-    holds(oneIsLeft().silentNode(1).notReady(1).forces(BOUND), Reason.NO_LEADER);
+    holds(oneIsLeft().silentNode(1).notReady(1).forces(BOUND), HoldReason.NO_LEADER);
   }
 
   @Test
@@ -85,7 +85,7 @@ class RecoveryTest {
     assertThat(recovered().forces(BOUND).claimDeletedUnderPod(0).plan())
         .isInstanceOfSatisfying(
             Action.DeletePod.class, it -> assertThat(it.uid()).isEqualTo("pod-uid-0"));
-    holds(oneIsLeft().recordedAs(NEW).wentOnAlone(1, NEW).forces(BOUND), Reason.NO_LEADER);
+    holds(oneIsLeft().recordedAs(NEW).wentOnAlone(1, NEW).forces(BOUND), HoldReason.NO_LEADER);
   }
 
   @Test
@@ -97,7 +97,7 @@ class RecoveryTest {
   void anOrderThatAFileBringsBackWasCarriedOut() {
     assertThat(new Scene().inCluster(NEW).recordedAs(NEW).forces(REQUEST).plan())
         .isInstanceOf(Action.Settled.class);
-    holds(oneIsLeft().recordedAs(NEW).wentOnAlone(1, NEW).forces(REQUEST), Reason.NO_LEADER);
+    holds(oneIsLeft().recordedAs(NEW).wentOnAlone(1, NEW).forces(REQUEST), HoldReason.NO_LEADER);
   }
 
   @Test
@@ -118,25 +118,25 @@ class RecoveryTest {
         "demo-1/00000000-0000-002a-0000-000000000000/all"
       })
   void nonsenseAndOtherClustersAndMembersThatAreGoneAreRefused(String request) {
-    holds(oneIsLeft().forces(request), Reason.RECOVERY_REFUSED);
+    holds(oneIsLeft().forces(request), HoldReason.RECOVERY_REFUSED);
   }
 
   @Test
   void itIsRefusedWhileThereIsALeader() {
-    holds(new Scene().forces(REQUEST), Reason.RECOVERY_REFUSED);
-    holds(new Scene().forces(BOUND), Reason.RECOVERY_REFUSED);
+    holds(new Scene().forces(REQUEST), HoldReason.RECOVERY_REFUSED);
+    holds(new Scene().forces(BOUND), HoldReason.RECOVERY_REFUSED);
   }
 
   @Test
   void itIsRefusedWhileAMajorityAnswers() {
-    holds(oneIsGone().forces(BOUND), Reason.RECOVERY_REFUSED);
+    holds(oneIsGone().forces(BOUND), HoldReason.RECOVERY_REFUSED);
   }
 
   @Test
   void whomOnlyTheOperatorCannotReachIsNotGone() {
     holds(
         new Scene().leaderless().silentNode(0).silentNode(2).forces(BOUND),
-        Reason.RECOVERY_REFUSED);
+        HoldReason.RECOVERY_REFUSED);
   }
 
   @Test
@@ -144,14 +144,14 @@ class RecoveryTest {
     // The others may have removed demo-1 unheard, and demo-0 may be all that the cluster needs.
     var five = oneIsLeft().voters(0, 1, 2, 3, 4).wanted(5).statefulSetOf(5);
     assertThat(five.forces(BOUND).plan()).isInstanceOf(Action.ForceNewCluster.class);
-    holds(five.running(0).silentNode(0), Reason.RECOVERY_REFUSED);
-    holds(oneIsLeft().silentNode(1).forces(BOUND), Reason.NO_LEADER);
+    holds(five.running(0).silentNode(0), HoldReason.RECOVERY_REFUSED);
+    holds(oneIsLeft().silentNode(1).forces(BOUND), HoldReason.NO_LEADER);
   }
 
   @Test
   void anotherDiskOfThatNameIsRefused() {
     String other = REQUEST + "/" + new UUID(9, 9) + "/3.100/-";
-    holds(oneIsLeft().forces(other), Reason.RECOVERY_REFUSED);
+    holds(oneIsLeft().forces(other), HoldReason.RECOVERY_REFUSED);
   }
 
   @Test
@@ -166,7 +166,7 @@ class RecoveryTest {
 
   @Test
   void aSecondMemberDoesNotGoOnAloneBesideTheFirst() {
-    holds(oneIsGone().wentOnAlone(1, NEW).forces("demo-0/" + CLUSTER), Reason.RECOVERY_REFUSED);
+    holds(oneIsGone().wentOnAlone(1, NEW).forces("demo-0/" + CLUSTER), HoldReason.RECOVERY_REFUSED);
   }
 
   @Test
@@ -193,7 +193,7 @@ class RecoveryTest {
 
   @Test
   void anUnsafeModeIsNotRecovered() {
-    holds(oneIsLeft().mode(SafetyMode.UNSAFE_NO_JOINT).forces(REQUEST), Reason.RECOVERY_REFUSED);
+    holds(oneIsLeft().mode(SafetyMode.UNSAFE_NO_JOINT).forces(REQUEST), HoldReason.RECOVERY_REFUSED);
   }
 
   @Test

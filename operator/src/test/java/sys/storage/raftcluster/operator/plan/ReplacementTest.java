@@ -89,7 +89,7 @@ class ReplacementTest {
   void aPodThatDoesNotEndIsAwaited() {
     holds(
         new Scene().replaces(DISK_2).claimTerminates(2).endingPod(2).silentNode(2),
-        Reason.WAITING_FOR_PODS);
+        HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
@@ -143,7 +143,7 @@ class ReplacementTest {
   void theLeaderHandsOverFirst() {
     assertThat(new Scene().replaces(DISK_0).plan())
         .isEqualTo(new Action.TransferLeader(LEADER, member(1), false, false));
-    holds(new Scene().replaces(DISK_0).lags(member(1)).lags(member(2)), Reason.REPLACEMENT_REFUSED);
+    holds(new Scene().replaces(DISK_0).lags(member(1)).lags(member(2)), HoldReason.REPLACEMENT_REFUSED);
   }
 
   @Test
@@ -153,16 +153,16 @@ class ReplacementTest {
 
   @Test
   void aDiskThatTheMajorityNeedsIsNotGivenUp() {
-    holds(new Scene().replaces(DISK_2).notHeard(member(1)), Reason.REPLACEMENT_REFUSED);
-    holds(new Scene().replaces(DISK_2).lags(member(1)), Reason.REPLACEMENT_REFUSED);
+    holds(new Scene().replaces(DISK_2).notHeard(member(1)), HoldReason.REPLACEMENT_REFUSED);
+    holds(new Scene().replaces(DISK_2).lags(member(1)), HoldReason.REPLACEMENT_REFUSED);
     holds(
         new Scene().replaces(DISK_2).claimDeletedUnderPod(2).notHeard(member(1)),
-        Reason.REPLACEMENT_REFUSED);
+        HoldReason.REPLACEMENT_REFUSED);
   }
 
   @Test
   void aDiskIsNotGivenUpBesideOneThatOnlyItsPodKeepsAlive() {
-    holds(new Scene().replaces(DISK_2).claimDeletedUnderPod(1), Reason.REPLACEMENT_REFUSED);
+    holds(new Scene().replaces(DISK_2).claimDeletedUnderPod(1), HoldReason.REPLACEMENT_REFUSED);
     // Where both are going anyhow, the one that was begun goes on.
     deletesPod(new Scene().replaces(DISK_2).claimDeletedUnderPod(1).claimDeletedUnderPod(2), 2);
   }
@@ -172,7 +172,7 @@ class ReplacementTest {
     var two = new Scene().noPod(2).noClaim(2).voters(0, 1).wanted(2).statefulSetOf(2);
     holds(
         two.maxUnavailable(1).replaces("demo-1/" + new UUID(0, 1) + "/claim-uid-1"),
-        Reason.REPLACEMENT_REFUSED);
+        HoldReason.REPLACEMENT_REFUSED);
   }
 
   @Test
@@ -184,12 +184,12 @@ class ReplacementTest {
             .learner(successor(3))
             .lags(successor(3))
             .notHeard(successor(3)),
-        Reason.REPLACEMENT_DEFERRED);
+        HoldReason.REPLACEMENT_DEFERRED);
   }
 
   @Test
   void itWaitsForTheRateLimit() {
-    holds(new Scene().replaces(DISK_2).lastStartSecondsAgo(30), Reason.RATE_LIMITED);
+    holds(new Scene().replaces(DISK_2).lastStartSecondsAgo(30), HoldReason.RATE_LIMITED);
   }
 
   @ParameterizedTest
@@ -205,7 +205,7 @@ class ReplacementTest {
         "demo-1 demo-2"
       })
   void nonsenseIsSaidAndChangesNothing(String request) {
-    holds(new Scene().replaces(request), Reason.REPLACEMENT_REFUSED);
+    holds(new Scene().replaces(request), HoldReason.REPLACEMENT_REFUSED);
   }
 
   @Test
@@ -223,7 +223,7 @@ class ReplacementTest {
 
   @Test
   void aRetainedClaimIsLeftToPeople() {
-    holds(new Scene().replaces(DISK_2).retainsStorage(), Reason.REPLACEMENT_REFUSED);
+    holds(new Scene().replaces(DISK_2).retainsStorage(), HoldReason.REPLACEMENT_REFUSED);
     deletesPod(new Scene().replaces(DISK_2).retainsStorage().claimDeletedUnderPod(2), 2);
   }
 
@@ -264,7 +264,7 @@ class ReplacementTest {
   void anUnsafeModeReplacesNothing() {
     holds(
         new Scene().mode(SafetyMode.UNSAFE_NO_JOINT).replaces("demo-2"),
-        Reason.REPLACEMENT_REFUSED);
+        HoldReason.REPLACEMENT_REFUSED);
     assertThat(new Scene().mode(SafetyMode.UNSAFE_NO_JOINT).claimDeletedUnderPod(2).plan())
         .isEqualTo(new Action.Settled());
   }

@@ -31,7 +31,7 @@ class ScaleInTest {
   void aLeavingLeaderWaitsForSomebodyToHandOverTo() {
     holds(
         fiveToThree().maxUnavailable(2).ledBy(4).lags(member(0)).lags(member(1)).lags(member(2)),
-        Reason.NO_TRANSFER_TARGET);
+        HoldReason.NO_TRANSFER_TARGET);
   }
 
   @Test
@@ -43,7 +43,7 @@ class ScaleInTest {
   void itIsRefusedWhenTheRestWouldHaveNoHealthyMajority() {
     holds(
         fiveToThree().maxUnavailable(2).notHeard(member(1)).notHeard(member(2)),
-        Reason.SCALE_IN_REFUSED);
+        HoldReason.SCALE_IN_REFUSED);
   }
 
   @Test

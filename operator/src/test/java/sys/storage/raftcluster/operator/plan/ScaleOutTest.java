@@ -44,7 +44,7 @@ class ScaleOutTest {
   void noVoterIsAddedBeforeAllNewOnesAreReady() {
     holds(
         threeToFive().silentNode(4).learner(member(3)).shows(ReconfigStep.CATCH_UP),
-        Reason.WAITING_FOR_PODS);
+        HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
@@ -74,7 +74,7 @@ class ScaleOutTest {
 
   @Test
   void theRateLimitHoldsBackTheStart() {
-    holds(new Scene().wanted(5).lastStartSecondsAgo(59), Reason.RATE_LIMITED);
+    holds(new Scene().wanted(5).lastStartSecondsAgo(59), HoldReason.RATE_LIMITED);
     assertThat(new Scene().wanted(5).lastStartSecondsAgo(60).plan())
         .isEqualTo(new Action.Scale(3, 5));
   }
@@ -103,11 +103,11 @@ class ScaleOutTest {
 
   @Test
   void retainedDataIsNotWiped() {
-    holds(threeToFive().removed(3).retainsStorage(), Reason.STALE_CLAIM_RETAINED);
+    holds(threeToFive().removed(3).retainsStorage(), HoldReason.STALE_CLAIM_RETAINED);
   }
 
   @Test
   void theDataOfAnotherClusterIsNotWiped() {
-    holds(threeToFive().ofAnotherCluster(3), Reason.FOREIGN_DATA);
+    holds(threeToFive().ofAnotherCluster(3), HoldReason.FOREIGN_DATA);
   }
 }

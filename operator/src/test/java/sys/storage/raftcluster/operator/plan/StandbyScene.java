@@ -96,9 +96,9 @@ final class StandbyScene {
     return Planner.plan(desired(), observation(), Scene.NOW);
   }
 
-  Desired desired() {
-    Desired it = scene.desired();
-    return new Desired(
+  DesiredState desired() {
+    DesiredState it = scene.desired();
+    return new DesiredState(
         it.names(),
         it.replicas(),
         it.safetyMode(),

@@ -28,7 +28,7 @@ class StandbyTransitionTest {
         Optional.of(ACCESS));
   }
 
-  private static void holds(StandbyScene scene, Reason reason) {
+  private static void holds(StandbyScene scene, HoldReason reason) {
     assertThat(scene.plan())
         .isInstanceOfSatisfying(
             Action.Hold.class, hold -> assertThat(hold.reason()).isEqualTo(reason));
@@ -67,7 +67,7 @@ class StandbyTransitionTest {
   @Test
   void theLeaderOfAnotherClusterIsNotPromoted() {
     var scene = new StandbyScene(new Scene().recordedAs(new UUID(9, 9)));
-    holds(scene.role(STANDBY).withoutReplicaOf(), Reason.FOREIGN_DATA);
+    holds(scene.role(STANDBY).withoutReplicaOf(), HoldReason.FOREIGN_DATA);
   }
 
   @ParameterizedTest
@@ -90,7 +90,7 @@ class StandbyTransitionTest {
 
   @Test
   void followWaitsForTheFeatureLevel() {
-    holds(new StandbyScene().allStore().level(6, 7), Reason.WAITING_FOR_PRIMARY);
+    holds(new StandbyScene().allStore().level(6, 7), HoldReason.WAITING_FOR_PRIMARY);
   }
 
   @Test
@@ -133,17 +133,17 @@ class StandbyTransitionTest {
 
   @Test
   void aNewStandbyWaitsForItsSecret() {
-    holds(unborn().withoutSecret(), Reason.ACCESS_UNUSABLE);
+    holds(unborn().withoutSecret(), HoldReason.ACCESS_UNUSABLE);
   }
 
   @Test
   void aNewStandbyWaitsWhileItsFirstMemberRejectsTheAccess() {
-    holds(unborn().fails("demo-0", true), Reason.STANDBY_CALL_FAILS);
+    holds(unborn().fails("demo-0", true), HoldReason.STANDBY_CALL_FAILS);
   }
 
   @Test
   void aNewStandbyOfAnOlderReleaseWaitsForAnUpgrade() {
-    holds(unborn().level(0, 6), Reason.UPGRADE_NEEDED);
+    holds(unborn().level(0, 6), HoldReason.UPGRADE_NEEDED);
   }
 
   @Test
@@ -167,12 +167,12 @@ class StandbyTransitionTest {
 
   @Test
   void aPausedStandbyIsNotPromoted() {
-    holds(new StandbyScene(new Scene().paused()).role(STANDBY).withoutReplicaOf(), Reason.PAUSED);
+    holds(new StandbyScene(new Scene().paused()).role(STANDBY).withoutReplicaOf(), HoldReason.PAUSED);
   }
 
   @Test
   void theAccessStaysDuringAPromotion() {
-    holds(new StandbyScene().allStore().role(PROMOTING).withoutReplicaOf(), Reason.PROMOTING);
+    holds(new StandbyScene().allStore().role(PROMOTING).withoutReplicaOf(), HoldReason.PROMOTING);
   }
 
   @Test

@@ -86,7 +86,7 @@ class UnsafeModesTest {
 
   @Test
   void theListIsHeldBackUntilEveryNewNodeAnswers() {
-    holds(early().silentNode(4), Reason.WAITING_FOR_PODS);
+    holds(early().silentNode(4), HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
@@ -133,13 +133,13 @@ class UnsafeModesTest {
   void listsAreGivenOutWithoutALeaderOnceTheyAreUnderWay() {
     assertThat(early().leaderless().goesBy(3, 0, 1, 2, 3, 4).plan())
         .isEqualTo(impose(4, FIVE, false));
-    holds(early().leaderless(), Reason.NO_LEADER);
+    holds(early().leaderless(), HoldReason.NO_LEADER);
   }
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "UNSAFE_EARLY_VOTE")
   void withoutALeaderNoOtherModeGivesListsOut(SafetyMode mode) {
-    holds(threeToFive(mode).leaderless().goesBy(3, 0, 1, 2, 3, 4), Reason.NO_LEADER);
+    holds(threeToFive(mode).leaderless().goesBy(3, 0, 1, 2, 3, 4), HoldReason.NO_LEADER);
   }
 
   @Test
@@ -161,7 +161,7 @@ class UnsafeModesTest {
 
   @Test
   void theStartIsHeldBackByTheRateLimitAndTheRestIsNot() {
-    holds(early().lastStartSecondsAgo(59), Reason.RATE_LIMITED);
+    holds(early().lastStartSecondsAgo(59), HoldReason.RATE_LIMITED);
     assertThat(early().lastStartSecondsAgo(60).plan()).isEqualTo(impose(3, FIVE, true));
     assertThat(
             early()
@@ -190,7 +190,7 @@ class UnsafeModesTest {
 
   @Test
   void aListThatNoMajorityCouldFollowIsNotGivenOut() {
-    holds(fiveToThree().maxUnavailable(2).silentNode(1).silentNode(2), Reason.SCALE_IN_REFUSED);
+    holds(fiveToThree().maxUnavailable(2).silentNode(1).silentNode(2), HoldReason.SCALE_IN_REFUSED);
   }
 
   @Test

@@ -64,6 +64,6 @@ class WipedDiskTest {
             .lags(successor(1))
             .notHeard(successor(1))
             .shows(ReconfigStep.CATCH_UP),
-        Reason.WAITING_FOR_PODS);
+        HoldReason.WAITING_FOR_PODS);
   }
 }

@@ -75,8 +75,8 @@ abstract class Wishes {
     return itself();
   }
 
-  Desired desired() {
-    return new Desired(
+  DesiredState desired() {
+    return new DesiredState(
         NAMES,
         wanted,
         mode,

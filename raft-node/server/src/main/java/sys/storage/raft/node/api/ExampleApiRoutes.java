@@ -142,8 +142,8 @@ final class ExampleApiRoutes {
                   false,
                   leader,
                   Optional.of(
-                      Writes.describe(plan.conditions().get(failed.condition()), failed.found()))));
-      case Outcome.Rejected rejected -> throw Writes.rejected(rejected);
+                      WriteExecutor.describe(plan.conditions().get(failed.condition()), failed.found()))));
+      case Outcome.Rejected rejected -> throw WriteExecutor.rejected(rejected);
     }
   }
 

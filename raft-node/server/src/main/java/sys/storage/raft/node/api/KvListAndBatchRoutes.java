@@ -128,7 +128,7 @@ final class KvListAndBatchRoutes {
         body,
         true,
         () ->
-            Writes.execute(
+            WriteExecutor.execute(
                 ctx,
                 router.store(),
                 conditions,

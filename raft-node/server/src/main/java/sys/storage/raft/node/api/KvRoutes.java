@@ -68,7 +68,7 @@ final class KvRoutes {
         body,
         true,
         () ->
-            Writes.execute(
+            WriteExecutor.execute(
                 ctx,
                 router.store(),
                 preconditions.ofWrite(router.store(), router.state(), key),
@@ -164,7 +164,7 @@ final class KvRoutes {
         NO_BODY,
         true,
         () ->
-            Writes.execute(
+            WriteExecutor.execute(
                 ctx,
                 router.store(),
                 preconditions.ofWrite(router.store(), router.state(), key),

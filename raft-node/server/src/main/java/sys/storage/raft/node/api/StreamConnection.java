@@ -275,8 +275,8 @@ final class StreamConnection {
   private void found(PendingRequest asked, Key key, Function<KeyValue, byte[]> payload) {
     Optional<String> refusal = user.refusal(key);
     if (refusal.isPresent()) {
-      // The refusal still carries the applied index, which is not secret. Followers send reads
-      // without a user, only to learn that index.
+      // The refusal still carries the applied index, which is not secret. Followers of
+      // earlier releases send reads without a user, only to learn that index.
       byte[] text = refusal.get().getBytes(StandardCharsets.UTF_8);
       answer(asked, new StreamReply(asked.id(), Status.FORBIDDEN, 0, state.appliedIndex(), text));
       return;

@@ -96,8 +96,8 @@ final class StreamRoute {
 
   /**
    * Captures the credentials of the upgrade request, so that they can be verified again later. A
-   * client without credentials may still open a stream, because followers do so to learn the
-   * leader's applied index.
+   * client without credentials may still open a stream, because followers of earlier releases do so
+   * to learn the leader's applied index.
    */
   private StreamUser.Login login(JettyServerUpgradeRequest request) {
     Optional<String> authorization = Optional.ofNullable(request.getHeader("Authorization"));

@@ -89,8 +89,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     this.passwords = passwords;
   }
 
-  // Changes, which are replicated.
-
+  /** Replicates a change to users or roles through the log. */
   private <Q extends MessageLite, A extends MessageLite> void change(
       MethodDescriptor<Q, A> method,
       Kind kind,

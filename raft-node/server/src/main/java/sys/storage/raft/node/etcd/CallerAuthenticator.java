@@ -60,12 +60,12 @@ final class CallerAuthenticator implements ServerInterceptor {
 
   private final KeyValueState state;
   private final Tokens tokens = new Tokens();
-  private final Optional<TlsConnections> tls;
+  private final Optional<TlsDetection> tls;
 
   /**
    * @param tls provides the client certificates; empty if the port accepts only plain text
    */
-  CallerAuthenticator(KeyValueState state, Optional<TlsConnections> tls) {
+  CallerAuthenticator(KeyValueState state, Optional<TlsDetection> tls) {
     this.state = state;
     this.tls = tls;
   }

@@ -15,7 +15,7 @@ import sys.storage.raft.node.http.ClientQuota;
 final class ConnectionLimitingServerChannel extends NioServerSocketChannel {
 
   private final ClientQuota quota;
-  private final Optional<TlsConnections> tls;
+  private final Optional<TlsDetection> tls;
   private final Gateway gateway;
 
   /**
@@ -23,7 +23,7 @@ final class ConnectionLimitingServerChannel extends NioServerSocketChannel {
    * @param gateway serves clients that do not speak gRPC
    */
   ConnectionLimitingServerChannel(
-      ClientQuota quota, Optional<TlsConnections> tls, Gateway gateway) {
+      ClientQuota quota, Optional<TlsDetection> tls, Gateway gateway) {
     this.quota = quota;
     this.tls = tls;
     this.gateway = gateway;
@@ -41,7 +41,7 @@ final class ConnectionLimitingServerChannel extends NioServerSocketChannel {
       connection.unsafe().closeForcibly();
       return 0;
     }
-    var grpc = new GrpcOutputBuffer();
+    var grpc = new GrpcProtocolGate();
     connection.pipeline().addFirst(new ProtocolSwitch(grpc, gateway), grpc);
     tls.ifPresent(it -> it.take(connection));
     var unused = connection.closeFuture().addListener(_ -> quota.giveBack(client.getAddress()));

@@ -89,7 +89,7 @@ public final class EtcdPort implements AutoCloseable {
       throws IOException {
     GRPC_LOG.setLevel(Level.SEVERE);
     var self = new LocalMember(node);
-    Optional<TlsConnections> channels = tls.map(TlsConnections::new);
+    Optional<TlsDetection> channels = tls.map(TlsDetection::new);
     var credentials = new CallerAuthenticator(state, channels);
     var leader = new EtcdRequestRouter(node, addresses, store, tls, credentials);
     var fresh = new LinearizableQueries(self, leader, store, () -> store.readable(false));
@@ -111,7 +111,7 @@ public final class EtcdPort implements AutoCloseable {
         threads.scheduleWithFixedDelay(
             () -> {
               inboundLimiter.endSlowOnes();
-              channels.ifPresent(TlsConnections::endForbidden);
+              channels.ifPresent(TlsDetection::endForbidden);
               store.connect();
             },
             1,

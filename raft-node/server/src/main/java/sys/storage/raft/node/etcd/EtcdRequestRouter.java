@@ -175,8 +175,8 @@ final class EtcdRequestRouter implements AutoCloseable {
       return CompletableFuture.failedFuture(EtcdErrors.noLeader());
     }
     CoreStatus status = member.get().status();
-    // The store can send a command to the leader, but without the request id. While requests are
-    // logged, forward the RPC instead, so that the leader logs the same id.
+    // Forwarding over the peer port is faster, but drops the request ID. If request logging is on,
+    // forward the whole RPC instead, so that the follower and the leader log the same ID.
     boolean byStore = question.isCommand() && mayForward && !RequestLog.isOn();
     if (status.role() == Role.LEADER || (byStore && store.takesCommands())) {
       return question.atLeader().answer(member.get(), question.request());

@@ -32,11 +32,11 @@ final class ProtocolSwitch extends ByteToMessageDecoder {
    */
   private static final long PATIENCE_SECONDS = 1;
 
-  private final GrpcOutputBuffer grpc;
+  private final GrpcProtocolGate grpc;
   private final Gateway gateway;
   private boolean greeted;
 
-  ProtocolSwitch(GrpcOutputBuffer grpc, Gateway gateway) {
+  ProtocolSwitch(GrpcProtocolGate grpc, Gateway gateway) {
     this.grpc = grpc;
     this.gateway = gateway;
   }

@@ -49,9 +49,8 @@ final class ResponseHeaders {
   }
 
   /**
-   * Returns the log index of the write that a response from the leader reports, or 0 if there is
-   * none. The forwarding member must execute the log up to this index before it relays the
-   * response.
+   * Returns the log index of a forwarded write, or 0 if the request wrote nothing. The follower waits
+   * until it has applied this index before it responds, so that its next read sees the write.
    */
   static long executedIndex(Object answer) {
     return header((Message) answer).getExecutedIndex();

@@ -14,9 +14,9 @@ import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
 
 /** Executes a write of the HTTP API and sends its response. */
-final class Writes {
+final class WriteExecutor {
 
-  private Writes() {}
+  private WriteExecutor() {}
 
   /**
    * Executes a command and writes the response.

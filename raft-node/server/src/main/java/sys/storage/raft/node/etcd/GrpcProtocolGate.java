@@ -13,7 +13,7 @@ import java.util.Queue;
  * before gRPC's handlers in the Netty pipeline, on the socket side. If the client speaks another
  * protocol, this handler discards gRPC's input and output on the connection.
  */
-final class GrpcOutputBuffer extends ChannelDuplexHandler {
+final class GrpcProtocolGate extends ChannelDuplexHandler {
 
   private final Queue<Waiting> waiting = new ArrayDeque<>();
   private boolean silent;

@@ -17,7 +17,7 @@ import sys.storage.raftcluster.operator.workload.Names;
  * @param readReplicas desired members that never vote
  * @param standby whether the cluster is to copy a primary
  */
-public record Desired(
+public record DesiredState(
     Names names,
     int replicas,
     SafetyMode safetyMode,
@@ -32,7 +32,7 @@ public record Desired(
     boolean standby) {
 
   /** The desired state of a cluster that is not a standby and has no read replicas. */
-  public Desired(
+  public DesiredState(
       Names names,
       int replicas,
       SafetyMode safetyMode,

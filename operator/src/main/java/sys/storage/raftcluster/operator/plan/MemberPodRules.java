@@ -8,15 +8,15 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 
 /** Determines how deleting a pod affects its member's disk, and how many pods the members need. */
-final class MemberPods {
+final class MemberPodRules {
 
-  private MemberPods() {}
+  private MemberPodRules() {}
 
   /**
    * Returns how many replicas the StatefulSet needs so that every member has a pod: the highest
    * ordinal in the configuration, plus one.
    */
-  static int inUse(Desired desired, Configuration configuration) {
+  static int inUse(DesiredState desired, Configuration configuration) {
     return configuration.members().stream()
         .map(member -> desired.names().ordinal(member.name()))
         .filter(OptionalInt::isPresent)
@@ -28,7 +28,7 @@ final class MemberPods {
   /**
    * Whether deleting the pod would destroy a voter's disk. That is the case when the claim is
    * terminating, because Kubernetes removes such a claim as soon as its pod is gone. {@link
-   * Replacement} then decides by quorum arithmetic whether the pod may be deleted.
+   * MemberReplacement} then decides by quorum arithmetic whether the pod may be deleted.
    */
   static boolean endsItsDisk(Observation seen, ObservedPod pod) {
     ObservedClaim claim = seen.claims().get(pod.ordinal());

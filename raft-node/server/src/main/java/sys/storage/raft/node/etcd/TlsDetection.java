@@ -25,7 +25,7 @@ import sys.storage.raft.node.tls.NodeTls;
  * accepted while the node's TLS mode allows it. The client's first byte shows whether the client
  * uses TLS. {@link ProtocolSwitch} then detects the application protocol.
  */
-final class TlsConnections {
+final class TlsDetection {
 
   private static final int HANDSHAKE = 0x16;
   private static final long FIRST_BYTE_SECONDS = 10;
@@ -51,7 +51,7 @@ final class TlsConnections {
   /** Identifies a connection by its two addresses, which a gRPC call also has as attributes. */
   private record AddressPair(SocketAddress client, SocketAddress server) {}
 
-  TlsConnections(NodeTls node) {
+  TlsDetection(NodeTls node) {
     this.node = node;
   }
 
@@ -76,10 +76,10 @@ final class TlsConnections {
    */
   void endForbidden() {
     if (node.isRequired()) {
-      plain.forEach(TlsConnections::end);
+      plain.forEach(TlsDetection::end);
     }
     if (node.asksClients()) {
-      unasked.forEach(TlsConnections::end);
+      unasked.forEach(TlsDetection::end);
     }
   }
 

@@ -25,7 +25,7 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  * later disk of the same name. The annotation is removed when no configuration contains the old
  * member. There is only one annotation, so only one replacement runs at a time.
  */
-final class Replacement {
+final class MemberReplacement {
 
   /**
    * The annotation that records which disk is being replaced.
@@ -35,11 +35,11 @@ final class Replacement {
    */
   private record Note(String annotation, String prefix, Optional<String> end) {
 
-    /** Records the disk in the request's own annotation. */
+    /** For a replacement that a user requested: the disk is added to the user's annotation. */
     static final Note REQUEST = new Note(Annotations.REPLACE_MEMBER, "", Optional.empty());
   }
 
-  private Replacement() {}
+  private MemberReplacement() {}
 
   static Optional<Action> next(Situation situation) {
     Optional<String> text = situation.desired().requests().replaceMember();
@@ -182,7 +182,7 @@ final class Replacement {
         .node(ordinal)
         .filter(node -> node.member().id().equals(member))
         .flatMap(_ -> Optional.ofNullable(situation.seen().pods().get(ordinal)))
-        .map(pod -> MemberPods.giveUp(pod, "its claim is gone"));
+        .map(pod -> MemberPodRules.giveUp(pod, "its claim is gone"));
   }
 
   /**
@@ -194,7 +194,7 @@ final class Replacement {
     }
     return Optional.ofNullable(situation.seen().pods().get(claim.ordinal()))
         .filter(_ -> claim.held())
-        .map(pod -> MemberPods.giveUp(pod, why));
+        .map(pod -> MemberPodRules.giveUp(pod, why));
   }
 
   /**
@@ -232,14 +232,14 @@ final class Replacement {
         .map(
             other ->
                 Action.Hold.asBefore(
-                    Reason.REPLACEMENT_DEFERRED,
+                    HoldReason.REPLACEMENT_DEFERRED,
                     "%s will be replaced after %s, which already has an empty disk"
                         .formatted(member.name(), other.name())));
   }
 
   /**
-   * Whether the member's pod now runs on a different disk. A node or a learner then has the
-   * member's name, but another incarnation.
+   * Whether the member's pod now runs on a different disk. The sign is a running node or a learner
+   * with the member's name and a different disk ID (incarnation).
    */
   private static boolean hasLostItsDisk(Situation situation, MemberId member) {
     boolean anotherAnswers =
@@ -295,7 +295,7 @@ final class Replacement {
             .orElseGet(
                 () ->
                     Action.Hold.asBefore(
-                        Reason.NO_TRANSFER_TARGET,
+                        HoldReason.NO_TRANSFER_TARGET,
                         ("the leader %s must be replaced, but no other voter has caught up with"
                                 + " it yet")
                             .formatted(member.name()))));
@@ -338,6 +338,6 @@ final class Replacement {
   }
 
   private static Action refused(String text) {
-    return Action.Hold.asBefore(Reason.REPLACEMENT_REFUSED, text);
+    return Action.Hold.asBefore(HoldReason.REPLACEMENT_REFUSED, text);
   }
 }

@@ -6,7 +6,7 @@ import java.util.Collection;
  * Why the operator is waiting instead of acting. The reason's {@link #text} appears in conditions,
  * in events and in the log.
  */
-public enum Reason {
+public enum HoldReason {
   PAUSED("Paused"),
   WAITING_FOR_PODS("WaitingForPods"),
   FORMER_OBJECTS("FormerObjects"),
@@ -36,7 +36,7 @@ public enum Reason {
 
   private final String text;
 
-  Reason(String text) {
+  HoldReason(String text) {
     this.text = text;
   }
 
@@ -57,9 +57,7 @@ public enum Reason {
     return text;
   }
 
-  /**
-   * Whether the user has asked for this state, so that the operator is not waiting for anything.
-   */
+  /** Whether the operator is idle on purpose, because the user paused or hibernated the cluster. */
   public boolean isRest() {
     return this == PAUSED || this == HIBERNATED;
   }
