@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * When leases run out, as the leader knows it, by its own monotonic clock. Others know only that
- * they were granted: a new leader gives each its whole time once more, so that none ends early. Any
- * thread.
+ * The expiry times of leases, which the leader tracks on its own monotonic clock. Followers know
+ * only that a lease was granted. A new leader therefore gives each lease its full TTL again, so
+ * that no lease expires early. Thread-safe.
  */
 final class Deadlines {
 
@@ -22,7 +22,10 @@ final class Deadlines {
 
   private final Map<Long, Deadline> deadlines = new HashMap<>();
 
-  /** Leases that are being granted: whether an older one of that id is gone is not known yet. */
+  /**
+   * The ids with a grant in progress. It is not known yet whether such an id belongs to an older
+   * lease or to the new one.
+   */
   private final Set<Long> uncertain = new HashSet<>();
 
   private final long intervalNanos;
@@ -30,8 +33,10 @@ final class Deadlines {
   private long lastLook;
 
   /**
-   * @param seconds for which the lease was granted
-   * @param over whether its revocation is on its way, so that no renewal can be promised
+   * The expiry time of one lease.
+   *
+   * @param seconds the granted TTL
+   * @param over whether the lease has expired and is being revoked, so that it cannot be renewed
    */
   private record Deadline(long seconds, long nanos, boolean over) {
 
@@ -49,24 +54,26 @@ final class Deadlines {
   }
 
   /**
-   * @param intervalNanos between two looks, at most, unless the process stood still
+   * Creates an empty set of deadlines.
+   *
+   * @param intervalNanos the longest time between two expiry checks, unless the process is paused
    */
   Deadlines(long intervalNanos) {
     this.intervalNanos = intervalNanos;
   }
 
   /**
-   * Looks at the leases that were granted.
+   * Checks the granted leases for expiry.
    *
-   * @param granted seconds of each, by id
-   * @param leading the term in which this member leads
-   * @return those whose time is over
+   * @param granted the TTL in seconds, by lease id
+   * @param leading the term in which this member is the leader
+   * @return the ids of the expired leases
    */
   synchronized List<Long> look(SortedMap<Long, Long> granted, long leading, long now) {
     enter(leading, now);
     long pause = now - lastLook;
     if (pause > 2 * intervalNanos) {
-      // Renewals may have come while the process stood still, and wait to be read.
+      // The process was paused. Renewals may have arrived meanwhile and still be unread.
       deadlines.replaceAll((_, deadline) -> deadline.later(pause));
     }
     lastLook = now;
@@ -83,7 +90,7 @@ final class Deadlines {
 
   private Deadline look(long id, long seconds, long now) {
     Deadline known = deadlines.get(id);
-    // Another lifetime is that of another lease, which was granted under this id since.
+    // A different TTL means that a new lease has since been granted with the same id.
     Deadline present =
         known == null || known.seconds() != seconds ? Deadline.after(seconds, now) : known.at(now);
     deadlines.put(id, present);
@@ -99,9 +106,9 @@ final class Deadlines {
   }
 
   /**
-   * Gives a lease its whole time again; after this member has made sure that it still leads.
+   * Resets a lease to its full TTL. The caller must first confirm that this member still leads.
    *
-   * @return false when it is over
+   * @return false if an earlier check has already found the lease expired
    */
   synchronized boolean renew(long id, long seconds, long leading, long now) {
     enter(leading, now);
@@ -113,29 +120,31 @@ final class Deadlines {
     return true;
   }
 
-  /** Whether the lease may still be taken away: a new one may have its id since the last look. */
+  /**
+   * Whether a lease may still be revoked. A new lease may have taken its id since the last check.
+   */
   synchronized boolean isOver(long id) {
     Deadline known = deadlines.get(id);
     return known != null && known.over() && !uncertain.contains(id);
   }
 
-  /** A lease is about to be granted: until {@link #granted} no other one of its id runs out. */
+  /** Marks the start of a grant. No lease with this id expires until {@link #granted} is called. */
   synchronized void grants(long id) {
     uncertain.add(id);
   }
 
   /**
-   * Whether there is a new lease is known.
+   * Marks the end of a grant, whether or not it succeeded.
    *
-   * @param seconds of the new one, which has nothing of the time of an older one that had its id;
-   *     empty when there is none
+   * @param seconds the TTL of the new lease, whose deadline replaces that of any older lease with
+   *     the same id; empty if no lease was granted
    */
   synchronized void granted(long id, OptionalLong seconds, long now) {
     uncertain.remove(id);
     seconds.ifPresent(whole -> deadlines.put(id, Deadline.after(whole, now)));
   }
 
-  /** Orders leases by their ends; those that this member has not looked at yet are the last. */
+  /** Sorts leases by expiry time. Leases that have no deadline on this member yet come last. */
   synchronized List<Long> sorted(Collection<Long> ids) {
     return ids.stream()
         .sorted(Comparator.comparingLong(this::fromLastLook).thenComparing(Long::compare))
@@ -147,7 +156,7 @@ final class Deadlines {
     return known == null ? Long.MAX_VALUE : known.nanos() - lastLook;
   }
 
-  /** Whole seconds that a lease has left; empty when this member has not looked at it yet. */
+  /** Returns a lease's remaining whole seconds, or empty if it has no deadline here yet. */
   synchronized OptionalLong secondsLeft(long id, long now) {
     Deadline known = deadlines.get(id);
     return known == null

@@ -16,12 +16,12 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.RaftMember;
 
 /**
- * Renews leases, and takes away those that ran out, while this member leads. Any thread; nothing
- * here blocks.
+ * Renews leases and revokes expired leases, while this member is the leader. Thread-safe. No method
+ * blocks.
  */
 public final class Lessor {
 
-  /** How long the driver of {@link #look} may rest: a lease ends so much too late at most. */
+  /** The longest allowed pause between calls of {@link #look}, and so in detecting an expiry. */
   public static final long LOOK_NANOS = 250_000_000;
 
   private final Leases leases;
@@ -29,33 +29,35 @@ public final class Lessor {
   private final Deadlines deadlines = new Deadlines(LOOK_NANOS);
 
   /**
-   * Leases whose revocation is proposed and not answered, and what waits for that: a second
-   * revocation would only fill the log.
+   * The pending revocations by lease id, each with a future that completes when it ends. Prevents a
+   * second revocation of the same lease, which would only fill the log.
    */
   private final Map<Long, CompletableFuture<Boolean>> ending = new ConcurrentHashMap<>();
 
-  /** The leases that all members know. */
+  /** The leases in the replicated state. */
   public interface Leases {
 
-    /** Seconds for which each was granted, by id; a copy. */
+    /** Returns a copy of the granted TTLs in seconds, by lease id. */
     SortedMap<Long, Long> granted();
 
-    /** Empty when there is no such lease. */
+    /** Returns the granted TTL of a lease in seconds, or empty if the lease does not exist. */
     OptionalLong secondsOf(long id);
 
-    /** Replicates the end of a lease; completes when that is executed, or fails. */
+    /** Proposes the revocation of a lease. The future completes when it is executed, or fails. */
     CompletableFuture<?> revoke(RaftMember leader, long id);
   }
 
   /**
-   * @param clock monotonic, in nanoseconds
+   * Creates a lessor.
+   *
+   * @param clock a monotonic clock, in nanoseconds
    */
   public Lessor(Leases leases, LongSupplier clock) {
     this.leases = leases;
     this.clock = clock;
   }
 
-  /** Revokes the leases that ran out, if the member leads. */
+  /** Revokes the expired leases, if the member is the leader. */
   public void look(RaftMember member) {
     CoreStatus status = member.status();
     if (status.role() == Role.LEADER) {
@@ -78,16 +80,17 @@ public final class Lessor {
     var unused =
         revocation.whenComplete(
             (_, failure) -> {
-              // After a failure, the next look finds the lease still over and tries again.
+              // After a failure, the next check finds the lease still expired and tries again.
               ending.remove(id);
               outcome.complete(failure == null);
             });
   }
 
   /**
-   * Grants a lease. One that had the same id may be on its way out: that must not end the new one.
+   * Grants a lease. First waits for any pending revocation of an older lease with the same id, so
+   * that the revocation cannot remove the new lease.
    *
-   * @param command proposes it; fails when there is no new lease
+   * @param command proposes the grant; its future fails if no lease was granted
    */
   public <A> CompletableFuture<A> grant(long id, Supplier<CompletableFuture<A>> command) {
     deadlines.grants(id);
@@ -102,14 +105,14 @@ public final class Lessor {
                     clock.getAsLong()));
   }
 
-  /** Leases in the order in which they run out unless they are renewed. */
+  /** Sorts leases by the time at which they will expire unless they are renewed. */
   public List<Long> inOrderOfTheirEnds(Collection<Long> ids) {
     return deadlines.sorted(ids);
   }
 
-  /** Gives a lease its whole time again. */
+  /** Resets a lease to its full TTL. */
   public CompletableFuture<Renewal> renew(RaftMember member, long id) {
-    // A leader that was replaced would promise what its successor does not know.
+    // Confirms leadership first. A deposed leader's renewal would be unknown to the new leader.
     return member.read(false).thenApply(reply -> renewed(member, reply, id));
   }
 
@@ -124,7 +127,7 @@ public final class Lessor {
         : new Renewal.Over();
   }
 
-  /** Whole seconds that a lease has left; empty when this member has not looked at it yet. */
+  /** Returns a lease's remaining whole seconds, or empty if it has no deadline here yet. */
   public OptionalLong secondsLeft(long id) {
     return deadlines.secondsLeft(id, clock.getAsLong());
   }

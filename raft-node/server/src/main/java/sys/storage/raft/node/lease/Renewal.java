@@ -1,14 +1,14 @@
 package sys.storage.raft.node.lease;
 
-/** What comes of a client's wish to keep its lease. */
+/** The result of a client's request to renew a lease. */
 public sealed interface Renewal {
 
-  /** The lease has its whole time again. */
+  /** The lease was reset to its full TTL. */
   record Renewed(long seconds) implements Renewal {}
 
-  /** The lease is gone, or will be in a moment. */
+  /** The lease does not exist, or has expired and is about to be revoked. */
   record Over() implements Renewal {}
 
-  /** This member cannot say: another one leads, or none. */
+  /** This member cannot renew the lease, because another member leads or there is no leader. */
   record NotLeading() implements Renewal {}
 }

@@ -1,6 +1,7 @@
 /**
- * How the leader watches over leases: when each runs out, what renews it, and what takes it away.
- * Without a thread, a clock or a port of its own: a node drives it, and so does the simulator.
+ * Lease expiry on the leader: tracks deadlines, renews leases, and revokes expired leases. The
+ * package has no thread, clock or port of its own, so that both a member and the simulator can
+ * drive it.
  */
 @NullMarked
 package sys.storage.raft.node.lease;

@@ -1,11 +1,12 @@
 package sys.storage.raft.node.state;
 
 /**
- * What came of an applied command; blank and configuration entries have an empty reply.
+ * The result of applying one entry. Blank and configuration entries have an empty reply.
  *
- * @param index index of the entry
- * @param term term of the entry: whoever proposed something else at this index was not applied
- * @param reply encoded {@link sys.storage.raft.node.state.command.Outcome}
+ * @param index the index of the entry
+ * @param term the term of the entry. A command that was proposed at this index in another term was
+ *     not applied
+ * @param reply the encoded {@link sys.storage.raft.node.state.command.Outcome}
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
+@SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
 public record ApplyResult(long index, long term, byte[] reply) {}

@@ -27,7 +27,7 @@ final class ArrivingSnapshot implements AutoCloseable {
     this.storage = storage;
   }
 
-  /** The parts at one moment. */
+  /** An immutable view of the parts that had been received at one point in time. */
   record Parts(UUID load, StandbyStorage.Spool spool, long bytes) {
 
     DataInputStream open() {
@@ -69,7 +69,10 @@ final class ArrivingSnapshot implements AutoCloseable {
     parts = Optional.of(new Parts(before.load, before.spool, before.spool.size()));
   }
 
-  /** Writes 0, or 1 and the attempt's id (16), the length (8) and the bytes. */
+  /**
+   * Writes 0 if there are no parts. Otherwise writes 1, the attempt's id (16 bytes), the length (8
+   * bytes) and the data.
+   */
   static void write(Optional<Parts> captured, DataOutputStream out) throws IOException {
     out.writeBoolean(captured.isPresent());
     if (captured.isPresent()) {

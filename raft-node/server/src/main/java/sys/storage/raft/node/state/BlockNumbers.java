@@ -6,9 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the blocks lie, by number. A number that was given back is given away again first.
+ * Maps block numbers to the locations of the blocks. Freed numbers are reused before new numbers
+ * are allocated.
  *
- * <p>Threads: any number may read while none changes.
+ * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
 final class BlockNumbers implements AutoCloseable {
 
@@ -16,17 +17,20 @@ final class BlockNumbers implements AutoCloseable {
 
   private final List<Chunk> pages = new ArrayList<>();
 
-  /** The first number never given away; none is 0. */
+  /** The lowest number that has never been allocated. 0 is reserved to mean "no block". */
   private int next = 1;
 
-  /** The number given back last, whose entry has the one before it, and so on; 0 is the end. */
+  /**
+   * The head of the free list, which is the most recently freed number. The entry of a free number
+   * holds the bitwise complement of the next free number. 0 ends the list.
+   */
   private int free;
 
   long memoryBytes() {
     return (long) pages.size() * PAGE_NUMBERS * Long.BYTES;
   }
 
-  /** A number without a location. */
+  /** Allocates a number. The caller must then set its location with {@link #locate}. */
   int take() {
     if (free != 0) {
       int number = free;
@@ -45,7 +49,9 @@ final class BlockNumbers implements AutoCloseable {
   }
 
   /**
-   * @param location not negative
+   * Sets the location of a block.
+   *
+   * @param location must not be negative
    */
   void locate(int number, long location) {
     pages
@@ -55,7 +61,9 @@ final class BlockNumbers implements AutoCloseable {
   }
 
   /**
-   * @throws IllegalStateException when nothing has the number
+   * Returns the location of a block.
+   *
+   * @throws IllegalStateException if the block was removed
    */
   long locationOf(int number) {
     long location = read(number);

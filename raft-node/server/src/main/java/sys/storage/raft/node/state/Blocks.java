@@ -10,20 +10,25 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Byte arrays outside the heap, each behind a number of its own. New ones go to the end of a
- * segment; what was replaced or removed leaves a gap. When the gaps outweigh a share of what lives,
- * the blocks of the emptiest segment move to the end as well: so no order of sizes can fragment the
- * memory (Rumble et al., Log-structured Memory for DRAM-based Storage, FAST 2014). An array that is
- * long lies in parts, so that segments are all of one size and one takes the place of another.
+ * Stores byte arrays off-heap, each identified by a stable number.
  *
- * <p>Threads: any number may read while none changes.
+ * <p>New blocks are appended to the head segment. A replaced or removed block leaves a gap. When
+ * the gaps exceed a fraction of the live bytes, the blocks of the emptiest segment are moved to the
+ * head segment. No sequence of array sizes can therefore fragment the memory (Rumble et al.,
+ * Log-structured Memory for DRAM-based Storage, FAST 2014). A long array is split into parts, so
+ * that all segments have the same size and are interchangeable.
+ *
+ * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
 final class Blocks implements AutoCloseable {
 
-  /** One in so many bytes may be a gap; fewer gaps cost more moves. */
+  /** One byte of gaps is tolerated per this many live bytes. Fewer gaps cost more moves. */
   private static final int LIVE_PER_GAP = 8;
 
-  /** One in so many segments may be empty: to close one makes all threads of the JVM stop. */
+  /**
+   * One in this many segments may stay allocated while empty, because freeing a segment pauses all
+   * threads of the JVM.
+   */
   private static final int SEGMENTS_PER_EMPTY = 16;
 
   private static final int PARTS_PER_SEGMENT = 16;
@@ -31,7 +36,7 @@ final class Blocks implements AutoCloseable {
   private static final int LENGTH_AT = 4;
   private static final int NEXT_AT = 8;
 
-  /** Number of the part (4), its length (4), number of the array's next part or 0 (4). */
+  /** A part's header: its number (4 bytes), its length (4), the next part's number or 0 (4). */
   private static final int HEADER_BYTES = 12;
 
   private static final class Segment {
@@ -48,19 +53,21 @@ final class Blocks implements AutoCloseable {
   private final int partBytes;
   private final BlockNumbers numbers = new BlockNumbers();
 
-  /** The blocks by index; a closed one stays until its index is given away again. */
+  /** The segments by index. A closed segment stays in the list until its index is reused. */
   private final List<Segment> segments = new ArrayList<>();
 
   private final ArrayDeque<Integer> closed = new ArrayDeque<>();
   private final ArrayDeque<Integer> empty = new ArrayDeque<>();
 
-  /** Index of the segment that grows. */
+  /** The index of the segment to which blocks are appended. */
   private int head;
 
   private long live;
 
   /**
-   * @param segmentBytes unit in which memory is taken and given back
+   * Creates an empty store.
+   *
+   * @param segmentBytes the unit in which memory is allocated and freed
    */
   Blocks(int segmentBytes) {
     this.segmentBytes = segmentBytes;
@@ -68,7 +75,7 @@ final class Blocks implements AutoCloseable {
     this.head = open();
   }
 
-  /** All that is taken from the system, gaps included. */
+  /** Returns the size of all allocated memory, including gaps. */
   long memoryBytes() {
     return (long) openSegments() * segmentBytes + numbers.memoryBytes();
   }
@@ -77,7 +84,7 @@ final class Blocks implements AutoCloseable {
     return segments.size() - closed.size();
   }
 
-  /** Keeps a copy of the first bytes of an array, and returns its number, which is above zero. */
+  /** Stores a copy of the first {@code length} bytes, and returns its number, which is positive. */
   int add(byte[] bytes, int length) {
     int rest = addRest(bytes, length);
     int number = addPart(bytes, 0, Math.min(length, partBytes), rest);
@@ -85,7 +92,7 @@ final class Blocks implements AutoCloseable {
     return number;
   }
 
-  /** Replaces what is behind a number. */
+  /** Replaces the array that is stored under a number. */
   void set(int number, byte[] bytes, int length) {
     removeParts(header(number, NEXT_AT));
     int rest = addRest(bytes, length);
@@ -101,7 +108,7 @@ final class Blocks implements AutoCloseable {
     tidy();
   }
 
-  /** A copy. */
+  /** Returns a copy of the array that is stored under a number. */
   byte[] get(int number) {
     long location = numbers.locationOf(number);
     MemorySegment memory = memoryAt(location);
@@ -112,7 +119,7 @@ final class Blocks implements AutoCloseable {
     return next == 0 ? bytes : withRest(bytes, next);
   }
 
-  /** A copy of the first bytes, or of all where there are fewer. */
+  /** Returns a copy of an array's first {@code most} bytes, or of the whole array if shorter. */
   byte[] beginning(int number, int most) {
     long location = numbers.locationOf(number);
     MemorySegment memory = memoryAt(location);
@@ -143,7 +150,7 @@ final class Blocks implements AutoCloseable {
     return bytes;
   }
 
-  /** The number may be given to another array afterwards. */
+  /** Removes an array. Its number may be reused for another array afterwards. */
   void remove(int number) {
     removeParts(number);
     tidy();
@@ -289,7 +296,7 @@ final class Blocks implements AutoCloseable {
     return (int) location;
   }
 
-  /** Gives all memory back, at once. */
+  /** Frees all memory immediately. */
   @Override
   public void close() {
     segments.forEach(segment -> segment.chunk.close());

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes outside the heap, appended at the end and dropped at the start. A position is the number of
- * bytes ever appended before it.
+ * An off-heap byte queue. Bytes are appended at the end and dropped from the start. The position of
+ * a byte is the total number of bytes that were appended before it.
  *
- * <p>Threads: any number may read while none changes.
+ * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
 final class ByteRing implements AutoCloseable {
 
@@ -20,7 +20,7 @@ final class ByteRing implements AutoCloseable {
 
   private final List<Chunk> chunks = new ArrayList<>();
 
-  /** Dropped ones, for the next bytes: to close one makes all threads of the JVM stop. */
+  /** Dropped chunks, kept for reuse because freeing a chunk pauses all threads of the JVM. */
   private final ArrayDeque<Chunk> spare = new ArrayDeque<>();
 
   /** Number of the first chunk, counted from position 0. */
@@ -75,7 +75,7 @@ final class ByteRing implements AutoCloseable {
     }
   }
 
-  /** Forgets everything before the position, and gives its memory back. */
+  /** Drops all bytes before the position, and frees their chunks except for a few spares. */
   void dropBefore(long position) {
     start = position;
     int dropped = (int) (position / CHUNK_BYTES - firstChunk);

@@ -7,16 +7,18 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
 
 /**
- * One change of one key, as the history keeps it: with the version that it replaced. The version
- * that it made is the one that the key's next change replaced, or the newest one; so each value is
- * kept once.
+ * One change of one key, as stored in the history. A change holds the version that it replaced, not
+ * the version that it wrote. The written version is held by the key's next change, or is the key's
+ * newest version. Each value is therefore stored only once.
  *
- * <p>Layout: size of the whole (4), revision (8), position of the key's next change (8), of its
- * previous one (8), flags (1), length of the key (2), key; and if it replaced a version: create
- * revision (8), modification revision (8), version (8), lease (8), value.
+ * <p>Layout, with sizes in bytes: total size (4), revision (8), position of the key's next change
+ * (8), position of its previous change (8), flags (1), key length (2), key. If the change replaced
+ * a version, that version follows: create revision (8), modification revision (8), version (8),
+ * lease (8), value.
  *
- * @param previous position of the key's previous change, or {@link #NONE}; maybe forgotten
- * @param next position of the key's next change, or {@link #NONE}
+ * @param previous the position of the key's previous change, or {@link #NONE}. The history may
+ *     already have discarded that change
+ * @param next the position of the key's next change, or {@link #NONE}
  * @param deletion whether the change deleted the key
  * @param before the version that was replaced
  */

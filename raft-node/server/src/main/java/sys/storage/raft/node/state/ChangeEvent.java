@@ -14,12 +14,12 @@ public sealed interface ChangeEvent {
   /** Size of key and value. */
   int bytes();
 
-  /** The version that was replaced or deleted, if that was asked for. */
+  /** The version that was replaced or deleted, if the reader requested it. */
   Optional<KeyValue> before();
 
   record Written(KeyValue keyValue, Optional<KeyValue> before) implements ChangeEvent {
 
-    /** An event that does not tell what was replaced. */
+    /** Creates an event without the previous version. */
     public Written(KeyValue keyValue) {
       this(keyValue, Optional.empty());
     }
@@ -42,7 +42,7 @@ public sealed interface ChangeEvent {
 
   record Deleted(Key key, long revision, Optional<KeyValue> before) implements ChangeEvent {
 
-    /** An event that does not tell what was deleted. */
+    /** Creates an event without the deleted version. */
     public Deleted(Key key, long revision) {
       this(key, revision, Optional.empty());
     }

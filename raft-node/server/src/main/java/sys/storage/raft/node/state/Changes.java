@@ -2,15 +2,18 @@ package sys.storage.raft.node.state;
 
 import java.util.List;
 
-/** What happened from some revision on, as far as it fits into one answer. */
+/** The changes from a given revision on, up to the size limit of one response. */
 public sealed interface Changes {
 
   /** Size of all keys and values. */
   int bytes();
 
   /**
-   * @param events in order; those of one revision are never split
-   * @param nextRevision where to go on; all before it was looked at, also what did not match
+   * A batch of events.
+   *
+   * @param events in revision order. The events of one revision are never split across batches
+   * @param nextRevision the revision to continue from. All earlier revisions have been scanned,
+   *     including those without a matching event
    */
   record Events(List<ChangeEvent> events, long nextRevision) implements Changes {
     public Events {
@@ -24,9 +27,10 @@ public sealed interface Changes {
   }
 
   /**
-   * The history does not reach back that far: read the state anew and go on from its revision.
+   * The requested revision has been compacted. The client must read the state again, and continue
+   * from the revision of that read.
    *
-   * @param oldestRevision the oldest revision from which changes can be had
+   * @param oldestRevision the oldest revision whose changes are still available
    */
   record Compacted(long oldestRevision) implements Changes {
     @Override

@@ -4,13 +4,15 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
 /**
- * A piece of memory outside the heap that is given back when it is closed, not when garbage is
- * collected. Any thread may use it; use after the close throws, and never touches the memory.
+ * A piece of off-heap memory that is freed by {@link #close}, not by garbage collection. Any thread
+ * may use it. An access after closing throws an exception, and never touches the freed memory.
  */
 record Chunk(Arena arena, MemorySegment memory) implements AutoCloseable {
 
   /**
-   * @throws IllegalStateException when the JVM may not take that much
+   * Allocates a chunk.
+   *
+   * @throws IllegalStateException if the JVM cannot allocate that much off-heap memory
    */
   static Chunk allocate(int bytes) {
     Arena arena = Arena.ofShared();
@@ -28,7 +30,7 @@ record Chunk(Arena arena, MemorySegment memory) implements AutoCloseable {
     return memory.byteSize();
   }
 
-  /** Does nothing the second time. */
+  /** Frees the memory. Idempotent. */
   @Override
   public void close() {
     if (arena.scope().isAlive()) {

@@ -24,7 +24,10 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
 
-/** Whether a caller may do all that a command does, by the accounts at its place in the log. */
+/**
+ * Checks that a caller has permission for everything that a command does. The check uses the users
+ * and roles as of the command's position in the log.
+ */
 final class CommandRights {
 
   private final Rights rights;
@@ -37,7 +40,7 @@ final class CommandRights {
     this.leases = leases;
   }
 
-  /** Looks at a command of the etcd API. */
+  /** Checks a command of the etcd API. */
   static void check(MessageLite request, Caller caller, Keyspace keyspace) throws EtcdFailure {
     if (keyspace.rights().areChecked()) {
       new CommandRights(keyspace.rights(), caller, keyspace.leases()).check(request);
@@ -73,7 +76,7 @@ final class CommandRights {
     }
   }
 
-  /** Both branches: which one is taken would tell what the caller may not read. */
+  /** Checks both branches, or the outcome could reveal data that the caller may not read. */
   private void check(TxnRequest txn) throws EtcdFailure {
     for (Compare compare : txn.getCompareList()) {
       rights.require(Use.READ, caller, compare.getKey(), compare.getRangeEnd());
@@ -94,14 +97,14 @@ final class CommandRights {
     }
   }
 
-  /** The end of a lease deletes its keys. */
+  /** Requires write permission for all keys of a lease, because revoking it deletes them. */
   private void checkLease(long id) throws EtcdFailure {
     if (id != Leases.NONE) {
       rights.requireAll(Use.WRITE, caller, from -> leases.firstKey(id, from));
     }
   }
 
-  /** Looks at a command of {@code /kv}; says why it is refused. */
+  /** Checks a command of the {@code /kv} API. Returns the rejection, or empty if it is allowed. */
   static Optional<Outcome> refusal(Command command, Caller caller, Keyspace keyspace) {
     if (!keyspace.rights().areChecked()) {
       return Optional.empty();

@@ -7,8 +7,9 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * A hash of a set of keys and values, kept up to date at the cost of one entry for each change: the
- * sum of the entries' hashes, so that order does not matter. Against mistakes, not against malice.
+ * An incremental hash of a set of keys and values. The hash is the sum of the entries' hashes, so
+ * it is independent of order, and a change rehashes only the affected entry. It detects accidental
+ * differences, but is not cryptographically secure.
  */
 final class ContentHash {
 
@@ -20,7 +21,7 @@ final class ContentHash {
   private final CRC32 low = new CRC32();
   private final CRC32C high = new CRC32C();
 
-  /** What is hashed first of an entry, put together. */
+  /** A reusable buffer for an entry's numeric fields, its key, and its value if that fits. */
   private final ByteBuffer beginning = ByteBuffer.allocate(NUMBERS_BYTES + Key.MAX_BYTES);
 
   private long sum;
@@ -37,12 +38,15 @@ final class ContentHash {
     return sum;
   }
 
-  /** Two checksums that the processor computes, made non-linear: sums of CRCs would cancel out. */
+  /**
+   * Combines two hardware-accelerated CRCs. The result is mixed to make it non-linear, because
+   * plain CRCs could cancel out in the sum.
+   */
   private long hash(KeyValue keyValue) {
     byte[] key = keyValue.key().bytes();
     byte[] value = keyValue.value().bytes();
     long lease = keyValue.lease();
-    // Members compare the hash with those of releases that had no leases.
+    // Lease 0 is left out, so that the hash matches that of releases which had no leases.
     beginning
         .clear()
         .putLong(key.length)
@@ -53,7 +57,7 @@ final class ContentHash {
       beginning.putLong(lease);
     }
     beginning.put(key);
-    // A call costs more than to copy a short value.
+    // Copying a short value is cheaper than a second call to each CRC.
     boolean isShort = value.length <= beginning.remaining();
     if (isShort) {
       beginning.put(value);

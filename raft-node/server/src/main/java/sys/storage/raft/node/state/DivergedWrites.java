@@ -33,8 +33,8 @@ public final class DivergedWrites {
   }
 
   /**
-   * The history up to this revision is compacted. Of those writes, only the values that keys had at
-   * this revision are left; deletions and overwritten values are not.
+   * Returns the revision up to which the diverged writes are compacted. Of those writes, only the
+   * values that keys had at this revision remain. Deletions and overwritten values are lost.
    */
   public long compactedRevision() {
     return Math.max(afterRevision, keyspace.oldestForAll());

@@ -52,7 +52,7 @@ final class EntryExecutor implements AutoCloseable {
   }
 
   /**
-   * Returns the reply.
+   * Executes an entry, and returns the encoded reply.
    *
    * @throws IOException when a standby's files cannot be used; the member must then stop
    */
@@ -101,8 +101,8 @@ final class EntryExecutor implements AutoCloseable {
   }
 
   /**
-   * Starts the epoch of a cluster that was restored or recovered from a primary. The number stays,
-   * so that a standby which was promoted meanwhile can still fence this cluster.
+   * Starts the epoch of a cluster that was restored or recovered from a primary. The epoch number
+   * does not increase, so that a standby which was promoted meanwhile can still fence this cluster.
    */
   private void branch(UUID id, long revision, Entry entry) {
     Epochs epochs = lineage.epochs();

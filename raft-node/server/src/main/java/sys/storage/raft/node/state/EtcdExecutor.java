@@ -38,19 +38,16 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
 
-/**
- * Executes one command of the etcd API as one transaction: everything is checked before anything is
- * changed.
- */
+/** Executes one etcd API command as one transaction: all checks run before any change. */
 final class EtcdExecutor {
 
   /**
-   * What one command may read or delete. It holds up all others, its answer is made on every
-   * member, and the history keeps what it deletes.
+   * The most that one command may read or delete. A command blocks all other commands, every member
+   * builds its response, and the history keeps the values that it deletes.
    */
   private static final int MAX_BYTES = 16 << 20;
 
-  /** The keys of a lease that go in one revision; more go in the next ones. */
+  /** The most keys that one lease revocation deletes. The rest need further revocations. */
   private static final int KEYS_PER_REVOCATION = 10_000;
 
   private static final int MANY = Integer.MAX_VALUE;
@@ -62,7 +59,7 @@ final class EtcdExecutor {
     this.keyspace = keyspace;
   }
 
-  /** The encoded reply. */
+  /** Executes a command, and returns the encoded reply. */
   static byte[] execute(ByteBuffer command, Caller caller, Keyspace keyspace) {
     try {
       var executor = new EtcdExecutor(keyspace);
@@ -82,7 +79,7 @@ final class EtcdExecutor {
     return switch (request) {
       case PutRequest put -> {
         EtcdChecks.check(put);
-        checkLease(put); // Etcd refuses a single put for its lease first, others for their key.
+        checkLease(put); // As in etcd, a single put reports a missing lease before a missing key.
         checkPut(put);
         yield put(put);
       }
@@ -104,13 +101,13 @@ final class EtcdExecutor {
       default -> {
         Accounts accounts = AccountChanges.apply(request, keyspace.rights().accounts());
         keyspace.setRights(new Rights(accounts));
-        // Each of these answers has nothing but its header, in the same field.
+        // All auth responses consist only of a header, in the same field, so one type serves all.
         yield AuthEnableResponse.newBuilder().setHeader(header()).build();
       }
     };
   }
 
-  /** The revision that the state has now, with what this command has changed. */
+  /** Returns the current revision, including this command's changes so far. */
   private long revision() {
     return keyspace.revision() + (changed ? 1 : 0);
   }
@@ -121,7 +118,7 @@ final class EtcdExecutor {
 
   // Checks.
 
-  /** Decides for each transaction, inner ones of the chosen branch included, in order. */
+  /** Appends to {@code path} the branch that this transaction and each nested one takes. */
   private void choose(TxnRequest txn, List<Boolean> path) throws EtcdFailure {
     boolean succeeds = true;
     for (Compare compare : txn.getCompareList()) {
@@ -153,7 +150,7 @@ final class EtcdExecutor {
       }
       after = slice.resumeAfter();
     } while (after.isPresent());
-    // No value can stand for that of a missing key.
+    // A value comparison always fails for a missing key.
     return any
         || (compare.getTarget() != Compare.CompareTarget.VALUE && holds(compare, Optional.empty()));
   }
@@ -187,10 +184,7 @@ final class EtcdExecutor {
     };
   }
 
-  /**
-   * @param room bytes that may still be read or deleted
-   * @return what is left of it
-   */
+  /** Checks the chosen branches, and returns how much of the byte budget {@code room} is left. */
   private int checkPath(TxnRequest txn, Iterator<Boolean> path, int room) throws EtcdFailure {
     int left = room;
     for (RequestOp operation : branch(txn, path.next())) {
@@ -313,7 +307,7 @@ final class EtcdExecutor {
         put.getPrevKv() || put.getIgnoreValue() || put.getIgnoreLease()
             ? keyspace.get(key)
             : Optional.empty();
-    // A deletion to the end of all keys, earlier in the transaction, may have taken the key.
+    // An open-ended range deletion earlier in the transaction may have deleted the key.
     Value value =
         put.getIgnoreValue() && before.isPresent()
             ? before.get().value()

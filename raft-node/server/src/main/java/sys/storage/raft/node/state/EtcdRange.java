@@ -25,7 +25,8 @@ public final class EtcdRange {
   public static final long FIRST_REVISION = 1;
 
   /**
-   * What a key takes in an answer beside itself and its value, at most, and a share of the rest.
+   * An upper bound on the encoding overhead of one key-value pair in a response, including a share
+   * of the response's other fields.
    */
   private static final int MESSAGE_BYTES = 64;
 
@@ -33,7 +34,7 @@ public final class EtcdRange {
 
   private EtcdRange() {}
 
-  /** Some keys of a range that are greater than one, all as of one revision. */
+  /** Reads or counts a range one slice at a time, starting after a key, all at one revision. */
   interface Slices {
 
     Keyspace.Slice read(KeyRange range, Optional<Key> after) throws EtcdFailure;
@@ -41,7 +42,7 @@ public final class EtcdRange {
     Keyspace.Count count(KeyRange range, Optional<Key> after) throws EtcdFailure;
   }
 
-  /** The range that a request means. One that ends before it begins has no key. */
+  /** Converts a request's key and range end to a range. An inverted range contains no keys. */
   public static KeyRange range(ByteString key, ByteString end) throws EtcdFailure {
     if (end.isEmpty()) {
       return KeyRange.of(Key.of(key.toByteArray()));
@@ -55,11 +56,14 @@ public final class EtcdRange {
   }
 
   /**
-   * Reads from a state that changes meanwhile, in slices, so that no write waits for long.
+   * Reads a range while the state keeps changing. The range is read in slices, so that no write is
+   * blocked for long.
    *
-   * @param enough bytes that the answer to a request with a limit has at most, unless its first key
-   *     alone has more
-   * @param bytes told of each answer's size while it grows; may refuse it by an exception
+   * @param enough the size in bytes at which the response to a request with a limit is cut short.
+   *     The first key is always returned. Ignored if the request has a filter, or a sort order
+   *     other than ascending keys
+   * @param bytes called with the size of each key-value pair that is collected for the response;
+   *     may throw to abort the read
    */
   public static RangeResponse read(
       KeyValueState state, RangeRequest request, int enough, IntConsumer bytes) throws EtcdFailure {
@@ -82,14 +86,14 @@ public final class EtcdRange {
             },
             enough,
             bytes);
-    // Clients that watch from the header's revision on must not miss what came during the reading.
+    // Reports the revision from before the read, so that a watch from there misses no write.
     return response.toBuilder().setHeader(header(newest + FIRST_REVISION)).build();
   }
 
   /**
-   * Looks for where a range is to be cut so that its first part has a certain size.
+   * Finds the key at which to split a range so that the first part has about {@code bytes} bytes.
    *
-   * @return the first key behind that part; empty when the range has no more than that
+   * @return the first key after that part; empty if the whole range fits into the part
    */
   public static Optional<ByteString> keyBehind(
       KeyValueState state, ByteString key, ByteString end, int bytes) throws EtcdFailure {
@@ -122,7 +126,10 @@ public final class EtcdRange {
     return ResponseHeader.newBuilder().setRevision(etcdRevision).build();
   }
 
-  /** The answer of a transaction, without its header: all members find the same, whole. */
+  /**
+   * Returns the response to a range request within a transaction, without a header. No size limit
+   * applies, so all members compute the same complete response.
+   */
   static RangeResponse answer(RangeRequest request, Slices slices) throws EtcdFailure {
     return answer(request, slices, Integer.MAX_VALUE, _ -> {});
   }
@@ -131,7 +138,7 @@ public final class EtcdRange {
       RangeRequest request, Slices slices, int enough, IntConsumer bytes) throws EtcdFailure {
     KeyRange range = range(request.getKey(), request.getRangeEnd());
     long limit = request.getLimit() > 0 ? request.getLimit() : Long.MAX_VALUE;
-    // What is sorted or filtered has to be there whole.
+    // Another sort order, or a filter, needs the whole range before the limit can be applied.
     boolean whole = !comesInOrder(request) || isFiltered(request);
     long count = 0;
     long held = 0;
@@ -170,7 +177,7 @@ public final class EtcdRange {
     return response.build();
   }
 
-  /** Keys are read in their order, which many clients ask for by name. */
+  /** Whether the request has no sort order, or asks for ascending keys, as many clients do. */
   private static boolean comesInOrder(RangeRequest request) {
     return switch (request.getSortOrder()) {
       case NONE -> true;
@@ -180,8 +187,8 @@ public final class EtcdRange {
   }
 
   /**
-   * Why a range cannot be read in {@linkplain EtcdRangeParts parts}, in the words of etcd; empty
-   * when it can.
+   * Returns etcd's error message if a range cannot be read in {@linkplain EtcdRangeParts parts}, or
+   * empty if it can.
    */
   public static Optional<String> whyNotInParts(RangeRequest request) {
     if (request.getSortTarget() != SortTarget.KEY || !comesInOrder(request)) {
@@ -214,7 +221,7 @@ public final class EtcdRange {
             request.getMaxCreateRevision());
   }
 
-  /** A bound of 0 is none. */
+  /** A bound of 0 means unbounded. */
   private static boolean isWithin(long revision, long least, long most) {
     return (least == 0 || revision >= least) && (most == 0 || revision <= most);
   }
@@ -240,7 +247,7 @@ public final class EtcdRange {
     }
   }
 
-  /** A key and its value as the protocol has them. */
+  /** Converts a key-value pair to its etcd API message. */
   public static sys.storage.raft.etcd.api.KeyValue message(KeyValue item) {
     return sys.storage.raft.etcd.api.KeyValue.newBuilder()
         .setKey(ByteString.copyFrom(item.key().bytes()))

@@ -9,11 +9,10 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * Reads a range for the etcd API in parts, all as of one revision, and keeps none of them. Put
- * together, they are the answer to the same request as {@link EtcdRange} gives it. One thread at a
- * time.
+ * Reads a range for the etcd API in parts, all at one revision, without retaining any part. Merged,
+ * the parts equal the response of {@link EtcdRange} to the same request. Not thread-safe.
  *
- * <p>The revision has to be kept by the history until the last part is read.
+ * <p>The read fails if the revision is compacted before the last part has been read.
  */
 public final class EtcdRangeParts {
 
@@ -28,7 +27,9 @@ public final class EtcdRangeParts {
   private boolean ended;
 
   /**
-   * @param request that asks for keys in their order, without a filter
+   * Prepares to read a range.
+   *
+   * @param request must ask for ascending key order, and have no revision filter
    */
   public EtcdRangeParts(KeyValueState state, RangeRequest request) throws EtcdFailure {
     this.state = state;
@@ -40,14 +41,14 @@ public final class EtcdRangeParts {
     this.limit = request.getLimit() > 0 ? request.getLimit() : Long.MAX_VALUE;
   }
 
-  /** Whether {@link #next} has given the last part. */
+  /** Whether {@link #next} has returned the last part. */
   public boolean ended() {
     return ended;
   }
 
   /**
-   * The next part: some keys, or none. The last one has the header, and says how many keys there
-   * are.
+   * Returns the next part, which may have no keys. The last part carries the header and the total
+   * key count.
    */
   public RangeResponse next() throws EtcdFailure {
     var part = RangeResponse.newBuilder();
@@ -68,7 +69,7 @@ public final class EtcdRangeParts {
     return found == limit ? last(part, count()) : part.build();
   }
 
-  /** How many keys follow. */
+  /** Counts the keys of the range that have not been read yet. */
   private long count() throws EtcdFailure {
     long keys = 0;
     do {

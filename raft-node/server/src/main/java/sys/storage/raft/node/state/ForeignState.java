@@ -12,22 +12,23 @@ import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.session.SessionTable;
 
 /**
- * What another store held, as the body of a snapshot: keys, leases and users, without a past.
+ * Data imported from another store, which can be written as the body of a snapshot. Consists of
+ * keys, leases and users, without history.
  *
- * @param revision the newest one; no key has a greater one
- * @param leases seconds for which each was granted, by id
+ * @param revision the newest revision; no key has a greater one
+ * @param leases the granted TTL in seconds, by lease id
  */
 public record ForeignState(
     long revision, Accounts accounts, SortedMap<Long, Long> leases, Keys keys)
     implements SnapshotContent {
 
-  /** Takes keys in their order. */
+  /** Receives keys in ascending order. */
   @FunctionalInterface
   public interface Sink {
     void add(KeyValue keyValue) throws IOException;
   }
 
-  /** All keys, each once. */
+  /** Supplies each key exactly once. */
   @FunctionalInterface
   public interface Keys {
     void forEach(Sink sink) throws IOException;

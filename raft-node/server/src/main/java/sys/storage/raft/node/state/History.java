@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The changes of the newest revisions, in order, chained for each key. Every revision has at least
- * one, but for the one that {@link #pass} leaves. Not thread-safe.
+ * The changes of the most recent revisions, in order. The changes of each key form a linked list.
+ * Every revision has at least one change, except for the revision given to {@link #pass}. Not
+ * thread-safe.
  */
 final class History implements AutoCloseable {
 
@@ -15,15 +16,15 @@ final class History implements AutoCloseable {
 
   private final ByteRing ring = new ByteRing();
 
-  /** Position of the first change of each revision that is held. */
+  /** The position of the first change of each retained revision, as a circular array. */
   private long[] positions = new long[1024];
 
-  /** Everything up to this revision is forgotten. */
+  /** The changes up to and including this revision have been discarded. */
   private long forgotten;
 
   private long newest;
 
-  /** A history that goes on after {@code revision}. */
+  /** Creates an empty history whose first change will follow {@code revision}. */
   History(long revision) {
     this.forgotten = revision;
     this.newest = revision;
@@ -33,7 +34,7 @@ final class History implements AutoCloseable {
     return ring.memoryBytes();
   }
 
-  /** Everything up to this revision is forgotten. */
+  /** The changes up to and including this revision have been discarded. */
   long forgotten() {
     return forgotten;
   }
@@ -63,9 +64,10 @@ final class History implements AutoCloseable {
   }
 
   /**
-   * Goes on after revisions that have no changes here. Everything must be forgotten.
+   * Skips revisions that have no changes in this history. All earlier changes must have been
+   * discarded.
    *
-   * @param revision the last of them, which alone is held
+   * @param revision the last skipped revision, which becomes the only retained one
    */
   void pass(long revision) {
     newest = revision;
@@ -73,7 +75,7 @@ final class History implements AutoCloseable {
     positions[slot(revision)] = ring.end();
   }
 
-  /** Whether there is a change at the position, which was one once, or is {@link Change#NONE}. */
+  /** Whether the change at a position is still retained. False for {@link Change#NONE}. */
   boolean holds(long position) {
     return position >= ring.start();
   }
@@ -84,12 +86,12 @@ final class History implements AutoCloseable {
     return Change.decode(encoded);
   }
 
-  /** Position after that change. */
+  /** Returns the position that follows the change at a position. */
   long after(long position) {
     return position + sizeAt(position);
   }
 
-  /** Revision of the change there, without reading the rest. */
+  /** Returns the revision of the change at a position, without decoding the whole change. */
   long revisionAt(long position) {
     return number(position + Change.REVISION_AT);
   }
@@ -99,36 +101,38 @@ final class History implements AutoCloseable {
   }
 
   /**
-   * Position of the first change of a revision; the end when it is the next one.
+   * Returns the position of a revision's first change, or {@link #end} for the next revision.
    *
-   * @param revision greater than {@link #forgotten}, at most the next one
+   * @param revision greater than {@link #forgotten}, and at most the newest revision plus one
    */
   long startOf(long revision) {
     return revision > newest ? ring.end() : positions[slot(revision)];
   }
 
-  /** What the changes take that are not forgotten. */
+  /** Returns the size of the retained changes. */
   long bytes() {
     return ring.end() - ring.start();
   }
 
-  /** Where the next change goes. */
+  /** Returns the position at which the next change will be appended. */
   long end() {
     return ring.end();
   }
 
-  /** Forgets one more revision, the oldest. */
+  /** Discards the oldest retained revision. */
   void forgetOldest() {
     forgotten++;
     ring.dropBefore(startOf(forgotten + 1));
   }
 
   /**
-   * @param next position after them
+   * Consecutive changes.
+   *
+   * @param next the position that follows the last of the changes
    */
   record Slice(List<Change> changes, long next) {}
 
-  /** Some changes, from one position towards another. */
+  /** Reads the changes between two positions. Stops early at the size or count limit of a slice. */
   Slice slice(long from, long to) {
     var changes = new ArrayList<Change>();
     long position = from;

@@ -1,14 +1,14 @@
 package sys.storage.raft.node.state;
 
 /**
- * How far back the state can be read and watched. Not thread-safe.
+ * Tracks how far back the state can be read and watched, and compacts the history. Not thread-safe.
  *
- * <p>From {@link Rules#LEVEL} on the log says how much is kept, so that the same commands find the
- * same past on all members. Before, each process went by its own setting.
+ * <p>From {@link Rules#LEVEL} on, the log sets the history limits, so that a command sees the same
+ * history on all members. Below that level, each member uses its own setting.
  */
 final class Horizon {
 
-  /** A change forgets at most so many revisions, so that none takes long. */
+  /** The most revisions that one change discards, so that no change takes long. */
   private static final int FORGOTTEN_PER_CHANGE = 64;
 
   private final History history;
@@ -20,17 +20,17 @@ final class Horizon {
   private boolean pinned;
 
   /**
-   * What a snapshot keeps.
+   * The state of the horizon that a snapshot stores.
    *
    * @param oldest the oldest revision that this member can read
-   * @param oldestForAll the oldest revision that a command may name: each member can read it, also
-   *     one that kept less than others before the log said how much is kept
-   * @param limits of the history
-   * @param agreed whether the limits stand in the log
+   * @param oldestForAll the oldest revision that a command may refer to. Every member can read it,
+   *     even a member that kept less history than the others before the log set the limits
+   * @param limits the history limits
+   * @param agreed whether the limits come from the log
    */
   record Reach(long oldest, long oldestForAll, StateOptions limits, boolean agreed) {
 
-    /** Before the log says how much is kept. */
+    /** Returns the reach of a member whose log has not set the history limits yet. */
     static Reach from(long oldest, StateOptions limits) {
       return new Reach(oldest, oldest, limits, false);
     }
@@ -59,12 +59,12 @@ final class Horizon {
     return oldestForAll;
   }
 
-  /** The first revision whose changes can be had. */
+  /** The oldest revision whose changes are still available to watches. */
   long firstWatched() {
     return Math.max(oldest, history.forgotten() + 1);
   }
 
-  /** Equal where the log says the same; 0 while it says nothing. */
+  /** Returns a hash of the fields that the log determines, or 0 until the log sets the limits. */
   long hash() {
     if (!agreed) {
       return 0;
@@ -73,7 +73,7 @@ final class Horizon {
     return ContentHash.mix(oldestForAll ^ kept);
   }
 
-  /** Compacts what is beyond the limits. */
+  /** Compacts the revisions that exceed the history limits. */
   void advance(long newest) {
     long within = oldest;
     while (newest - within > limits.historyRevisions()
@@ -86,14 +86,17 @@ final class Horizon {
   /** Makes a revision, which must exist, the oldest that can be read. */
   void compact(long revision) {
     oldest = Math.max(oldest, revision);
-    // Where members have kept different histories, this is past the beginning of each.
+    // Even if members kept different amounts of history, each can read from this revision on.
     oldestForAll = Math.max(oldestForAll, revision);
     for (int i = 0; i < FORGOTTEN_PER_CHANGE && !pinned && keepsTooMuch(); i++) {
       forgetOldest();
     }
   }
 
-  /** The changes of the oldest revision stay, for watches from there on, unless they are large. */
+  /**
+   * Whether a revision should be discarded. The changes of the oldest readable revision are kept
+   * for watches that start there, unless the history would exceed its size limit.
+   */
   private boolean keepsTooMuch() {
     long surplus = oldest - history.forgotten();
     return surplus > 1 || (surplus == 1 && history.bytes() > limits.historyBytes());
@@ -115,10 +118,10 @@ final class Horizon {
     }
   }
 
-  /** Goes on by the limits that an entry names, on all members alike. */
+  /** Adopts the history limits from a log entry, as every member does at that entry. */
   void setLimits(StateOptions named, long newest) {
     if (!agreed) {
-      // Until now each process had its own, and may have kept nothing but the newest revision.
+      // Until now each member had its own limits, and may have kept only the newest revision.
       oldestForAll = newest;
       agreed = true;
     }
@@ -126,14 +129,14 @@ final class Horizon {
     advance(newest);
   }
 
-  /** Forgets everything, captures or not. */
+  /** Discards the whole history, even if a capture has pinned it. */
   void forgetAll(long newest) {
     while (history.forgotten() < newest) {
       forgetOldest();
     }
   }
 
-  /** Keeps everything that the history holds now, until {@link #unpin}. */
+  /** Prevents compaction from discarding any change until {@link #unpin} is called. */
   void pin() {
     pinned = true;
   }

@@ -7,13 +7,16 @@ import org.jspecify.annotations.NullUnmarked;
 import org.mapdb.DataInput2;
 import org.mapdb.serializer.SerializerByteArray;
 
-/** The keys of a node of a MapDB tree. MapDB copies all of them to compare one with a few. */
-@NullUnmarked // As MapDB is.
+/**
+ * Serializes the keys of a MapDB tree node, and searches them in place. MapDB's own serializer
+ * copies all keys of a node just to compare a few of them.
+ */
+@NullUnmarked // MapDB's API is not null-marked.
 final class KeyArrays extends SerializerByteArray {
 
-  /** Compares the keys where they lie, and leaves the input behind the last of them. */
+  /** Compares the keys without copying them, and leaves the input positioned after the last key. */
   @Override
-  @SuppressWarnings("rawtypes") // As MapDB has it.
+  @SuppressWarnings("rawtypes") // The overridden MapDB method uses a raw type.
   public int valueArrayBinarySearch(byte[] key, DataInput2 input, int size, Comparator orderOfBytes)
       throws IOException {
     byte[] node = input.internalByteArray();

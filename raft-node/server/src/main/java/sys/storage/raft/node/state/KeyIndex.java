@@ -10,36 +10,38 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Keys in order, each with the number of its record. When what deleted keys have left behind in the
- * tree outweighs the keys that live, a new tree takes its place: the keys move over in order, a few
- * with each change, so that no change takes long.
+ * A sorted map from keys to record numbers.
  *
- * <p>Threads: any number may read while none changes.
+ * <p>Deleted keys leave unused memory behind in the tree. When that memory outweighs the live keys,
+ * the index builds a new tree. Each change then moves a few keys to the new tree, in key order, so
+ * that no change takes long.
+ *
+ * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
 final class KeyIndex implements AutoCloseable {
 
-  /** A tree without leftovers takes less than twice its keys and numbers. */
+  /** The rebuild threshold. A fresh tree takes less than twice the size of its keys and numbers. */
   private static final int MOST_MEMORY_PER_KEY_BYTE = 3;
 
-  /** A small tree is left alone. */
+  /** Added to the rebuild threshold, so that a small tree is never rebuilt. */
   private static final long SMALL_TREE_BYTES = 1 << 20;
 
   private static final int MOVED_PER_CHANGE = 8;
 
-  /** Number and length, beside the bytes of the key. */
+  /** The overhead per key, for its record number and its length. */
   private static final int ENTRY_BYTES = 8;
 
   private KeyTree tree;
 
-  /** Has the keys that are still to be moved: all those greater than {@link #moved}. */
+  /** The old tree during a rebuild. It holds all keys greater than {@link #moved}. */
   private Optional<KeyTree> former = Optional.empty();
 
-  /** The key that was moved last; less than any key in the beginning. */
+  /** The last key that was moved to the new tree. Initially empty, and so less than any key. */
   private byte[] moved = new byte[0];
 
   private final RecentKeys recent = new RecentKeys();
 
-  /** What the living keys take at least. */
+  /** The minimum memory that the live keys need. */
   private long liveBytes;
 
   KeyIndex(KeyTree tree, long keys, long keyBytes) {
@@ -61,7 +63,7 @@ final class KeyIndex implements AutoCloseable {
     return found;
   }
 
-  /** Adds a key that is not there. */
+  /** Adds a key, which must not be in the index yet. */
   void add(byte[] key, int number) {
     treeOf(key).put(key, number);
     liveBytes += key.length + ENTRY_BYTES;
@@ -86,7 +88,7 @@ final class KeyIndex implements AutoCloseable {
     return Arrays.compareUnsigned(key, moved) > 0;
   }
 
-  /** In order, from a key on. Valid until the next change. */
+  /** Iterates in key order, starting at a key. The iterator is valid until the next change. */
   Iterator<Map.Entry<byte[], Integer>> from(byte[] key, boolean inclusive) {
     if (former.isEmpty()) {
       return tree.from(key, inclusive);
@@ -114,7 +116,7 @@ final class KeyIndex implements AutoCloseable {
     }
     for (Map.Entry<byte[], Integer> entry : some) {
       tree.put(entry.getKey(), entry.getValue());
-      from.remove(entry.getKey()); // Or the keys would be in memory twice.
+      from.remove(entry.getKey()); // Otherwise the keys would be in memory twice.
       moved = entry.getKey();
     }
     if (some.size() < MOVED_PER_CHANGE) {

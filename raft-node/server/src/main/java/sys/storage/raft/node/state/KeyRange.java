@@ -5,16 +5,16 @@ import java.util.Optional;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * Keys in their order, from one up to and without another.
+ * A half-open range of keys.
  *
- * @param from empty for the beginning of all
- * @param to the first key behind the range; empty for the end of all
+ * @param from the inclusive start; empty if there is no lower bound
+ * @param to the exclusive end; empty if there is no upper bound
  */
 public record KeyRange(Optional<Key> from, Optional<Key> to) {
 
   public static final KeyRange ALL = new KeyRange(Optional.empty(), Optional.empty());
 
-  /** One key. */
+  /** Returns the range that contains only this key. */
   public static KeyRange of(Key key) {
     return new KeyRange(Optional.of(key), Optional.of(key.next()));
   }

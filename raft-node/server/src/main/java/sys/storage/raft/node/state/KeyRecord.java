@@ -7,29 +7,31 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
 
 /**
- * What the map holds for a key: its newest version, or the mark of its deletion as long as the
- * history remembers the key.
+ * The stored record of a key: either its newest version, or a tombstone. A tombstone is kept as
+ * long as the history holds the deletion.
  *
- * <p>Layout: revision of the last change (8), position of that change in the history (8), and
- * unless deleted: create revision (8), version (8), lease (8), value.
+ * <p>Layout, with sizes in bytes: revision of the last change (8), position of that change in the
+ * history (8). Unless the record is a tombstone, these follow: create revision (8), version (8),
+ * lease (8), value.
  *
- * @param modRevision revision of the last change
- * @param lastChange position in the history of the last change; maybe forgotten there
- * @param live the newest version; empty when deleted
+ * @param modRevision the revision of the last change
+ * @param lastChange the position of the last change in the history, which may already have
+ *     discarded that change
+ * @param live the newest version; empty for a tombstone
  */
 record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
 
   private static final int DELETED_BYTES = 16;
 
   /**
-   * What is known of a record without its value.
+   * The fields of a record that can be read without copying its value.
    *
-   * @param modRevision revision of the last change
-   * @param isLive whether that change was a write
+   * @param modRevision the revision of the last change
+   * @param isLive whether that change was a put, not a deletion
    */
   record Head(long modRevision, boolean isLive) {
 
-    /** Bytes of a record that are enough. */
+    /** The number of leading bytes of a record that {@link #decode} needs. */
     static final int BYTES = DELETED_BYTES + 1;
 
     static Head decode(byte[] beginning) {

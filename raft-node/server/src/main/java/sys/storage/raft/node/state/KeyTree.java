@@ -12,16 +12,16 @@ import org.mapdb.Serializer;
 import org.mapdb.serializer.GroupSerializer;
 
 /**
- * Keys in order, each with the number of its record, in a MapDB tree that has its memory to itself.
- * The tree splits nodes and never joins them: what it took comes back when it is closed.
+ * A sorted map from keys to record numbers, in a MapDB B-tree with its own off-heap memory. The
+ * tree splits nodes but never merges them, so the nodes are freed only when the tree is closed.
  *
- * <p>Threads: any number may read while none changes.
+ * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
 public final class KeyTree implements AutoCloseable {
 
   private static final int MAX_NODE_KEYS = 16;
 
-  /** Leaves room for keys that come later. */
+  /** The keys per node after a bulk load. Leaves room for later insertions. */
   private static final int LOADED_NODE_KEYS = 12;
 
   private static final GroupSerializer<byte[]> KEYS = new KeyArrays();
@@ -29,7 +29,7 @@ public final class KeyTree implements AutoCloseable {
   private final TreeNodes nodes;
   private final BTreeMap<byte[], Integer> map;
 
-  /** Without any key. */
+  /** Creates an empty tree. */
   public KeyTree() {
     this(new Loader());
   }
@@ -72,7 +72,7 @@ public final class KeyTree implements AutoCloseable {
     return number == null ? OptionalInt.empty() : OptionalInt.of(number);
   }
 
-  /** In order, from a key on. Ends to be valid with the next change. */
+  /** Iterates in key order, starting at a key. The iterator is valid until the next change. */
   public Iterator<Map.Entry<byte[], Integer>> from(byte[] key, boolean inclusive) {
     return map.entryIterator(key, inclusive, null, false);
   }
@@ -82,7 +82,7 @@ public final class KeyTree implements AutoCloseable {
     nodes.close();
   }
 
-  /** Builds a tree from keys that come in order, several times faster than one by one. */
+  /** Bulk-loads a tree from sorted keys, which is several times faster than inserting them. */
   static final class Loader implements AutoCloseable {
     private final TreeNodes nodes = new TreeNodes();
     private final Pump.Sink<Pair<byte[], Integer>, Unit> sink =
@@ -100,12 +100,14 @@ public final class KeyTree implements AutoCloseable {
       sink.put(new Pair<>(key, number));
     }
 
-    /** Nothing may be added afterwards. */
+    /** Finishes the tree. No key may be added to the loader afterwards. */
     KeyTree create() {
       return new KeyTree(this);
     }
 
-    /** Gives up. */
+    /**
+     * Aborts the load, and frees its memory. Must not be called while the created tree is in use.
+     */
     @Override
     public void close() {
       nodes.close();

@@ -28,10 +28,9 @@ import sys.storage.raft.node.state.session.Retention;
 /**
  * The replicated state machine.
  *
- * <p>Threads: one thread applies and restores; any thread reads and captures. A reader sees the
- * state between two commands, never the half of one: a command holds the lock for writing, a read
- * holds it for reading, and a long read lets go of it between slices and goes on at the same
- * revision.
+ * <p>One thread applies entries and restores snapshots. Any thread may read and capture. A command
+ * holds the write lock and a read holds the read lock, so a reader never sees a partly executed
+ * command. A long read releases the lock between slices, and continues at the same revision.
  */
 public final class KeyValueState implements StateMachine, AutoCloseable {
 
@@ -45,13 +44,13 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
           Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES);
 
-  /** From this level on there are leases, and commands of the etcd API. */
+  /** The feature level that adds leases and the commands of the etcd API. */
   public static final int LEVEL_OF_ETCD = 3;
 
-  /** From this level on there are users and roles. */
+  /** The feature level that adds users and roles. */
   public static final int LEVEL_OF_USERS = 4;
 
-  /** The highest {@link #featureLevel} that this program knows. */
+  /** The highest {@link #featureLevel} that this release supports. */
   public static final int HIGHEST_FEATURE_LEVEL = LEVELS.size();
 
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -59,12 +58,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   private final StoredData data;
   private final EntryExecutor executor;
 
-  /** Guarded by the lock, as is all that follows; the apply thread reads without it. */
+  /** The lock guards this field and the next. The apply thread may read them without the lock. */
   private Keyspace keyspace;
 
   private SnapshotMetadata applied = SnapshotMetadata.NONE;
 
-  /** Figures of the last entry, not guarded: threads that must never wait for a restore ask. */
+  /** This and the following fields are read without the lock, so they never wait for a restore. */
   private volatile long revision;
 
   private volatile int featureLevel;
@@ -73,12 +72,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   private volatile Lineage lineage = Lineage.NONE;
 
-  /** The state before the first entry, for a process without a data directory. */
+  /** Creates an empty state, for a process without a data directory. */
   public KeyValueState(StateOptions options) {
     this(options, StandbyStorage.inMemory(_ -> {}));
   }
 
-  /** The state before the first entry. */
+  /** Creates an empty state. */
   public KeyValueState(StateOptions options, StandbyStorage storage) {
     this.data = new StoredData(options);
     this.executor = new EntryExecutor(data, storage);
@@ -118,7 +117,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Makes figures known that are read without the lock. */
+  /** Updates the fields that are read without the lock. */
   private void publish() {
     keyspace = data.keyspace();
     lineage = executor.lineage();
@@ -128,15 +127,15 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     rights = keyspace.rights();
   }
 
-  /** Whether a snapshot takes the place of the state now, so that readers wait. Never waits. */
+  /** Whether a snapshot is being loaded, which blocks readers. This method never blocks. */
   public boolean isRestoring() {
     return data.isReplacing();
   }
 
   /**
-   * Replaces the whole state by a snapshot. Readers wait meanwhile.
+   * Replaces the whole state with a snapshot. Readers block meanwhile.
    *
-   * @throws IOException when it cannot be read; the state is then lost, and the node must stop
+   * @throws IOException if reading fails; the state is then lost, and the member must stop
    */
   @Override
   public void restore(SnapshotInput snapshot) throws IOException {
@@ -151,7 +150,9 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     signal.reached(keyspace.revision());
   }
 
-  /** Takes hold of the state as it is now, at once. Only one capture at a time is open. */
+  /**
+   * Captures the current state without copying its keys. Only one capture may be open at a time.
+   */
   @Override
   public StateCapture capture() {
     lock.writeLock().lock();
@@ -173,7 +174,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Reads a captured state. */
+  /** Reads a captured keyspace under the read lock. Fails if the keyspace has been replaced. */
   <T> T reading(Keyspace captured, Supplier<T> read) throws IOException {
     lock.readLock().lock();
     try {
@@ -214,7 +215,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return featureLevel;
   }
 
-  /** How much history is kept: what the log says, or this process before it does. */
+  /** The history limits from the log, or this member's own limits until the log sets them. */
   public StateOptions historyLimits() {
     return read(() -> keyspace.horizon().reach().limits());
   }
@@ -224,7 +225,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return revision;
   }
 
-  /** The cluster's role and epochs, as of the last entry. Never waits. */
+  /** The cluster's role and epochs, as of the last applied entry. Never blocks. */
   public Lineage lineage() {
     return lineage;
   }
@@ -239,9 +240,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return read(keyspace::size);
   }
 
-  /**
-   * Memory outside the heap that keys, values and history take, as of the last entry. Never waits.
-   */
+  /** The off-heap memory of keys, values and history, as of the last entry. Never blocks. */
   @Override
   public long memoryBytes() {
     return memoryBytes;
@@ -252,7 +251,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return read(() -> new StateHash(keyspace.hash(), applied.index()));
   }
 
-  /** The newest value. */
+  /** Reads a key at the newest revision. */
   public Read.Found<Optional<KeyValue>> get(Key key) {
     return read(() -> new Read.Found<>(keyspace.get(key), keyspace.revision(), applied.index()));
   }
@@ -261,18 +260,18 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return read(() -> at(revision, () -> keyspace.get(key, revision)));
   }
 
-  /** Some keys in order. A page ends early when it has {@link Page#MAX_BYTES}. */
+  /** Reads one page of keys, in key order. A page ends early at {@link Page#MAX_BYTES}. */
   public Read<Page> range(RangeQuery query) {
     return RangeReader.read(query, this::slice);
   }
 
-  /** One slice of a range, at the newest revision if none is given. */
+  /** Reads one slice of a range, at the newest revision if none is given. */
   Read<Keyspace.Slice> slice(RangeQuery query) {
     KeyRange range = query.prefix().map(KeyRange::withPrefix).orElse(KeyRange.ALL);
     return slice(range, query.after(), query.revision(), query.limit());
   }
 
-  /** Some keys of a range greater than {@code after}, at the newest revision if none is given. */
+  /** Reads the slice of a range that follows {@code after}, by default at the newest revision. */
   Read<Keyspace.Slice> slice(
       KeyRange range, Optional<Key> after, OptionalLong revision, int limit) {
     return read(
@@ -282,12 +281,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
         });
   }
 
-  /** Counts some keys of a range greater than {@code after}. */
+  /** Counts the keys in the slice of a range that follows {@code after}. */
   Read<Keyspace.Count> count(KeyRange range, Optional<Key> after, long revision) {
     return read(() -> at(revision, () -> keyspace.count(range, after, revision)));
   }
 
-  /** Holds the lock already. */
+  /** Runs a read if the revision is readable. The caller must hold the lock. */
   private <T> Read<T> at(long revision, Supplier<T> read) {
     if (revision > keyspace.revision()) {
       return new Read.Future<>(revision, keyspace.revision());
@@ -299,11 +298,11 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   }
 
   /**
-   * What happened.
+   * Returns a batch of the changes from a revision on.
    *
-   * @param prefix of the keys to look at; empty for all
-   * @param fromRevision the first revision to look at
-   * @param maxBytes the answer ends with the revision that reaches this size
+   * @param prefix selects the keys; empty for all keys
+   * @param fromRevision the first revision to include
+   * @param maxBytes the batch ends with the revision that reaches this size, at the latest
    */
   public Changes changes(Optional<Key> prefix, long fromRevision, int maxBytes) {
     KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
@@ -311,9 +310,9 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   }
 
   /**
-   * What happened in a range; see {@link #changes(Optional, long, int)}.
+   * Returns a batch of the changes in a range; see {@link #changes(Optional, long, int)}.
    *
-   * @param withBefore whether the events tell what was replaced
+   * @param withBefore whether the events include the previous version of the key
    */
   public Changes changes(KeyRange range, long fromRevision, int maxBytes, boolean withBefore) {
     return read(
@@ -323,12 +322,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
                 : keyspace.changes(range, fromRevision, maxBytes, withBefore));
   }
 
-  /** What callers may do, as of the last entry. Never waits. */
+  /** The permissions of callers, as of the last applied entry. Never blocks. */
   public Rights rights() {
     return rights;
   }
 
-  /** Requires a caller that may use all keys that end with a lease. */
+  /** Requires that the caller has permission for all keys that are attached to a lease. */
   public void requireKeysOfLease(Rights.Use use, Caller caller, long id) throws EtcdFailure {
     lock.readLock().lock();
     try {
@@ -338,41 +337,36 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     }
   }
 
-  /** The leases that were granted, by id, each with its seconds. */
+  /** Returns the granted TTL of each lease in seconds, by lease id. */
   public SortedMap<Long, Long> leases() {
     return read(() -> keyspace.leases().granted());
   }
 
-  /** The seconds for which a lease was granted; empty when there is none. */
+  /** Returns the granted TTL of a lease in seconds, or empty if the lease does not exist. */
   public OptionalLong secondsOfLease(long id) {
     return read(() -> keyspace.leases().secondsOf(id));
   }
 
-  /** Some keys that end with a lease, in order. */
+  /** Returns the first {@code limit} keys that are attached to a lease, in key order. */
   public List<Key> keysOfLease(long id, int limit) {
     return read(() -> keyspace.leases().keysOf(id, limit));
   }
 
-  /**
-   * Waits for a revision to exist.
-   *
-   * @return whether it does
-   */
+  /** Waits until the state reaches a revision. Returns false if the timeout elapses first. */
   public boolean awaitRevision(long revision, Duration timeout) throws InterruptedException {
     return signal.await(revision, timeout);
   }
 
   /**
-   * Calls the listener with the newest revision after each {@link #apply} and {@link #restore} that
-   * changed it, on the apply thread: it must be quick and must not throw.
-   *
-   * @return closing it ends the calls
+   * Calls the listener with the newest revision after each {@link #apply} or {@link #restore} that
+   * changed the revision. The listener runs on the apply thread, so it must be quick and must not
+   * throw. Closing the returned subscription removes the listener.
    */
   public Subscription onRevision(LongConsumer listener) {
     return signal.subscribe(listener);
   }
 
-  /** Ends the calls of a listener. */
+  /** A listener's registration. Closing it removes the listener. */
   @FunctionalInterface
   public interface Subscription extends AutoCloseable {
     @Override

@@ -11,14 +11,15 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
 
 /**
- * Keys, their versions, and the history. Not thread-safe: {@link KeyValueState} holds the lock.
+ * The keys, their versions, and the history. Not thread-safe: {@link KeyValueState} holds the lock.
  *
- * <p>The map holds each key's newest version; the history holds what each change replaced. A key's
- * version at an older revision is what its first change after that revision replaced.
+ * <p>The records hold each key's newest version. The history holds the version that each change
+ * replaced. A key's version at an older revision is therefore found in the key's first change after
+ * that revision.
  */
 final class Keyspace implements AutoCloseable {
 
-  /** Records looked at in one slice of a scan or of changes, so that none takes long. */
+  /** The records or changes to examine in one slice, so that no slice holds the lock for long. */
   private static final int SLICE_RECORDS = 512;
 
   private static final int SLICE_BYTES = 256 << 10;
@@ -32,7 +33,7 @@ final class Keyspace implements AutoCloseable {
   private long size;
   private Rights rights = Rights.OF_ALL;
 
-  /** Without any key. */
+  /** Creates an empty keyspace. */
   Keyspace(StateOptions limits) {
     this(
         Horizon.Reach.from(0, limits),
@@ -44,7 +45,9 @@ final class Keyspace implements AutoCloseable {
         0);
   }
 
-  /** Takes over what a snapshot held. */
+  /**
+   * Creates a keyspace that takes ownership of existing data, such as that of a loaded snapshot.
+   */
   Keyspace(
       Horizon.Reach reach,
       Records records,
@@ -63,10 +66,10 @@ final class Keyspace implements AutoCloseable {
   }
 
   /**
-   * The keys by the rules that an entry names.
+   * Applies the rules of a feature level entry.
    *
-   * @return this object or another one, by which a capture notices that its history is gone; then
-   *     this one must not be used any more
+   * @return this keyspace, or a new one if revisions were skipped. In that case, this keyspace must
+   *     no longer be used. An open capture detects from the new object that its history is gone
    */
   Keyspace goingOnBy(Rules rules) {
     if (rules.level() < Rules.LEVEL) {
@@ -77,9 +80,9 @@ final class Keyspace implements AutoCloseable {
   }
 
   /**
-   * Goes on without a past.
+   * Discards the history, and returns a keyspace that continues after the skipped revisions.
    *
-   * @param last of the revisions that another cluster may have used
+   * @param last the last revision that another cluster may have used
    */
   private Keyspace after(long last) {
     horizon.forgetAll(revision);
@@ -100,7 +103,7 @@ final class Keyspace implements AutoCloseable {
     return horizon.oldest();
   }
 
-  /** The oldest revision that a command may name, the same on all members. */
+  /** The oldest revision that a command may refer to, which is the same on all members. */
   long oldestForAll() {
     return horizon.oldestForAll();
   }
@@ -113,7 +116,7 @@ final class Keyspace implements AutoCloseable {
     return size;
   }
 
-  /** What callers may do with the keys. */
+  /** The permissions of callers. */
   Rights rights() {
     return rights;
   }
@@ -122,7 +125,7 @@ final class Keyspace implements AutoCloseable {
     rights = changed;
   }
 
-  /** What keys, values and history take outside the heap. */
+  /** Returns the off-heap memory of keys, values and history. */
   long memoryBytes() {
     return records.memoryBytes() + history.memoryBytes() + leases.memoryBytes();
   }
@@ -137,6 +140,8 @@ final class Keyspace implements AutoCloseable {
   }
 
   /**
+   * Reads a key as of a revision.
+   *
    * @param at from {@link #oldestRevision} to {@link #revision}
    */
   Optional<KeyValue> get(Key key, long at) {
@@ -160,7 +165,8 @@ final class Keyspace implements AutoCloseable {
   /**
    * Writes a key as part of the next revision, which {@link #commit} completes.
    *
-   * @param lease that was granted; 0 for none, which also frees the key from the one it had
+   * @param lease the id of an existing lease, or 0 for none. The key is detached from any other
+   *     lease
    * @return whether the key did not exist
    */
   boolean put(Key key, Value value, long lease) {
@@ -214,21 +220,23 @@ final class Keyspace implements AutoCloseable {
     return history.append(new Change(revision + 1, Change.NONE, previous, deletion, key, before));
   }
 
-  /** The changes since the last call are the next revision. */
+  /** Completes the next revision, which consists of the changes since the last commit. */
   void commit() {
     revision++;
     horizon.advance(revision);
   }
 
   /**
-   * @param resumeAfter where the next slice begins; empty when there is none
+   * The result of one step of a scan.
+   *
+   * @param resumeAfter the key after which the next slice begins; empty if the scan is complete
    */
   record Slice(List<KeyValue> items, Optional<Key> resumeAfter) {}
 
   /**
-   * Some of the keys of a range that are greater than {@code after}, as of a revision.
+   * Reads one slice of a range as of a revision, starting after the key {@code after}.
    *
-   * @param limit most items
+   * @param limit the maximum number of items
    */
   Slice scan(KeyRange range, Optional<Key> after, long at, int limit) {
     var items = new ArrayList<KeyValue>();
@@ -255,12 +263,14 @@ final class Keyspace implements AutoCloseable {
   }
 
   /**
-   * @param keys how many were found
-   * @param resumeAfter where to go on counting; empty when all are counted
+   * The result of one step of counting.
+   *
+   * @param keys the number of keys that this step found
+   * @param resumeAfter the key after which to continue; empty if all keys have been counted
    */
   record Count(int keys, Optional<Key> resumeAfter) {}
 
-  /** Counts some keys of a range, as {@link #scan} gives them, without reading their values. */
+  /** Counts the keys in one slice of a range. Unlike {@link #scan}, avoids reading values. */
   Count count(KeyRange range, Optional<Key> after, long at) {
     int keys = 0;
     int looked = 0;
@@ -290,10 +300,11 @@ final class Keyspace implements AutoCloseable {
   }
 
   /**
-   * Events from a revision on that is not less than {@link Horizon#firstWatched}.
+   * Returns a batch of the events in a range.
    *
-   * @param maxBytes the revision that reaches this size is the last
-   * @param withBefore whether the events tell what was replaced
+   * @param from the first revision, which must be at least {@link Horizon#firstWatched}
+   * @param maxBytes the batch ends with the revision that reaches this size, at the latest
+   * @param withBefore whether the events include the previous version of the key
    */
   Changes.Events changes(KeyRange range, long from, int maxBytes, boolean withBefore) {
     var events = new ArrayList<ChangeEvent>();

@@ -14,22 +14,22 @@ import java.util.TreeMap;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * The leases that were granted, and the keys that end with them. How long a lease has left is known
- * to the leader alone.
+ * The granted leases, and the keys that are attached to them. Only the leader knows the remaining
+ * time of a lease.
  *
- * <p>Threads: any number may read while none changes.
+ * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
 final class Leases implements AutoCloseable {
 
-  /** Stands for no lease. */
+  /** The lease id that means "no lease". */
   static final long NONE = 0;
 
   private static final int NO_NUMBER = 0;
 
-  /** Seconds for which each was granted, by id. */
+  /** The granted TTL in seconds, by lease id. */
   private final SortedMap<Long, Long> granted = new TreeMap<>();
 
-  /** Id and key, one behind the other; made for the first key. */
+  /** The attached keys, each prefixed with its lease id. Created when the first key is attached. */
   private Optional<KeyIndex> keys = Optional.empty();
 
   private long sum;
@@ -38,7 +38,7 @@ final class Leases implements AutoCloseable {
     return keys.map(KeyIndex::memoryBytes).orElse(0L);
   }
 
-  /** Equal where the same leases were granted. */
+  /** Returns a hash of the ids and TTLs of all leases. */
   long hash() {
     return sum;
   }
@@ -52,7 +52,7 @@ final class Leases implements AutoCloseable {
     return seconds == null ? OptionalLong.empty() : OptionalLong.of(seconds);
   }
 
-  /** A copy. */
+  /** Returns a copy of the granted TTLs in seconds, by lease id. */
   SortedMap<Long, Long> granted() {
     return new TreeMap<>(granted);
   }
@@ -62,7 +62,7 @@ final class Leases implements AutoCloseable {
     sum += hash(id, seconds);
   }
 
-  /** Takes away a lease that has no key any more. */
+  /** Removes a lease, which must have no keys left. */
   void revoke(long id) {
     Long seconds = granted.remove(id);
     if (seconds != null) {
@@ -89,7 +89,7 @@ final class Leases implements AutoCloseable {
     }
   }
 
-  /** Some keys of a lease, in order. */
+  /** Returns the first {@code limit} keys of a lease, in key order. */
   List<Key> keysOf(long id, int limit) {
     var found = new ArrayList<Key>();
     if (keys.isEmpty()) {
@@ -107,7 +107,7 @@ final class Leases implements AutoCloseable {
     return found;
   }
 
-  /** The first key of a lease that is not less than another. */
+  /** Returns the first key of a lease that is greater than or equal to {@code from}. */
   Optional<ByteString> firstKey(long id, ByteString from) {
     if (keys.isEmpty()) {
       return Optional.empty();

@@ -1,25 +1,25 @@
 package sys.storage.raft.node.state;
 
-/** Up to where new data may fill the memory that the state may take. */
+/** Computes how much of the state's memory may be filled with new data. */
 public final class MemoryLimit {
 
   /**
-   * Of the memory that the state may take, one part in so many stays free for what is no new data:
-   * the history of deletions, blocks and keys on the move.
+   * The divisor for the share of the state's memory that is reserved for purposes other than new
+   * data: the history of deletions, and blocks and keys that are being moved.
    */
   private static final int HEADROOM_PART = 8;
 
-  /** Stays free besides: two of the largest commands, and the units in which memory is taken. */
+  /** A further reserve, for two commands of maximum size and for the granularity of allocation. */
   private static final long HEADROOM_BYTES = 12 << 20;
 
   private MemoryLimit() {}
 
   /**
-   * From which {@link StateMachine#memoryBytes} on no command may be proposed that writes values.
-   * Deletions always have room, as has what was proposed before, if that is no more than eight
-   * mebibytes.
+   * Returns the {@link StateMachine#memoryBytes} at which commands that write values may no longer
+   * be proposed. The remaining memory always has room for deletions, and for up to 8 MiB of
+   * commands that were already proposed.
    *
-   * @param most bytes outside the heap that the state may ever take
+   * @param most the maximum off-heap memory of the state, in bytes
    */
   public static long fullAt(long most) {
     return Math.max(0, most - most / HEADROOM_PART - HEADROOM_BYTES);

@@ -6,13 +6,13 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * Part of a range, in order of keys.
+ * One page of a range, in key order.
  *
- * @param resumeAfter where to go on, at the same revision; empty when nothing is left
+ * @param resumeAfter the key after which to continue, at the same revision; empty if no keys remain
  */
 public record Page(List<KeyValue> items, Optional<Key> resumeAfter) {
 
-  /** A page that has so many bytes of keys and values ends early. */
+  /** A page ends early once its keys and values reach this size. */
   public static final int MAX_BYTES = 1 << 20;
 
   public Page {

@@ -5,12 +5,12 @@ import java.util.OptionalLong;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * Which keys to read.
+ * Selects the keys to read.
  *
- * @param prefix with which the keys begin; empty for all
- * @param after only keys greater than this one: the last key of the page before
- * @param limit most keys, from 1
- * @param revision at which to read; empty for now
+ * @param prefix the prefix of the keys; empty for all keys
+ * @param after selects only keys greater than this one, which is the last key of the previous page
+ * @param limit the maximum number of keys; at least 1
+ * @param revision the revision to read at; empty for the newest
  */
 public record RangeQuery(
     Optional<Key> prefix, Optional<Key> after, int limit, OptionalLong revision) {
@@ -24,7 +24,7 @@ public record RangeQuery(
     }
   }
 
-  /** Everything, now. */
+  /** Returns a query for all keys at the newest revision. */
   public static RangeQuery all() {
     return new RangeQuery(
         Optional.empty(), Optional.empty(), Integer.MAX_VALUE, OptionalLong.empty());

@@ -9,9 +9,11 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * Puts a page together from slices of one revision, so that a long read holds up no write. Should
- * that revision be compacted in between, the page ends there; one that has no key yet is read anew,
- * from its beginning, because a newer revision may have keys where this one had none.
+ * Assembles a page from slices of one revision, so that a long read does not block writes.
+ *
+ * <p>If that revision is compacted between two slices, the page ends there. If the page has no key
+ * yet, the read restarts from the beginning, because a newer revision may have keys in the part
+ * that was already scanned.
  */
 final class RangeReader {
 
@@ -28,7 +30,7 @@ final class RangeReader {
         }
         case Read.Found<Keyspace.Slice>(Keyspace.Slice first, long revision, long appliedIndex) -> {
           Page page = page(query, first, revision, slices);
-          // A caller that is told to go on needs a key to go on from.
+          // If more keys may follow, the caller needs at least one key to continue from.
           if (!page.items().isEmpty() || !page.more()) {
             return new Read.Found<>(page, revision, appliedIndex);
           }

@@ -1,25 +1,27 @@
 package sys.storage.raft.node.state;
 
-/** The answer to a read. */
+/** The result of a read. */
 public sealed interface Read<T> {
 
   /**
-   * @param revision the newest revision when the value was read; for a read at a revision, that one
-   * @param appliedIndex log index of the last entry applied when the value was read
+   * A successful read.
+   *
+   * @param revision the revision that was read: the requested one, or else the newest at that time
+   * @param appliedIndex the log index of the last applied entry when the value was read
    */
   record Found<T>(T value, long revision, long appliedIndex) implements Read<T> {}
 
   /**
-   * The history does not reach back that far.
+   * The requested revision has been compacted.
    *
    * @param oldestRevision the oldest revision that can be read
    */
   record Compacted<T>(long requestedRevision, long oldestRevision) implements Read<T> {}
 
   /**
-   * The revision does not exist yet on this node.
+   * This member has not reached the requested revision yet.
    *
-   * @param newestRevision the newest one
+   * @param newestRevision this member's newest revision
    */
   record Future<T>(long requestedRevision, long newestRevision) implements Read<T> {}
 }

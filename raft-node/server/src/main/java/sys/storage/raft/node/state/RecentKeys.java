@@ -5,22 +5,22 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that were looked up lately, each with the number of its record: what is read and written all
- * the time is found without a walk through the tree.
+ * A cache of the record numbers of recently looked-up keys. Hot keys are found without a search of
+ * the tree.
  *
- * <p>Threads: any number may look up and add while none removes.
+ * <p>Any number of threads may look up and add concurrently, provided that no thread removes.
  */
 final class RecentKeys {
 
   private static final int PLACES = 1 << 14;
 
-  /** Longer keys would take much of a small heap. */
+  /** Longer keys are not cached, because they would use too much of a small heap. */
   private static final int MOST_KEY_BYTES = 64;
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Found(byte[] key, int number) {}
 
-  /** The last key that came to a place has it. */
+  /** A direct-mapped table: a new key evicts the key that is in its slot. */
   private final @Nullable Found[] places = new Found[PLACES];
 
   OptionalInt get(byte[] key) {

@@ -8,9 +8,9 @@ import java.util.OptionalInt;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * The records of the keys, in order of keys, outside the heap.
+ * The records of all keys, sorted by key and stored off-heap.
  *
- * <p>Threads: any number may read while none changes.
+ * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
 final class Records implements AutoCloseable {
 
@@ -20,7 +20,7 @@ final class Records implements AutoCloseable {
   private final KeyIndex index;
   private final Blocks blocks;
 
-  /** Without any key. */
+  /** Creates an empty set of records. */
   Records() {
     this(new KeyIndex(new KeyTree(), 0, 0), new Blocks(SEGMENT_BYTES));
   }
@@ -30,7 +30,7 @@ final class Records implements AutoCloseable {
     this.blocks = blocks;
   }
 
-  /** All memory that is taken, to the byte. */
+  /** Returns the exact size of the allocated off-heap memory. */
   long memoryBytes() {
     return index.memoryBytes() + blocks.memoryBytes();
   }
@@ -45,7 +45,9 @@ final class Records implements AutoCloseable {
   }
 
   /**
-   * @param block what {@link #find} gave for the key
+   * Reads a key's record, or returns empty if the key has none.
+   *
+   * @param block the result of {@link #find} for the key
    */
   Optional<KeyRecord> read(Key key, OptionalInt block) {
     return block.isPresent()
@@ -54,7 +56,9 @@ final class Records implements AutoCloseable {
   }
 
   /**
-   * @param block what {@link #find} gave for the key
+   * Adds or replaces a key's record.
+   *
+   * @param block the result of {@link #find} for the key
    */
   void put(Key key, OptionalInt block, KeyRecord written) {
     byte[] encoded = written.encode();
@@ -69,7 +73,7 @@ final class Records implements AutoCloseable {
     index.remove(key.bytes()).ifPresent(blocks::remove);
   }
 
-  /** A key and the number of its block, of which no more is read than is asked for. */
+  /** A key and the number of its block. The record itself is read only on demand. */
   record Entry(Key key, int block) {}
 
   KeyRecord read(Entry entry) {
@@ -80,12 +84,12 @@ final class Records implements AutoCloseable {
     return KeyRecord.Head.decode(blocks.beginning(entry.block(), KeyRecord.Head.BYTES));
   }
 
-  /** In order. Valid until the next change. */
+  /** Iterates over all entries in key order. The iterator is valid until the next change. */
   Iterator<Entry> all() {
     return from(BEFORE_ALL, true);
   }
 
-  /** In order, from a key on. Valid until the next change. */
+  /** Iterates in key order, starting at a key. The iterator is valid until the next change. */
   Iterator<Entry> from(Key key, boolean inclusive) {
     return from(key.bytes(), inclusive);
   }
@@ -96,14 +100,14 @@ final class Records implements AutoCloseable {
         (Map.Entry<byte[], Integer> found) -> new Entry(Key.of(found.getKey()), found.getValue()));
   }
 
-  /** Gives all memory back, at once. */
+  /** Frees all memory immediately. */
   @Override
   public void close() {
     index.close();
     blocks.close();
   }
 
-  /** Takes records in order of their keys. */
+  /** Bulk-loads records, which must be added in key order. */
   static final class Loader implements AutoCloseable {
     private final KeyTree.Loader tree = new KeyTree.Loader();
     private final Blocks blocks = new Blocks(SEGMENT_BYTES);
@@ -117,12 +121,12 @@ final class Records implements AutoCloseable {
       keyBytes += key.bytes().length;
     }
 
-    /** Nothing may be added afterwards. */
+    /** Finishes the load. No record may be added to the loader afterwards. */
     Records create() {
       return new Records(new KeyIndex(tree.create(), keys, keyBytes), blocks);
     }
 
-    /** Gives up. */
+    /** Aborts the load, and frees its memory. Must not be called while the result is in use. */
     @Override
     public void close() {
       tree.close();

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 
-/** Tells who waits that the revision has risen. */
+/** Notifies waiting threads and listeners when the revision advances. */
 final class RevisionSignal {
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -15,7 +15,7 @@ final class RevisionSignal {
   private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
   private long revision;
 
-  /** Apply thread. */
+  /** Publishes the newest revision. Called on the apply thread. */
   void reached(long newest) {
     lock.lock();
     try {

@@ -3,22 +3,25 @@ package sys.storage.raft.node.state;
 import java.nio.ByteBuffer;
 
 /**
- * What an entry of the log says all members go by from there on. No setting of a process may decide
- * what an entry does: two members would execute it differently, and never agree again. So the
- * leader writes its own settings into the log.
+ * The contents of a feature level entry: the settings that all members use from that entry on.
  *
- * <p>The binary form is the level (1); from {@link #LEVEL} on also historyRevisions, historyBytes
- * and usedRevisions (8 each); then uncommitted (8), unless it is 0.
+ * <p>A member's local settings must never affect what an entry does. Otherwise two members would
+ * execute the entry differently, and their states would diverge permanently. The leader therefore
+ * writes its own settings into the log.
+ *
+ * <p>The binary form, with sizes in bytes, starts with the level (1). From {@link #LEVEL} on,
+ * historyRevisions, historyBytes and usedRevisions follow (8 each), and then uncommitted (8) unless
+ * it is 0.
  *
  * @param level the feature level, from 1
- * @param history how much of it is kept
- * @param usedRevisions up to here another cluster may have given out revisions for other contents:
- *     the state goes on after them, with its past compacted; 0 when there is no such cluster
+ * @param history the history limits
+ * @param usedRevisions another cluster may have used the revisions up to this one for other data.
+ *     The state skips those revisions, and compacts its history. 0 if there is no such cluster
  * @param uncommitted how many of the preceding entries that other cluster may never have committed
  */
 public record Rules(int level, StateOptions history, long usedRevisions, long uncommitted) {
 
-  /** From this feature level on the log says how much history is kept. */
+  /** From this feature level on, the log sets the history limits. */
   public static final int LEVEL = 5;
 
   /** From this feature level on, the revisions of a new cluster do not run ahead of the clock. */
@@ -33,23 +36,25 @@ public record Rules(int level, StateOptions history, long usedRevisions, long un
   private static final int BYTES = 1 + 3 * Long.BYTES;
   private static final int NANOS_PER_REVISION = 1_000;
 
-  /** Rules that follow committed entries only. */
+  /** Creates rules for a log whose preceding entries are all committed. */
   public Rules(int level, StateOptions history, long usedRevisions) {
     this(level, history, usedRevisions, 0);
   }
 
-  /** Rules that hold for a cluster that goes on. */
+  /** Creates rules for an existing cluster, which skips no revisions. */
   public Rules(int level, StateOptions history) {
     this(level, history, 0);
   }
 
   /**
-   * The rules with which a cluster begins that has the data of another one. The revisions that the
-   * other one has given out are unknown: its last writes may be on lost disks, or came after a
-   * backup. But none is greater than the microseconds since 1970 while a cluster makes fewer than a
-   * million revisions a second; and so it is for the next cluster that is made of the same data.
+   * Returns the initial rules of a cluster that is created from another cluster's data.
    *
-   * @param wallNanos since 1970
+   * <p>The revisions that the other cluster used are unknown: its last writes may be on lost disks,
+   * or may be newer than the backup. However, as long as a cluster uses fewer than a million
+   * revisions per second, no revision exceeds the number of microseconds since 1970. The same bound
+   * holds when yet another cluster is later created from the same data.
+   *
+   * @param wallNanos the current time in nanoseconds since 1970
    */
   public static Rules ofNewCluster(StateOptions history, long wallNanos) {
     return new Rules(KeyValueState.HIGHEST_FEATURE_LEVEL, history, usedRevisionsAt(wallNanos));
@@ -79,7 +84,7 @@ public record Rules(int level, StateOptions history, long usedRevisions, long un
         : Math.max(usedRevisions, revision + LEAST_GAP);
   }
 
-  /** The payload of an entry. */
+  /** Returns the payload of a feature level entry. */
   public byte[] encode() {
     if (level < LEVEL) {
       return new byte[] {(byte) level};
@@ -93,7 +98,7 @@ public record Rules(int level, StateOptions history, long usedRevisions, long un
     return (uncommitted == 0 ? out : out.putLong(uncommitted)).array();
   }
 
-  /** Reads the payload of an entry; one that has a level alone leaves the defaults. */
+  /** Decodes the payload of an entry. A payload with only a level gets the default limits. */
   static Rules decode(ByteBuffer payload) {
     ByteBuffer in = payload.slice();
     int level = Byte.toUnsignedInt(in.get());

@@ -21,7 +21,7 @@ import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
 import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.session.SessionTable;
 
-/** Executes the commands of entries, each at most once where its client has asked for that. */
+/** Executes the commands in log entries. A write with a client session is executed at most once. */
 final class Sessions {
 
   private final SessionTable table;
@@ -30,7 +30,7 @@ final class Sessions {
     this.table = table;
   }
 
-  /** The encoded outcome; a repetition gets that of the first execution. */
+  /** Executes a command, and returns the encoded outcome. A retry gets the stored outcome. */
   byte[] execute(ByteBuffer payload, long clockMillis, Keyspace keyspace) {
     CallerCommand call;
     Command command;
@@ -44,15 +44,16 @@ final class Sessions {
       }
       command = CommandCodec.decode(call.command());
     } catch (IllegalArgumentException malformed) {
-      // On every member alike; whoever proposed it should have looked at it first.
+      // Every member rejects the command alike. The proposer should have validated it.
       return rejected(keyspace, Reason.MALFORMED, String.valueOf(malformed.getMessage()));
     }
     Optional<ClientSequence> session = command.session();
     if (session.isEmpty()) {
       return OutcomeCodec.encode(execute(command, call.caller(), keyspace));
     }
-    // The reply of a write is for those who may write, and a refusal for want of a right ends with
-    // the want: it must not be the answer to a repetition.
+    // Permissions are checked before the session (rule 23). Only a permitted user may see a stored
+    // reply. A denial must not be stored, or a retry would fail even after the permission is
+    // granted.
     Optional<Outcome> refusal =
         level() >= Rules.LEVEL
             ? CommandRights.refusal(command, call.caller(), keyspace)
@@ -109,8 +110,9 @@ final class Sessions {
   }
 
   /**
-   * What a repetition is told. Values that were found would make the table, which is held in memory
-   * and written at one go, as large as the store.
+   * Returns the outcome to store for retries, without the values that were read. Those values could
+   * make the session table as large as the store, and the table is held in memory and written in
+   * one piece.
    */
   private static Outcome withoutValues(Outcome outcome) {
     return switch (outcome) {
@@ -128,15 +130,15 @@ final class Sessions {
         : result;
   }
 
-  /** Nothing can happen twice then, and the reply may be large. */
+  /** A read-only command's reply is not stored: repeating it is harmless, and it may be large. */
   private static boolean readsOnly(Command command) {
     return command.operations().stream().allMatch(Operation.Get.class::isInstance);
   }
 
   /**
-   * Goes on by the rules of a feature level.
+   * Raises the feature level.
    *
-   * @throws IllegalStateException when this program does not know them
+   * @throws IllegalStateException if this release does not support the level
    */
   void raiseLevel(int level) {
     table.raise(level);

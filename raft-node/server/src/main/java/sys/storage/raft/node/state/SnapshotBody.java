@@ -15,16 +15,22 @@ import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.lineage.Lineage;
 
 /**
- * The body of a snapshot: version (4), revision (8), oldest revision (8), sessions (length (4) and
- * bytes), how much history all members keep (4 times 8), the {@link Lineage}; then parts, each with
- * its kind (1): users and roles if there are any, leases, changes of the history in order, keys in
- * order, the end; then the {@link ArrivingSnapshot}. Version 1 has no leases, version 2 no users,
- * version 3 does not tell about the history, and has no changes of the oldest revision. Version 4
- * has no lineage and no arriving snapshot.
+ * Writes and reads the body of a snapshot.
+ *
+ * <p>The head, with sizes in bytes: version (4), revision (8), oldest revision (8), sessions
+ * (length (4) and data), how much history all members keep (4 times 8), the {@link Lineage}.
+ *
+ * <p>Parts follow, each starting with its kind (1): users and roles if there are any, leases, the
+ * changes of the history in order, the keys in order, an end marker. The {@link ArrivingSnapshot}
+ * comes last.
+ *
+ * <p>Each older version lacks what the later ones add. Version 2 adds leases. Version 3 adds users.
+ * Version 4 adds how much history is kept, and the changes of the oldest revision. Version 5 adds
+ * the lineage and the arriving snapshot.
  */
 final class SnapshotBody {
 
-  /** What members of the first two feature levels read. */
+  /** The version for feature levels 1 and 2. */
   static final int WITHOUT_LEASES = 1;
 
   static final int WITH_LEASES = 2;
@@ -40,14 +46,14 @@ final class SnapshotBody {
   private static final int ACCOUNTS = 4;
 
   /**
-   * The table takes some 50 MB at most. One of the first feature level may hold large values that
-   * conditions had found.
+   * The session table normally takes at most about 50 MB. At feature level 1, it may also hold
+   * large values that were found by conditions.
    */
   private static final int MAX_SESSION_BYTES = 1 << 30;
 
   private SnapshotBody() {}
 
-  /** What all members read at a feature level. */
+  /** Returns the body version that all members can read at a feature level. */
   static int version(int featureLevel) {
     if (featureLevel >= Lineage.LEVEL) {
       return WITH_LINEAGE;
@@ -77,6 +83,8 @@ final class SnapshotBody {
     }
 
     /**
+     * Writes the head.
+     *
      * @param firstChanged the first revision whose changes follow
      */
     void start(
@@ -98,7 +106,9 @@ final class SnapshotBody {
       }
     }
 
-    /** Writes users and roles; before the level that knows them there are none. */
+    /**
+     * Writes the users and roles, if any. There are none below the feature level that adds them.
+     */
     void accounts(Accounts accounts) throws IOException {
       if (!accounts.equals(Accounts.NONE)) {
         out.writeByte(ACCOUNTS);
@@ -106,7 +116,7 @@ final class SnapshotBody {
       }
     }
 
-    /** Writes the leases; before the level that knows them there are none. */
+    /** Writes the leases. There are none below the feature level that adds them. */
     void leases(SortedMap<Long, Long> leases) throws IOException {
       for (Map.Entry<Long, Long> lease : leases.entrySet()) {
         out.writeByte(LEASE);
@@ -156,7 +166,7 @@ final class SnapshotBody {
   }
 
   /** The part of a body before its users, leases and keys. */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
+  @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
   record Head(
       int version,
       long revision,
@@ -166,10 +176,10 @@ final class SnapshotBody {
       Lineage lineage) {}
 
   /**
-   * Reads the start of a checked body.
+   * Reads the head of a body whose integrity has already been checked.
    *
    * @param options the history limits to use if the body has none
-   * @throws IOException when it cannot be read, or is of another version
+   * @throws IOException if the body cannot be read, or has an unsupported version
    */
   static Head readHead(DataInputStream in, StateOptions options) throws IOException {
     int version = in.readInt();
@@ -268,7 +278,7 @@ final class SnapshotBody {
       return records;
     }
 
-    /** Method of its own, as the JVM compiles what is called often much before a long loop. */
+    /** A separate method, because the JIT compiles a hot method much sooner than a long loop. */
     private void readKey(DataInputStream in) throws IOException {
       KeyValue keyValue = readVersion(Key.of(readBytes(in, Key.MAX_BYTES)), in);
       var written =
@@ -279,7 +289,10 @@ final class SnapshotBody {
       size++;
     }
 
-    /** Position in the history; most keys are older than that, and need not be looked for. */
+    /**
+     * Returns the position of a key's last change in the history, or {@link Change#NONE}. Most keys
+     * are older than the history, and need no lookup.
+     */
     private long takeLastChange(KeyValue keyValue) {
       if (keyValue.modRevision() <= history.forgotten()) {
         return Change.NONE;
@@ -291,7 +304,7 @@ final class SnapshotBody {
     private void readChange(DataInputStream in) throws IOException {
       long at = in.readLong();
       if (history.end() == 0 && at > firstChanged) {
-        history.pass(firstChanged); // A new cluster has begun with it: see Rules.
+        history.pass(firstChanged); // A new cluster started at this revision; see Rules.
       }
       boolean deletion = in.readBoolean();
       Key key = Key.of(readBytes(in, Key.MAX_BYTES));
@@ -311,7 +324,7 @@ final class SnapshotBody {
       return new KeyValue(key, value, createRevision, modRevision, writes, lease);
     }
 
-    /** What the history remembers and the snapshot no longer has was deleted. */
+    /** Adds a tombstone for each key that is in the history but not among the snapshot's keys. */
     private void markDeletions(Records records) {
       lastChanges.forEach(
           (key, position) ->

@@ -11,12 +11,14 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.lineage.Lineage;
 
 /**
- * The state as of one moment, to be written to a snapshot while the state machine goes on. Nothing
- * is copied when it is taken: the history is kept from being forgotten, and what was the newest
- * version then is read like any other old revision, in slices that hold the lock for a millisecond
- * or so.
+ * A point-in-time view of the state, which is written to a snapshot while the state machine keeps
+ * applying entries.
  *
- * <p>Any one thread may use it. Close it, also after a failure.
+ * <p>Creating a capture copies no keys or values. The capture pins the history instead, and reads
+ * its revision like any other past revision. It reads in slices, each of which holds the lock for
+ * about a millisecond.
+ *
+ * <p>Any thread may use a capture, but only one at a time. It must be closed, even after a failure.
  */
 public final class StateCapture implements StateMachine.Capture {
 
@@ -35,7 +37,7 @@ public final class StateCapture implements StateMachine.Capture {
   private final Lineage lineage;
   private final Optional<ArrivingSnapshot.Parts> arriving;
 
-  /** Holds the state's lock. */
+  /** The caller must hold the state's lock. */
   StateCapture(
       KeyValueState state,
       Keyspace keyspace,

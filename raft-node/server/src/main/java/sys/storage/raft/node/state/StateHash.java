@@ -1,12 +1,16 @@
 package sys.storage.raft.node.state;
 
 /**
- * @param hash of keys, values and revisions
- * @param appliedIndex of the last entry that is in it
+ * A hash of the state at a log index.
+ *
+ * @param hash covers the keys, values and revisions, among other replicated data
+ * @param appliedIndex the index of the last entry that the hash reflects
  */
 public record StateHash(long hash, long appliedIndex) {
 
-  /** In hexadecimal: not every reader of JSON keeps 64 bits. */
+  /**
+   * Returns the hash in hexadecimal, because some JSON parsers cannot represent 64-bit integers.
+   */
   public String text() {
     return Long.toHexString(hash);
   }

@@ -9,8 +9,8 @@ import sys.storage.raft.node.snapshot.SnapshotContent;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 
 /**
- * Executes committed entries. One thread applies and restores; any thread captures and asks for
- * figures.
+ * Executes committed entries. One thread applies entries and restores snapshots. Any thread may
+ * capture the state and call the getters.
  */
 public interface StateMachine {
 
@@ -23,45 +23,47 @@ public interface StateMachine {
   List<ApplyResult> apply(List<Entry> entries);
 
   /**
-   * Replaces the whole state by a snapshot.
+   * Replaces the whole state with a snapshot.
    *
-   * @throws IOException when it cannot be read; the state is then lost, and the node must stop
+   * @throws IOException if reading fails; the state is then lost, and the member must stop
    */
   void restore(SnapshotInput snapshot) throws IOException;
 
-  /** Takes hold of the state as it is now, at once. Only one capture at a time is open. */
+  /**
+   * Captures the current state, and returns immediately. Only one capture may be open at a time.
+   */
   Capture capture();
 
-  /** Index of the last applied entry; 0 in the beginning. */
+  /** The index of the last applied entry; initially 0. */
   long appliedIndex();
 
-  /** The newest revision; 0 in the beginning. Never waits. */
+  /** The newest revision; initially 0. Never blocks. */
   long revision();
 
   /**
-   * The level of rules by which commands are executed, from 1. It rises when all members know the
-   * next one, and never sinks. Never waits.
+   * The feature level, which determines how commands are executed. It starts at 1, is raised when
+   * all members support a higher level, and never decreases. Never blocks.
    */
   int featureLevel();
 
-  /** Memory outside the heap that the state takes. Never waits. */
+  /** The off-heap memory that the state uses. Never blocks. */
   long memoryBytes();
 
-  /** A hash of the state and the index that it belongs to: equal on all members that agree. */
+  /** A hash of the state, with its log index. Members that agree have the same hash at an index. */
   StateHash hash();
 
-  /** The state as of one moment, to be written while the state machine goes on. */
+  /** A point-in-time view of the state, which is written while the state machine keeps running. */
   interface Capture extends SnapshotContent, AutoCloseable {
 
-    /** What the snapshot will stand for; its size is not known yet. */
+    /** The metadata of the snapshot to be written. Its size is not known yet. */
     SnapshotMetadata metadata();
 
-    /** {@link StateMachine#hash} of that moment; empty where none is kept. */
+    /** The {@link StateMachine#hash} at the time of the capture; empty if none is maintained. */
     default Optional<StateHash> hash() {
       return Optional.empty();
     }
 
-    /** Lets go of the state, also after a failure. */
+    /** Releases the captured state. Must be called even after a failure. */
     @Override
     void close();
   }

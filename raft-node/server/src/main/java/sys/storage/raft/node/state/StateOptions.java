@@ -1,10 +1,10 @@
 package sys.storage.raft.node.state;
 
 /**
- * How much history is kept. What the leader is set to holds for all members: see {@link Rules}.
+ * The history limits. The leader's settings apply to all members; see {@link Rules}.
  *
- * @param historyRevisions newest revisions whose changes are kept
- * @param historyBytes bound of what those changes take, with the values that they replaced
+ * @param historyRevisions the number of most recent revisions whose changes are kept
+ * @param historyBytes the maximum size of those changes, including the values that they replaced
  */
 public record StateOptions(long historyRevisions, long historyBytes) {
 

@@ -22,7 +22,7 @@ final class StoredData implements AutoCloseable {
     this.keyspace = new Keyspace(options);
   }
 
-  /** Another object after {@link #replace}, and after revisions were skipped. */
+  /** The current keyspace. {@link #replace} and skipping revisions both create a new object. */
   Keyspace keyspace() {
     return keyspace;
   }
@@ -51,7 +51,7 @@ final class StoredData implements AutoCloseable {
     apply(new Rules(sessions.level(), limits, Rules.usedRevisionsAt(wallNanos)));
   }
 
-  /** Whether a snapshot is being loaded, which takes seconds. Any thread. */
+  /** Whether a snapshot is being loaded, which can take seconds. May be called from any thread. */
   boolean isReplacing() {
     return replacing;
   }
@@ -64,7 +64,7 @@ final class StoredData implements AutoCloseable {
   SnapshotBody.Head replace(DataInputStream body) throws IOException {
     replacing = true;
     try {
-      keyspace.close(); // First, or both would be in memory.
+      keyspace.close(); // Closed first, so that only one keyspace is in memory at a time.
       SnapshotBody.Head head = SnapshotBody.readHead(body, options);
       keyspace = SnapshotBody.readKeyspace(head, body);
       sessions.read(new DataInputStream(new ByteArrayInputStream(head.sessions())));

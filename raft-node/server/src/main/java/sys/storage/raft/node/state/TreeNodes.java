@@ -12,10 +12,10 @@ import org.mapdb.StoreBinary;
 import org.mapdb.StoreBinaryGetLong;
 
 /**
- * Keeps the nodes of a MapDB tree as {@link Blocks}. MapDB's own stores use freed space again only
- * for a record of the same size, and give none of it back.
+ * Stores the nodes of a MapDB tree in {@link Blocks}. MapDB's own stores reuse freed space only for
+ * a record of the same size, and never release memory.
  */
-@NullUnmarked // As MapDB is.
+@NullUnmarked // MapDB's API is not null-marked.
 final class TreeNodes implements StoreBinary {
 
   private static final int SEGMENT_BYTES = 256 << 10;
@@ -122,7 +122,7 @@ final class TreeNodes implements StoreBinary {
     return false;
   }
 
-  /** The state's lock keeps changes and reads apart. */
+  /** No locking is needed here, because the state's lock excludes reads during a change. */
   @Override
   public boolean isThreadSafe() {
     return false;

@@ -1,6 +1,6 @@
 /**
- * The state machine: a multi-version key-value map in volatile memory. Durability is the affair of
- * the log and the snapshots.
+ * The state machine: an in-memory, multi-version key-value map. The log and the snapshots provide
+ * durability.
  */
 @NullMarked
 package sys.storage.raft.node.state;

@@ -12,7 +12,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
-/** One watch of a stream: what it wants to see, and how far it has seen. */
+/** One watch on a stream: its key range and filters, and its position in the history. */
 final class Watcher {
 
   private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
@@ -22,12 +22,14 @@ final class Watcher {
   private final KeyRange range;
   private final long oldest;
 
-  /** The next revision to look at, as the state counts. */
+  /** The next revision to process, as an internal revision (the etcd revision minus one). */
   private long next;
 
   /**
-   * @param next the first revision to look at
-   * @param oldest the oldest revision that can be read when the watch begins
+   * Creates a watch.
+   *
+   * @param next the first revision to process
+   * @param oldest the oldest revision that can be read when the watch is created
    */
   Watcher(long id, WatchCreateRequest request, long next, long oldest) throws EtcdFailure {
     this.id = id;
@@ -37,7 +39,7 @@ final class Watcher {
     this.range = EtcdRange.range(key(request), request.getRangeEnd());
   }
 
-  /** The first key that a request may mean. */
+  /** Returns the start key of a request. An empty key stands for the smallest possible key. */
   static ByteString key(WatchCreateRequest request) {
     return request.getKey().isEmpty() ? FIRST_KEY : request.getKey();
   }
@@ -58,13 +60,15 @@ final class Watcher {
     next = Math.max(next, revision + 1);
   }
 
-  /** Whether the client wants to hear now and then that nothing has happened. */
+  /** Whether the client requested periodic progress notifications. */
   boolean wantsProgress() {
     return request.getProgressNotify();
   }
 
   /**
-   * @param revision as the protocol counts
+   * Whether a revision has reached the watch's start revision.
+   *
+   * @param revision an etcd revision, not an internal one
    */
   boolean hasBegun(long revision) {
     return request.getStartRevision() <= revision;
@@ -74,12 +78,12 @@ final class Watcher {
     return request.getFragment();
   }
 
-  /** Whether it has not seen the change yet: it may have come further than its stream. */
+  /** Whether this watch has yet to see a change. A watch can be ahead of its stream. */
   private boolean isNew(ChangeEvent change) {
     return change.revision() >= next;
   }
 
-  /** The event as this watch sees it; empty when it does not. */
+  /** Converts a change to an event for this watch, or returns empty if the watch skips it. */
   Optional<Event> event(ChangeEvent change) {
     boolean deletion = change instanceof ChangeEvent.Deleted;
     if (!isNew(change)

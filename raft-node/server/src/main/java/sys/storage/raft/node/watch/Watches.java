@@ -18,8 +18,8 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
- * All watches of one client connection: brings each new one up to date, and then reads what happens
- * once for all of them. One thread at a time.
+ * The watches of one client stream. A new watch first catches up on its own. After that, each
+ * change is read once for all watches. Not thread-safe.
  */
 public final class Watches {
 
@@ -31,12 +31,14 @@ public final class Watches {
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
   private long nextId;
 
-  /** The next revision that all watches that are up to date have to see. */
+  /** The next revision to deliver to the watches that have caught up. */
   private long next;
 
   /**
-   * @param pieceBytes an answer ends with the revision that reaches this size, or in the middle of
-   *     one for clients that take fragments
+   * Creates a stream without watches.
+   *
+   * @param pieceBytes a response ends with the revision that reaches this size. If the client
+   *     accepts fragments, a response may also end in the middle of a revision
    */
   public Watches(KeyValueState state, WatchingClient client, int pieceBytes) {
     this.state = state;
@@ -45,7 +47,7 @@ public final class Watches {
     this.next = state.revision() + 1;
   }
 
-  /** How many there are. */
+  /** Returns the number of watches. */
   public int count() {
     return watchers.size();
   }
@@ -60,7 +62,7 @@ public final class Watches {
         .setWatchId(id);
   }
 
-  /** Does what the client asks for. */
+  /** Handles a client's request to create a watch, cancel a watch, or report progress. */
   public void take(WatchRequest request) throws InterruptedException {
     switch (request.getRequestUnionCase()) {
       case CREATE_REQUEST -> create(request.getCreateRequest());
@@ -72,7 +74,7 @@ public final class Watches {
       }
       case PROGRESS_REQUEST -> {
         follow();
-        // It speaks for all watches of the stream.
+        // This progress response applies to all watches of the stream.
         if (!watchers.isEmpty() && watchers.values().stream().allMatch(this::hasBegun)) {
           client.send(response(NO_ID).build());
         }
@@ -81,7 +83,10 @@ public final class Watches {
     }
   }
 
-  /** A watch that begins later has no progress yet: its client would take the future for past. */
+  /**
+   * Whether the stream has reached a watch's start revision. Until then the watch gets no progress
+   * notification, because its client would resume from a revision before the start revision.
+   */
   private boolean hasBegun(Watcher watcher) {
     return watcher.hasBegun(next - 1 + EtcdRange.FIRST_REVISION);
   }
@@ -99,9 +104,9 @@ public final class Watches {
     }
     long oldest = state.oldestRevision();
     long newest = state.revision();
-    // Nothing happened at the revision of the empty store.
+    // The revision of the empty store has no events.
     long start = Math.max(1, request.getStartRevision() - EtcdRange.FIRST_REVISION);
-    // A watch goes on when its user loses the right: so it is in etcd.
+    // As in etcd, permission is checked only here: a watch continues if its user loses it.
     Optional<String> refusal = client.refusal(Watcher.key(request), request.getRangeEnd());
     if (refusal.isPresent()) {
       refuse(refusal.get());
@@ -134,7 +139,7 @@ public final class Watches {
     client.send(response(NO_ID).setCreated(true).setCanceled(true).setCancelReason(reason).build());
   }
 
-  /** Shows a watch what happened before the others' position. */
+  /** Sends a watch the past events that it needs to catch up with the other watches. */
   private void catchUp(Watcher watcher) throws InterruptedException {
     while (watcher.next() < next && !client.isGone()) {
       client.awaitReady();
@@ -160,7 +165,7 @@ public final class Watches {
             .build());
   }
 
-  /** Shows all watches what is new. */
+  /** Sends new events to all watches. */
   public void follow() throws InterruptedException {
     while (next <= state.revision() && !client.isGone()) {
       if (watchers.isEmpty()) {
@@ -177,7 +182,8 @@ public final class Watches {
           next = following;
         }
         case Changes.Compacted(long oldest) -> {
-          // The client was too slow: it has to read anew, but for watches that began later.
+          // The client fell behind compaction, and must read the keys again. Watches that are
+          // already at or past the oldest revision continue.
           for (Watcher watcher : List.copyOf(watchers.values())) {
             if (watcher.next() < oldest) {
               cancelCompacted(watcher, oldest);
@@ -201,7 +207,7 @@ public final class Watches {
     for (ChangeEvent change : changes) {
       Optional<Event> event = watcher.event(change);
       if (event.isPresent()) {
-        // Clients wait for a last piece that does not say that more follows.
+        // Flushes only before another event, as the last response must not be marked a fragment.
         if (watcher.takesFragments() && bytes > pieceBytes) {
           client.awaitReady();
           client.send(
@@ -219,7 +225,7 @@ public final class Watches {
     }
   }
 
-  /** Tells the watches that want it how far they have come although nothing has happened. */
+  /** Sends a progress notification to each watch that requested them and has begun. */
   public void tellProgress() {
     for (Watcher watcher : watchers.values()) {
       if (watcher.wantsProgress() && hasBegun(watcher)) {

@@ -9,24 +9,24 @@ import sys.storage.raft.etcd.api.WatchResponse;
 public interface WatchingClient {
 
   /**
-   * Returns when the client has taken what it was sent, so that a slow one costs no memory. The
-   * state goes on meanwhile.
+   * Blocks until the client is ready for another response, so that responses to a slow client do
+   * not pile up in memory. The state machine keeps applying entries meanwhile.
    */
   void awaitReady() throws InterruptedException;
 
-  /** Sends an answer to the client, whether it is ready or not. */
+  /** Sends a response, whether or not the client is ready. */
   void send(WatchResponse response);
 
-  /** Whether nothing has to be sent any more. */
+  /** Whether the stream has ended, so that no more responses need to be sent. */
   boolean isGone();
 
   /**
-   * What an answer tells of the member.
+   * Returns the response header, which describes this member.
    *
-   * @param etcdRevision as the protocol counts
+   * @param etcdRevision an etcd revision, not an internal one
    */
   ResponseHeader header(long etcdRevision);
 
-  /** Why the client may not see these keys; empty when it may. */
+  /** Returns the reason why the client may not watch these keys, or empty if it may. */
   Optional<String> refusal(ByteString key, ByteString rangeEnd);
 }

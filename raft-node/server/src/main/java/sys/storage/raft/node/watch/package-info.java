@@ -1,6 +1,6 @@
 /**
- * What watches of the etcd API see: without threads, clocks and connections, so that the simulator
- * runs this very code.
+ * Computes the responses for watches of the etcd API. The package has no threads, clocks or
+ * connections, so that the simulator can run the same code.
  */
 @NullMarked
 package sys.storage.raft.node.watch;

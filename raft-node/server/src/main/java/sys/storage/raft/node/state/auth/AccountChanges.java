@@ -25,7 +25,7 @@ import sys.storage.raft.etcd.api.Permission;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
-/** Makes the accounts that a request asks for of those that there are. */
+/** Applies a request of etcd's Auth API to the users and roles. */
 public final class AccountChanges {
 
   private static final Comparator<ByteString> ORDER =
@@ -42,9 +42,9 @@ public final class AccountChanges {
   }
 
   /**
-   * The accounts after a request; the same object when there is nothing to change.
+   * Returns the accounts after a request, or the same object if the request is a no-op.
    *
-   * @throws EtcdFailure when it is refused
+   * @throws EtcdFailure if the request is refused
    */
   public static Accounts apply(MessageLite request, Accounts before) throws EtcdFailure {
     var changes = new AccountChanges(before);
@@ -76,7 +76,7 @@ public final class AccountChanges {
     return new Accounts(enabled, before.revision() + 1, before.tokenKey(), users, roles);
   }
 
-  /** Only an administrator could end what begins here. */
+  /** Requires a root user with the root role, as only an administrator can disable auth again. */
   private Accounts enable(AuthEnableRequest request) throws EtcdFailure {
     if (before.enabled()) {
       return before;
@@ -122,7 +122,7 @@ public final class AccountChanges {
     return permissions;
   }
 
-  /** Without an administrator the accounts could not be changed any more. */
+  /** Protects root while auth is enabled, because only an administrator can change the accounts. */
   private void requireNotRoot(String name) throws EtcdFailure {
     if (before.enabled() && name.equals(Accounts.ROOT)) {
       throw new EtcdFailure(Reason.INVALID_AUTH_MANAGEMENT);

@@ -21,11 +21,12 @@ import sys.storage.raft.node.state.command.Caller;
 /**
  * All users and roles.
  *
- * @param enabled whether calls are checked by them
- * @param revision counts the changes, from 1
- * @param tokenKey with which members sign tokens; another one each time that checks are enabled
- * @param users by name
- * @param roles permissions by the name of their role, in the order of their keys
+ * @param enabled whether authentication is enabled
+ * @param revision counts the changes, starting at 1
+ * @param tokenKey the key with which members sign tokens; replaced whenever authentication is
+ *     enabled
+ * @param users the users by name
+ * @param roles the permissions of each role, sorted by key, by role name
  */
 public record Accounts(
     boolean enabled,
@@ -34,10 +35,13 @@ public record Accounts(
     SortedMap<String, User> users,
     SortedMap<String, List<Permission>> roles) {
 
-  /** The name of the user who must exist, and of the role that may do everything. */
+  /** The name of the user that enabling authentication requires, and of the administrator role. */
   public static final String ROOT = "root";
 
-  /** Most that {@link #encode} gives: all of it is in memory, and in one piece of each snapshot. */
+  /**
+   * The size limit for the result of {@link #encode}. The accounts are held entirely in memory, and
+   * are written to each snapshot in one piece.
+   */
   public static final int MAX_BYTES = 8 << 20;
 
   public static final Accounts NONE =
@@ -49,13 +53,13 @@ public record Accounts(
     roles = Collections.unmodifiableSortedMap(roles);
   }
 
-  /** The caller who has proved now to be a user; one that does not exist may do nothing. */
+  /** Returns the caller for a user who has just authenticated. An unknown user has no rights. */
   public Caller caller(String user) {
     User found = users.get(user);
     return new Caller(user, found == null ? 0 : found.since());
   }
 
-  /** The accounts as a snapshot holds them; equal ones give equal bytes. */
+  /** Encodes the accounts for a snapshot. Equal accounts produce equal bytes. */
   public byte[] encode() {
     var bytes = new ByteArrayOutputStream();
     try (var out = new DataOutputStream(bytes)) {
@@ -105,7 +109,7 @@ public record Accounts(
   /**
    * Reads what {@link #encode} wrote.
    *
-   * @throws IOException when the bytes are something else
+   * @throws IOException if the data is malformed
    */
   public static Accounts decode(DataInputStream in) throws IOException {
     boolean enabled = in.readBoolean();

@@ -14,13 +14,13 @@ final class KeyRanges {
       ByteString.unsignedLexicographicalComparator();
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-  /** First keys of ranges, each with the first key behind it; empty for the end of all keys. */
+  /** Maps the first key of each range to its exclusive end, which is empty if unbounded. */
   private final NavigableMap<ByteString, Optional<ByteString>> ranges = new TreeMap<>(ORDER);
 
   /**
-   * The first key behind a range as the protocol gives it.
+   * Converts an etcd API range end to an exclusive end, which is empty if unbounded.
    *
-   * @param end empty for one key, a single zero for the end of all keys
+   * @param end empty for a single key, or one zero byte for no upper bound
    */
   private static Optional<ByteString> behind(ByteString key, ByteString end) {
     if (end.equals(ZERO)) {
@@ -29,7 +29,7 @@ final class KeyRanges {
     return Optional.of(end.isEmpty() ? key.concat(ZERO) : end);
   }
 
-  /** Adds a range; one that ends before it begins has no key. */
+  /** Adds a range. An empty or inverted range is ignored. */
   void add(ByteString key, ByteString end) {
     Optional<ByteString> to = behind(key, end);
     if (to.isPresent() && ORDER.compare(to.get(), key) <= 0) {
@@ -58,7 +58,7 @@ final class KeyRanges {
     return one.isPresent() && reaches(other, one.get()) ? other : one;
   }
 
-  /** Whether all keys of a range are here; for one without keys, whether its first one is. */
+  /** Whether the set contains a whole range. For an empty range, tests only its start key. */
   boolean cover(ByteString key, ByteString end) {
     Optional<ByteString> to = behind(key, end);
     ByteString least = key.concat(ZERO);
@@ -71,9 +71,9 @@ final class KeyRanges {
   }
 
   /**
-   * The first key that may be missing here, from one on that is here.
+   * Returns the exclusive end of the range that contains a key. The key must be in the set.
    *
-   * @return empty when all that follow are here
+   * @return empty if the range has no upper bound
    */
   Optional<ByteString> endBehind(ByteString key) {
     return ranges.floorEntry(key).getValue();

@@ -10,17 +10,18 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
 /**
- * Hashes and checks passwords. Each takes a processor for some 50 ms, so that no one can try many:
- * one at a time, or callers could take the processor from the whole member. Blocks.
+ * Hashes and checks passwords with bcrypt. Each call takes about 50 ms of CPU time, which slows
+ * down password guessing. Only one call runs at a time, so that clients cannot use up the member's
+ * CPU. The methods block.
  */
 public final class Passwords {
 
-  /** Doublings of the work for one hash; etcd takes as many. */
+  /** The bcrypt cost, which is the base-2 logarithm of the work. etcd uses the same cost. */
   private static final int COST = 10;
 
   private static final int SALT_BYTES = 16;
 
-  /** Bcrypt looks at no more. */
+  /** Bcrypt ignores any further bytes of a password. */
   private static final int MAX_BYTES = 72;
 
   private final SecureRandom random = new SecureRandom();
@@ -33,7 +34,7 @@ public final class Passwords {
   /**
    * Hashes a password with a new salt.
    *
-   * @throws EtcdFailure when it is longer than what would count of it
+   * @throws EtcdFailure if the password is longer than the 72 bytes that bcrypt uses
    */
   public String hash(String password) throws EtcdFailure {
     if (password.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
@@ -50,9 +51,10 @@ public final class Passwords {
   }
 
   /**
-   * The caller who knows the password of a user.
+   * Checks a user's password, and returns the authenticated caller.
    *
-   * @throws EtcdFailure when the user does not exist, or has another password or none
+   * @throws EtcdFailure if authentication is disabled, the user does not exist or has no password,
+   *     or the password is wrong
    */
   public Caller check(Accounts accounts, String name, String password) throws EtcdFailure {
     if (!accounts.enabled()) {
@@ -73,7 +75,7 @@ public final class Passwords {
 
   private static boolean isRight(String password, Optional<String> hash) {
     if (hash.isEmpty()) {
-      // The answer must not tell by its time which users exist.
+      // Hashes anyway, so that the response time does not reveal which users exist.
       return hash(new byte[SALT_BYTES], "").isEmpty();
     }
     return password.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES

@@ -12,10 +12,12 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
-/** What callers may do by the accounts of one moment. Immutable; any thread. */
+/**
+ * Checks the permissions of callers against one version of the accounts. Immutable and thread-safe.
+ */
 public final class Rights {
 
-  /** While no user is asked for. */
+  /** The rights when there are no accounts: authentication is disabled, so all is permitted. */
   public static final Rights OF_ALL = new Rights(Accounts.NONE);
 
   /** How a command uses a key. */
@@ -43,12 +45,12 @@ public final class Rights {
     return accounts;
   }
 
-  /** Whether calls are checked at all. */
+  /** Whether authentication is enabled. */
   public boolean areChecked() {
     return accounts.enabled();
   }
 
-  /** Equal where the accounts are; 0 while there are none. */
+  /** Returns a hash of the accounts, or 0 for {@link Accounts#NONE}. */
   public int hash() {
     return accounts.equals(Accounts.NONE) ? 0 : Arrays.hashCode(accounts.encode());
   }
@@ -71,7 +73,7 @@ public final class Rights {
     return !accounts.enabled() || caller.equals(Caller.CLUSTER);
   }
 
-  /** Requires a caller that is a user, whatever that one may do. */
+  /** Requires an authenticated user, regardless of the user's permissions. */
   public void requireUser(Caller caller) throws EtcdFailure {
     if (!mayDoAll(caller)) {
       var unused = user(caller, Reason.PERMISSION_DENIED);
@@ -85,7 +87,7 @@ public final class Rights {
     }
   }
 
-  /** Requires an administrator, or the user who is spoken of. */
+  /** Requires that the caller is an administrator or the given user. */
   public void requireSelf(Caller caller, String user) throws EtcdFailure {
     if (!caller.user().equals(user)) {
       requireAdministrator(caller);
@@ -94,7 +96,7 @@ public final class Rights {
     }
   }
 
-  /** Requires an administrator, or a user with a role. */
+  /** Requires that the caller is an administrator or has the given role. */
   public void requireRole(Caller caller, String role) throws EtcdFailure {
     if (!mayDoAll(caller) && !user(caller, Reason.USER_NOT_FOUND).roles().contains(role)) {
       requireAdministrator(caller);
@@ -102,9 +104,9 @@ public final class Rights {
   }
 
   /**
-   * Requires a caller that may use all keys of a range.
+   * Requires that the caller has permission for all keys of a range.
    *
-   * @param end as the protocol has it: empty for one key, a single zero for the end of all keys
+   * @param end as in the etcd API: empty for a single key, or one zero byte for no upper bound
    */
   public void require(Use use, Caller caller, ByteString key, ByteString end) throws EtcdFailure {
     Optional<KeyRanges> ranges = ranges(use, caller);
@@ -114,10 +116,10 @@ public final class Rights {
   }
 
   /**
-   * Requires a caller that may use each of many keys. Looks at few of them: those between two that
-   * one permission covers are skipped.
+   * Requires that the caller has permission for every key of a possibly large set. Only one key per
+   * permitted range is checked; the other keys in that range are skipped.
    *
-   * @param firstFrom finds the first of the keys that is not less than another
+   * @param firstFrom returns the set's first key that is greater than or equal to the argument
    */
   public void requireAll(
       Use use, Caller caller, Function<ByteString, Optional<ByteString>> firstFrom)
@@ -139,7 +141,7 @@ public final class Rights {
     }
   }
 
-  /** The keys that a caller may use; empty for all keys. */
+  /** Returns the keys that a caller may use, or an empty optional if the caller is unrestricted. */
   private Optional<KeyRanges> ranges(Use use, Caller caller) throws EtcdFailure {
     if (mayDoAll(caller)) {
       return Optional.empty();

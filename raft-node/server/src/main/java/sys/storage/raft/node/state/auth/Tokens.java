@@ -17,13 +17,16 @@ import javax.crypto.spec.SecretKeySpec;
 import sys.storage.raft.node.state.command.Caller;
 
 /**
- * What a user gets for a password, to be shown with each call. Every member can check it, since all
- * have the key: a token outlives leaders and restarts, and ends with the password. As in etcd, each
- * use gives it its whole time again at the member that was asked. Any thread.
+ * Issues and checks authentication tokens. A client gets a token in exchange for its password, and
+ * presents the token with each call.
+ *
+ * <p>All members have the signing key, so any member can check a token, and a token survives leader
+ * changes and restarts. A token becomes invalid when the user's password changes. As in etcd, each
+ * use renews the token's full lifetime on the member that received the call. Thread-safe.
  */
 public final class Tokens {
 
-  /** Longer than the clocks of members differ, and short for what a client may lose. */
+  /** Longer than the clock skew between members, but short because a client may leak its token. */
   static final Duration LIFETIME = Duration.ofHours(1);
 
   private static final String HASH = "HmacSHA256";
@@ -32,27 +35,29 @@ public final class Tokens {
   private static final int MAX_IN_USE = 10_000;
 
   /**
-   * So long a token needs no memory: it says itself that it is good. Members make one for each call
-   * that they pass on.
+   * A token younger than this is not cached, because its signed expiry time suffices. This keeps
+   * out the tokens that members create for each call that they forward.
    */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
   private final LongSupplier clock;
   private final Cache<String, Used> inUse;
 
-  /** A token that was used, by what it was signed with. */
+  /** A cached token's caller, and the key with which the token was signed. */
   private record Used(ByteString key, Caller caller) {}
 
-  /** What a token says. */
+  /** The signed contents of a token. */
   private record Signed(long expiresMillis, Caller caller) {}
 
-  /** Tokens by the clock of the system. */
+  /** Uses the system clock. */
   public Tokens() {
     this(System::currentTimeMillis);
   }
 
   /**
-   * @param clock that the members share, in milliseconds
+   * Uses the given clock.
+   *
+   * @param clock the time in milliseconds, on which the members must roughly agree
    */
   Tokens(LongSupplier clock) {
     this.clock = clock;
@@ -70,7 +75,7 @@ public final class Tokens {
             .build();
   }
 
-  /** Signs a token for a caller that has proved who it is. */
+  /** Signs a token for an authenticated caller. */
   public String sign(Accounts accounts, Caller caller) {
     byte[] user = caller.user().getBytes(StandardCharsets.UTF_8);
     byte[] content =
@@ -88,10 +93,11 @@ public final class Tokens {
   }
 
   /**
-   * The caller that a token names; empty when it was not signed here, was not used for too long, or
-   * the user has another password since or is gone.
+   * Returns the caller that a token identifies. Returns empty if the token was not signed with the
+   * current key or has expired, or if the user has since changed the password or been deleted.
    *
-   * @param inHand whether the stream that shows it was opened with it: it does not grow old then
+   * @param inHand whether the token was already accepted for the same call or stream. The token
+   *     does not expire in that case
    */
   public Optional<Caller> check(Accounts accounts, String token, boolean inHand) {
     Used known = inUse.getIfPresent(token);

@@ -6,12 +6,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A user.
+ * A user account.
  *
- * @param passwordHash by bcrypt; empty for a user that is known by certificates alone
- * @param roles their names
- * @param since the revision of {@link Accounts} at which the user got this password: what was
- *     proved before counts no more
+ * @param passwordHash the bcrypt hash; empty for a user who authenticates only by certificate
+ * @param roles the names of the user's roles
+ * @param since the revision of {@link Accounts} at which the user was created or the password was
+ *     last changed. Any authentication from before that revision is invalid
  */
 public record User(Optional<String> passwordHash, SortedSet<String> roles, long since) {
 

@@ -1,4 +1,4 @@
-/** Users, roles and their rights, as etcd knows them; part of the state machine. */
+/** Users, roles and permissions, following etcd's model. They are part of the state machine. */
 @NullMarked
 package sys.storage.raft.node.state.auth;
 

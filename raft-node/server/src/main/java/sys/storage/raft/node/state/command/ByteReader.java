@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.UUID;
 
-/** Reads what {@link ByteWriter} wrote; anything else is refused with a sentence. */
+/**
+ * Reads what {@link ByteWriter} wrote. Malformed input causes an {@link IllegalArgumentException}
+ * that describes the problem.
+ */
 final class ByteReader {
 
   private static final int MAX_COUNT_BYTES = 5;
@@ -26,7 +29,7 @@ final class ByteReader {
     return in.getLong();
   }
 
-  /** At most as many as bytes are left: every counted thing takes at least one. */
+  /** Reads a count or length. It cannot exceed the remaining bytes, as each item takes a byte. */
   int count() {
     int value = 0;
     for (int i = 0; i < MAX_COUNT_BYTES; i++) {

@@ -1,16 +1,19 @@
 package sys.storage.raft.node.state.command;
 
 /**
- * On whose behalf a command is executed.
+ * The user on whose behalf a command is executed.
  *
- * @param user a name; empty where no user was shown
- * @param since the revision of users and roles at which that user got the password that was shown
+ * @param user the user's name; empty if the client presented no credentials
+ * @param since the revision of the accounts at which the user's password was set, as of the time of
+ *     authentication
  */
 public record Caller(String user, long since) {
 
-  /** Shows no user, which is enough while none is asked for. */
+  /** A caller without credentials, which suffices while authentication is disabled. */
   public static final Caller ANONYMOUS = new Caller("", 0);
 
-  /** The cluster itself, which may do everything: it ends leases. */
+  /**
+   * The cluster itself, which has all permissions. It is the caller that revokes expired leases.
+   */
   public static final Caller CLUSTER = new Caller("", -1);
 }

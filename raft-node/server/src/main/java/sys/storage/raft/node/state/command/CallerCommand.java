@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A command of either kind, with its caller where users are asked for. The binary form with a
- * caller: version (3), {@link Caller#since} (8), the user's name, and the command as it is without
- * one.
+ * A command of the etcd API or the {@code /kv} API, with its caller. The caller is encoded only
+ * while authentication is enabled. The binary form is then: the version byte 3, {@link
+ * Caller#since} (8 bytes), the user's name, and the unchanged command.
  *
- * @param command shares its bytes with what it was read from
+ * @param command shares its bytes with the buffer that it was decoded from
  */
 public record CallerCommand(Caller caller, ByteBuffer command) {
 
@@ -29,9 +29,9 @@ public record CallerCommand(Caller caller, ByteBuffer command) {
   }
 
   /**
-   * Reads a command; one that names no caller is anonymous.
+   * Decodes a command. A command without a caller is anonymous.
    *
-   * @throws IllegalArgumentException when the bytes are cut short
+   * @throws IllegalArgumentException if the data is truncated
    */
   public static CallerCommand decode(ByteBuffer encoded) {
     if (!encoded.hasRemaining() || encoded.get(encoded.position()) != VERSION) {

@@ -6,21 +6,23 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One transaction: when all conditions hold, all operations are executed, else none.
+ * One transaction. If all conditions hold, all operations are executed. Otherwise none is.
  *
- * <p>The actions of a plain key-value API are special cases: add = put if absent, update = put if
- * exists, delete = delete, whose result says whether the key existed.
+ * <p>The actions of a plain key-value API are special cases. An add is a put on condition that the
+ * key is absent. An update is a put on condition that the key exists. A delete needs no condition,
+ * because its result says whether the key existed.
  *
- * @param session makes a retry harmless: the second copy gets the reply of the first
+ * @param session makes a retry safe: the retry gets the reply of the first execution
  */
 public record Command(
     Optional<ClientSequence> session, List<Condition> conditions, List<Operation> operations) {
 
-  /** Most conditions, and most operations, in one command. */
+  /** The maximum number of conditions in one command, and also that of operations. */
   public static final int MAX_PARTS = 10_000;
 
   /**
-   * @throws IllegalArgumentException when there is no operation, or too much of anything
+   * @throws IllegalArgumentException if there is no operation, or if either list is longer than
+   *     {@link #MAX_PARTS}
    */
   public Command {
     conditions = List.copyOf(conditions);
@@ -49,9 +51,9 @@ public record Command(
   }
 
   /**
-   * Which command of which client this is (Raft dissertation, section 6.3).
+   * Identifies a command by client and sequence number (Raft dissertation, section 6.3).
    *
-   * @param sequence rises by any amount from command to command, from 1
+   * @param sequence at least 1; increases with each command, and may have gaps
    */
   public record ClientSequence(UUID clientId, long sequence) {}
 }

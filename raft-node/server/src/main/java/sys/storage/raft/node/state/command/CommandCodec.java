@@ -8,8 +8,11 @@ import java.util.Optional;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
 
 /**
- * The binary form of a command: version (1); 1 and client id (16) and sequence (8), or 0;
- * conditions; operations. Both lists are a count and the parts; a part is its kind (1), key and
+ * Encodes and decodes a {@link Command}.
+ *
+ * <p>The binary form, with sizes in bytes: version (1), session, conditions, operations. The
+ * session is the byte 0 if absent, or else the byte 1, the client id (16) and the sequence (8).
+ * Each list is a count followed by the elements. An element is its kind (1), its key and its
  * arguments.
  */
 public final class CommandCodec {
@@ -45,7 +48,9 @@ public final class CommandCodec {
   }
 
   /**
-   * @throws IllegalArgumentException when the bytes are no command
+   * Decodes a command.
+   *
+   * @throws IllegalArgumentException if the bytes are not a valid command
    */
   public static Command decode(ByteBuffer encoded) {
     var in = new ByteReader(encoded.slice());

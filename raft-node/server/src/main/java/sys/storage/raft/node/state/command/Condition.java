@@ -1,6 +1,6 @@
 package sys.storage.raft.node.state.command;
 
-/** What must hold before the transaction for it to take effect. */
+/** A precondition that must hold for a transaction to take effect. */
 public sealed interface Condition {
 
   Key key();
@@ -10,6 +10,8 @@ public sealed interface Condition {
   record Absent(Key key) implements Condition {}
 
   /**
+   * The key was last modified at this revision.
+   *
    * @param modRevision 0 means that the key is absent
    */
   record ModRevisionIs(Key key, long modRevision) implements Condition {}

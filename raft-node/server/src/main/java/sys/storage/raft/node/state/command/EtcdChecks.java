@@ -17,12 +17,13 @@ import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
 /**
- * What a request of the etcd API must be like, whatever the store holds. The member that takes a
- * request looks at it, and so does each one that executes it: the log may hold anything.
+ * Validates etcd API requests, independently of the store's contents. The member that receives a
+ * request validates it. Each member that executes the request validates it again, because the log
+ * may contain invalid requests.
  */
 public final class EtcdChecks {
 
-  /** Most comparisons, and most operations of a branch. */
+  /** The maximum number of comparisons in a transaction, and of operations in each branch. */
   private static final int MAX_OPERATIONS = 128;
 
   private EtcdChecks() {}
@@ -48,7 +49,7 @@ public final class EtcdChecks {
     }
   }
 
-  /** Whether members of earlier releases could not read the command for a request. */
+  /** Whether a request writes a value that is too long for members of earlier releases. */
   public static boolean writesLongValue(MessageLite request) {
     return switch (request) {
       case PutRequest put -> put.getValue().size() > Value.MAX_BYTES_FOR_ALL;
@@ -66,8 +67,8 @@ public final class EtcdChecks {
   }
 
   /**
-   * A permission for nothing is a mistake. Only the member that takes the request looks at it: the
-   * log of older releases holds such permissions.
+   * Rejects a permission with an empty key or an empty range. Only the member that receives the
+   * request runs this check, because logs of older releases may contain such permissions.
    */
   public static void check(AuthRoleGrantPermissionRequest grant) throws EtcdFailure {
     ByteString key = grant.getPerm().getKey();
@@ -128,8 +129,9 @@ public final class EtcdChecks {
   }
 
   /**
-   * No key may be written twice: its version would be ambiguous. The branches of one inner
-   * transaction exclude each other, and may write the same.
+   * Collects the writes of a branch, and fails if a key is written twice, because its version would
+   * be ambiguous. The two branches of a nested transaction are mutually exclusive, so both may
+   * write the same key.
    */
   private static Written written(List<RequestOp> branch) throws EtcdFailure {
     var all = new Written(new HashSet<>(), new ArrayList<>());
@@ -168,9 +170,7 @@ public final class EtcdChecks {
     }
   }
 
-  /**
-   * Whether a deletion takes a key. To etcd, one that goes on to the end of all keys takes none.
-   */
+  /** Whether a deletion covers a key. As in etcd's check, an open-ended deletion covers none. */
   private static boolean covers(DeleteRangeRequest deletion, ByteString key) {
     ByteString end = deletion.getRangeEnd();
     if (end.isEmpty()) {

@@ -32,9 +32,9 @@ import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
 /**
- * The binary form of commands of the etcd API, and of their replies. A command is: version (2),
- * kind (1), and the request as the protocol has it. A reply is 0 and the response as the protocol
- * has it, or 1 and the number of a {@link Reason}.
+ * Encodes and decodes the commands of the etcd API, and their replies. A command is the version
+ * byte 2, a byte for the kind, and the protobuf request. A reply is either the byte 0 and the
+ * protobuf response, or the byte 1 and the number of a {@link Reason}.
  */
 public final class EtcdCommand {
 
@@ -44,7 +44,7 @@ public final class EtcdCommand {
   private static final byte DONE = 0;
   private static final byte REFUSED = 1;
 
-  /** What is asked. The numbers are part of the log's format. */
+  /** The type of a request. The numbers are part of the log format. */
   public enum Kind {
     PUT(1, PutRequest.parser()),
     DELETE_RANGE(2, DeleteRangeRequest.parser()),
@@ -91,12 +91,14 @@ public final class EtcdCommand {
     return bytes;
   }
 
-  /** Whether a command is of the etcd API; the others belong to {@link CommandCodec}. */
+  /**
+   * Whether a command is an etcd API command. {@link CommandCodec} decodes {@code /kv} commands.
+   */
   public static boolean isOne(ByteBuffer command) {
     return command.remaining() >= HEAD_BYTES && command.get(command.position()) == VERSION;
   }
 
-  /** The request, whose class tells its kind. */
+  /** Decodes a command's request. The class of the result identifies the kind of command. */
   public static MessageLite decode(ByteBuffer command) throws EtcdFailure {
     int number = command.get(command.position() + 1);
     ByteBuffer request =
@@ -113,7 +115,7 @@ public final class EtcdCommand {
     }
   }
 
-  /** Whether a command brings new values, for which there may be no room. */
+  /** Whether a command may write values, and therefore needs free space. */
   public static boolean writesValues(ByteBuffer command) {
     try {
       return switch (decode(command)) {
@@ -126,22 +128,22 @@ public final class EtcdCommand {
     }
   }
 
-  /** What a command answers that was executed. */
+  /** Encodes the reply to an executed command. */
   public static byte[] reply(MessageLite response) {
     return encoded(new byte[] {DONE}, response);
   }
 
-  /** What a command answers that was refused. */
+  /** Encodes the reply to a refused command. */
   public static byte[] reply(Reason reason) {
     return new byte[] {REFUSED, (byte) reason.number()};
   }
 
   /**
-   * Reads a reply.
+   * Decodes a reply.
    *
-   * @param parser of the response that the kind of command has
-   * @param member what the member that answers adds to the header, in which the reply tells the
-   *     revision alone
+   * @param parser parses the response type that belongs to the kind of command
+   * @param member the header fields that the responding member adds. The header in the reply
+   *     contains only the revision
    */
   public static <T extends MessageLite> T response(
       byte[] reply, Parser<T> parser, ResponseHeader member) throws EtcdFailure {
@@ -149,7 +151,7 @@ public final class EtcdCommand {
       throw new EtcdFailure(Reason.of(reply[1]));
     }
     try {
-      // Each response has its header in the same field, and parsers merge what comes twice.
+      // All responses have the header in the same field, and protobuf merges a duplicate field.
       ByteString header = PutResponse.newBuilder().setHeader(member).build().toByteString();
       return parser.parseFrom(
           UnsafeByteOperations.unsafeWrap(reply, 1, reply.length - 1).concat(header));

@@ -1,6 +1,6 @@
 package sys.storage.raft.node.state.command;
 
-/** A request of the etcd API that is refused; nothing has changed. */
+/** Thrown when an etcd API request is refused. The request has changed nothing. */
 public final class EtcdFailure extends Exception {
 
   private static final long serialVersionUID = 1;
@@ -17,8 +17,8 @@ public final class EtcdFailure extends Exception {
   }
 
   /**
-   * Why, in the words that etcd's client libraries compare. The numbers are part of the log's
-   * format.
+   * The reason for a refusal, with the exact text that etcd's client libraries match on. The
+   * numbers are part of the log format.
    */
   public enum Reason {
     MALFORMED(1, "etcdserver: the request cannot be read"),
@@ -71,7 +71,7 @@ public final class EtcdFailure extends Exception {
       return number;
     }
 
-    /** The reason of a number; one that this program does not know is malformed. */
+    /** Returns the reason with a number, or {@link #MALFORMED} if the number is unknown. */
     static Reason of(int number) {
       for (Reason reason : values()) {
         if (reason.number == number) {

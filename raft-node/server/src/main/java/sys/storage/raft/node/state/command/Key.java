@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * A key: any bytes, ordered as unsigned. Immutable; the array is shared, never copied: nobody may
- * write to it.
+ * A key: arbitrary bytes, compared as unsigned. Immutable. The array is shared, never copied, so
+ * callers must not modify it.
  */
 public final class Key implements Comparable<Key> {
 
@@ -20,9 +20,9 @@ public final class Key implements Comparable<Key> {
   }
 
   /**
-   * Takes over the array.
+   * Wraps an array without copying it.
    *
-   * @throws IllegalArgumentException when it is empty or longer than {@link #MAX_BYTES}
+   * @throws IllegalArgumentException if the array is empty or longer than {@link #MAX_BYTES}
    */
   public static Key of(byte[] bytes) {
     if (bytes.length == 0 || bytes.length > MAX_BYTES) {
@@ -38,12 +38,12 @@ public final class Key implements Comparable<Key> {
     return of(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Shared: do not write to it. */
+  /** Returns the backing array, which the caller must not modify. */
   public byte[] bytes() {
     return bytes;
   }
 
-  /** The least key that is greater: the end of a range, which may be longer than any key. */
+  /** Returns the smallest greater key, for use as a range end. It may exceed {@link #MAX_BYTES}. */
   public Key next() {
     return new Key(Arrays.copyOf(bytes, bytes.length + 1));
   }

@@ -3,10 +3,10 @@ package sys.storage.raft.node.state.command;
 /**
  * A key with its value at some revision.
  *
- * @param createRevision revision at which the key came into being, after its last deletion
- * @param modRevision revision that wrote this value
- * @param version number of writes since the creation, from 1
- * @param lease with which the key ends; 0 for none
+ * @param createRevision the revision at which the key was most recently created
+ * @param modRevision the revision that wrote this value
+ * @param version the number of writes since the key was created, starting at 1
+ * @param lease the id of the lease that the key is attached to; 0 for none
  */
 public record KeyValue(
     Key key, Value value, long createRevision, long modRevision, long version, long lease) {
@@ -16,7 +16,7 @@ public record KeyValue(
     this(key, value, createRevision, modRevision, version, 0);
   }
 
-  /** The same with an empty value. */
+  /** Returns a copy with an empty value. */
   public KeyValue withoutValue() {
     return new KeyValue(key, Value.EMPTY, createRevision, modRevision, version, lease);
   }

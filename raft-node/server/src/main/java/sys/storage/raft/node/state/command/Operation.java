@@ -1,6 +1,9 @@
 package sys.storage.raft.node.state.command;
 
-/** One step of a transaction; each sees what those before it did. No key may be written twice. */
+/**
+ * One step of a transaction. Each step sees the effects of the previous steps. A transaction must
+ * not write a key twice.
+ */
 public sealed interface Operation {
 
   record Put(Key key, Value value) implements Operation {}
@@ -11,9 +14,9 @@ public sealed interface Operation {
   record Get(Key key) implements Operation {}
 
   /**
-   * Forgets history: afterwards this revision is the oldest that can be read.
+   * Compacts the history, so that this revision becomes the oldest that can be read.
    *
-   * @param revision at most the current one
+   * @param revision at most the current revision
    */
   record Compact(long revision) implements Operation {}
 }

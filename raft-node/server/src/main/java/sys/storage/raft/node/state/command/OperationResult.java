@@ -6,11 +6,15 @@ import java.util.Optional;
 public sealed interface OperationResult {
 
   /**
-   * @param created the key did not exist before
+   * The result of a put.
+   *
+   * @param created whether the key did not exist before
    */
   record PutDone(boolean created) implements OperationResult {}
 
   /**
+   * The result of a deletion.
+   *
    * @param existed whether there was anything to delete
    */
   record DeleteDone(boolean existed) implements OperationResult {}
@@ -18,6 +22,8 @@ public sealed interface OperationResult {
   record GetDone(Optional<KeyValue> found) implements OperationResult {}
 
   /**
+   * The result of a compaction.
+   *
    * @param oldestRevision the oldest revision that can still be read
    */
   record CompactDone(long oldestRevision) implements OperationResult {}

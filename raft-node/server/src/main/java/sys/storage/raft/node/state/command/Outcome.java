@@ -3,10 +3,13 @@ package sys.storage.raft.node.state.command;
 import java.util.List;
 import java.util.Optional;
 
-/** The state machine's answer to a command; the same on every member, and to every retry. */
+/**
+ * The state machine's reply to a command, which is the same on every member. A retry of an executed
+ * write gets the same outcome, but without the values that were read.
+ */
 public sealed interface Outcome {
 
-  /** The newest revision when the command had been executed. */
+  /** The newest revision after the command was executed. */
   long revision();
 
   /**
@@ -23,33 +26,30 @@ public sealed interface Outcome {
   /**
    * A condition did not hold; nothing was changed.
    *
-   * @param condition position of the first condition that did not hold, from 0
-   * @param found what its key held
+   * @param condition the zero-based index of the first condition that did not hold
+   * @param found the current version of that condition's key; empty if the key does not exist
    */
   record ConditionFailed(long revision, int condition, Optional<KeyValue> found)
       implements Outcome {}
 
   /**
-   * Nothing was changed, because the command cannot be executed.
+   * The command cannot be executed; nothing was changed.
    *
-   * @param reason a sentence for its sender
+   * @param text an explanation for the client
    */
   record Rejected(long revision, Reason reason, String text) implements Outcome {
 
     /** Kinds of rejection. */
     public enum Reason {
-      /** Bytes that are no command, or a part of it is out of its range. */
+      /** The bytes are not a valid command, or a part of the command is out of range. */
       MALFORMED,
-      /**
-       * So many later commands of the client were executed that it is forgotten whether this one
-       * was.
-       */
+      /** The command is so old that the session table no longer knows whether it was executed. */
       SEQUENCE_TOO_OLD,
-      /** The revision asked for lies in the future. */
+      /** The requested revision does not exist yet. */
       FUTURE_REVISION,
-      /** A new client that could not be remembered: its command may be sent again later. */
+      /** The session table has no room for a new client. The client may retry later. */
       TOO_MANY_CLIENTS,
-      /** Users are asked for, and the command has none, or one with a former password. */
+      /** Authentication is enabled, and the command has no user or has outdated credentials. */
       UNAUTHENTICATED,
       /** The user may not do this. */
       FORBIDDEN

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
 
-/** The binary form of an outcome: kind (1), revision (8), and what the kind needs. */
+/** The binary form of an outcome: kind (1 byte), revision (8 bytes), and the kind's own fields. */
 public final class OutcomeCodec {
 
   private static final int DONE = 0;
@@ -40,7 +40,9 @@ public final class OutcomeCodec {
   }
 
   /**
-   * @throws IllegalArgumentException when the bytes are no outcome
+   * Decodes an outcome.
+   *
+   * @throws IllegalArgumentException if the bytes are not a valid outcome
    */
   public static Outcome decode(byte[] encoded) {
     var in = new ByteReader(ByteBuffer.wrap(encoded));

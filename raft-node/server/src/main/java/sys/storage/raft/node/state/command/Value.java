@@ -4,13 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** A value: any bytes. Immutable; the array is shared, never copied: no caller may write to it. */
+/**
+ * A value: arbitrary bytes. Immutable. The array is shared, never copied, so callers must not
+ * modify it.
+ */
 public final class Value {
 
-  /** Longest value in bytes: what etcd takes by default. */
+  /** The maximum size of a value in bytes, which matches etcd's default limit. */
   public static final int MAX_BYTES = 1536 << 10;
 
-  /** Longest value that {@code /kv} takes, and members of all releases. */
+  /**
+   * The maximum size of a value in the {@code /kv} API. Members of all releases accept this size.
+   */
   public static final int MAX_BYTES_FOR_ALL = 1 << 20;
 
   static final Value EMPTY = new Value(new byte[0]);
@@ -22,18 +27,18 @@ public final class Value {
   }
 
   /**
-   * Takes over the array.
+   * Wraps an array without copying it.
    *
-   * @throws IllegalArgumentException when it is longer than {@link #MAX_BYTES}
+   * @throws IllegalArgumentException if the array is longer than {@link #MAX_BYTES}
    */
   public static Value of(byte[] bytes) {
     return of(bytes, MAX_BYTES);
   }
 
   /**
-   * Takes over the array, for members of all releases.
+   * Wraps an array without copying it, and enforces the size limit that all releases support.
    *
-   * @throws IllegalArgumentException when it is longer than {@link #MAX_BYTES_FOR_ALL}
+   * @throws IllegalArgumentException if the array is longer than {@link #MAX_BYTES_FOR_ALL}
    */
   public static Value forAll(byte[] bytes) {
     return of(bytes, MAX_BYTES_FOR_ALL);
@@ -52,7 +57,7 @@ public final class Value {
     return of(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Shared: do not write to it. */
+  /** Returns the backing array, which the caller must not modify. */
   public byte[] bytes() {
     return bytes;
   }

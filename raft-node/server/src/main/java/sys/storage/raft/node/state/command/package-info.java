@@ -1,4 +1,4 @@
-/** What clients ask of the state machine, what it answers, and the one binary encoding of both. */
+/** The commands that clients send to the state machine, its replies, and their binary encoding. */
 @NullMarked
 package sys.storage.raft.node.state.command;
 

@@ -90,7 +90,7 @@ public record Lineage(
         started, Standing.primary(roleVersion), Optional.empty(), 0, Optional.empty(), diverged);
   }
 
-  /** Writes the fields in order. An optional field starts with 1, or consists of 0. */
+  /** Writes the fields in order. An optional field is 1 followed by its value, or 0 if empty. */
   public void writeTo(DataOutput out) throws IOException {
     epochs.writeTo(out);
     standing.writeTo(out);

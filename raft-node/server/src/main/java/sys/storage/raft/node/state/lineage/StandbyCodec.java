@@ -23,8 +23,8 @@ import sys.storage.raft.node.state.lineage.StandbyCommand.StandbySeen;
 import sys.storage.raft.node.state.lineage.StandbyCommand.TakeOver;
 
 /**
- * The binary form of a {@link StandbyCommand}: version (4), kind (1), and the record's fields in
- * order. Versions 1 to 3 are the commands of clients.
+ * The binary form of a {@link StandbyCommand}: the version byte 4, a byte for the kind, and the
+ * record's fields in order. Versions 1 to 3 are the commands of clients.
  */
 public final class StandbyCodec {
 
@@ -44,7 +44,7 @@ public final class StandbyCodec {
   /** More than any entry, so that a damaged length cannot exhaust the heap. */
   private static final int MAX_BLOCK_BYTES = 16 << 20;
 
-  /** The first byte of no other reply. */
+  /** Marks the read-only reply. No other reply starts with this byte. */
   private static final byte READ_ONLY = -1;
 
   private StandbyCodec() {}
@@ -61,7 +61,7 @@ public final class StandbyCodec {
         && entry.encoded()[Entry.HEADER_BYTES] == VERSION;
   }
 
-  /** Whether a standby command brings keys and values, for which there may be no room. */
+  /** Whether a standby command carries keys and values, and therefore needs free space. */
   public static boolean writesValues(byte[] command) {
     return command[1] == COPY || command[1] == LOAD_PART;
   }
@@ -153,7 +153,7 @@ public final class StandbyCodec {
   /**
    * Reads the command of an entry for which {@link #isOne(Entry)} is true.
    *
-   * @throws IOException when the bytes are no such command
+   * @throws IOException if the bytes are not a valid standby command
    */
   public static StandbyCommand decode(Entry entry) throws IOException {
     int from = Entry.HEADER_BYTES + 1;
@@ -177,7 +177,7 @@ public final class StandbyCodec {
     };
   }
 
-  /** Writes the number of entries (4), then each entry behind its length (4). */
+  /** Writes the number of entries (4 bytes), then each entry prefixed with its length (4 bytes). */
   public static void writeEntries(List<Entry> entries, DataOutput out) throws IOException {
     out.writeInt(entries.size());
     for (Entry entry : entries) {

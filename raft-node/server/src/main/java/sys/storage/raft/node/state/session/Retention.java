@@ -1,26 +1,32 @@
 package sys.storage.raft.node.state.session;
 
 /**
- * What a {@link SessionTable} remembers; the same on all members, or they would execute different
- * commands.
+ * The limits of a {@link SessionTable}. They must be the same on all members, or the members would
+ * execute different commands.
  *
- * @param maxSessions clients remembered at most
- * @param guaranteedMillis log time since its last command for which a client is remembered whoever
- *     else comes: new clients are refused meanwhile, if there is no other room
- * @param expiryMillis log time since its last command after which a client is forgotten
- * @param maxReplyBytes memory for the replies of all clients; beyond it, those that were silent for
- *     longest lose theirs, but not the knowledge of what was executed
+ * @param maxSessions the maximum number of client sessions
+ * @param guaranteedMillis the log time after a client's last command during which its session
+ *     cannot be evicted. New clients are refused if the table is full of such sessions
+ * @param expiryMillis the log time after a client's last command at which its session expires
+ * @param maxReplyBytes the memory for the stored replies of all clients. Above this limit, the
+ *     clients that have been idle longest lose their replies. Their commands are still never
+ *     executed twice
  */
 public record Retention(
     int maxSessions, long guaranteedMillis, long expiryMillis, long maxReplyBytes) {
 
-  /** Level 1: a thousand clients. The oldest makes way at once, and its retry is a new command. */
+  /**
+   * The limits of feature level 1: a thousand clients. When the table is full, a new client
+   * immediately evicts the least recently active one. A retry by the evicted client is then
+   * executed as a new command.
+   */
   public static final Retention OF_A_THOUSAND =
       new Retention(1_000, 0, 10 * 60_000, Long.MAX_VALUE);
 
   /**
-   * Level 2: as many clients as fit into some 60 MB. Two minutes are many times the deadline of a
-   * client, and so short that it takes 2,000 new clients a second to fill the table within them.
+   * The limits from feature level 2 on: as many clients as fit into about 60 MB. The guarantee of
+   * two minutes is many times a client's deadline. It is also short enough that filling the table
+   * within that time takes 2,000 new clients per second.
    */
   public static final Retention OF_TWO_MINUTES =
       new Retention(250_000, 2 * 60_000, 24 * 60 * 60_000, 32 << 20);

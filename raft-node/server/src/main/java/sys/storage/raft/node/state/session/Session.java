@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What is remembered of one client: its latest replies, and up to where it has lost some. */
+/** One client's session: its latest replies, and the highest sequence whose reply was dropped. */
 final class Session {
 
-  /** Memory that a reply takes beside its bytes. */
+  /** The memory overhead of one stored reply, in addition to its bytes. */
   private static final int REPLY_OVERHEAD_BYTES = 60;
 
   /** The replies by sequence. */
@@ -20,7 +20,7 @@ final class Session {
   /** Log time of the last command. */
   private long usedMillis;
 
-  /** Up to this sequence, a reply that is missing may have been forgotten. */
+  /** A command up to this sequence that has no stored reply may or may not have been executed. */
   private long forgotten;
 
   private int replyBytes;

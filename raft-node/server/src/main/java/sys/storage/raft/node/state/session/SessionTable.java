@@ -10,45 +10,48 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Executes each command of a client at most once, however often it is sent: a repetition gets the
- * reply of the first execution (dissertation, section 6.3).
+ * Ensures that each command of a client is executed at most once, however often it is sent. A retry
+ * gets the reply of the first execution (Raft dissertation, section 6.3).
  *
- * <p>Every member calls it in the order of the log, and time is the log's, so that all tables are
- * equal; it is part of a snapshot. A client numbers its commands 1, 2, 3 … and may have several on
- * their way, which can arrive in any order.
+ * <p>Every member calls the table in log order and with log time, so the tables of all members are
+ * equal. The table is part of a snapshot. A client numbers its commands 1, 2, 3 and so on. It may
+ * have several commands in flight, which can arrive in any order.
  *
- * <p>A command is safe to repeat while its client is remembered, which {@link Retention} governs.
- * Members of a release that knows less than another have to forget the same clients at the same
- * entries: so each retention is a feature level, and the log says from where on it holds.
+ * <p>A command is safe to retry while the table holds its client's session, which {@link Retention}
+ * governs. Members of different releases must evict the same sessions at the same entries. Each
+ * retention therefore belongs to a feature level, and a log entry marks where that level takes
+ * effect.
  *
- * <p>One thread at a time.
+ * <p>Not thread-safe.
  */
 public final class SessionTable {
 
-  /** Replies kept for one client: how many of its commands may be on their way at a time. */
+  /** The replies stored per client, and therefore the most commands that it may have in flight. */
   public static final int REPLIES_PER_SESSION = 64;
 
-  /** What is to be done with a command. */
+  /** Tells the caller how to handle a command. */
   public sealed interface Lookup {
 
     /** The command is new: execute it, then {@link SessionTable#record} its reply. */
     record Execute() implements Lookup {}
 
     /** The command was executed before, with this reply. Do not write to the array. */
-    @SuppressWarnings("ArrayRecordComponent") // Handed through, never compared.
+    @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
     record Replay(byte[] reply) implements Lookup {}
 
     /**
-     * It is so old that its reply is forgotten, and with it whether it was executed: the client has
-     * sent more commands since than are kept, or others needed the memory.
+     * The command is so old that the table no longer knows whether it was executed. Either the
+     * client has since sent more commands than the table keeps replies for, or its replies were
+     * dropped to free memory for other clients.
      */
     record Forgotten(long oldestSequence) implements Lookup {}
 
     /**
-     * It is of a new client, and there is no room to remember one: it must not be executed now.
+     * The command is from a new client, and the table is full. The command must not be executed
+     * now.
      *
-     * @param sessions clients that are remembered
-     * @param waitMillis log time until there is room
+     * @param sessions the number of sessions in the table
+     * @param waitMillis the log time until a session can be evicted
      */
     record Full(int sessions, long waitMillis) implements Lookup {}
   }
@@ -58,18 +61,21 @@ public final class SessionTable {
   private final List<Retention> levels;
   private int level = 1;
 
-  /** Sessions with replies. The one that was used longest ago comes first. */
+  /** The sessions that have replies, least recently used first. */
   private final LinkedHashMap<UUID, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Sessions that gave up their replies, each used before all {@link #sessions}; same order. */
+  /**
+   * The sessions whose replies were dropped, least recently used first. All of them are older than
+   * those in {@link #sessions}.
+   */
   private final LinkedHashMap<UUID, Session> silent = new LinkedHashMap<>();
 
   private long replyBytes;
 
   /**
-   * An empty table of feature level 1.
+   * Creates an empty table at feature level 1.
    *
-   * @param levels what is remembered at level 1, 2 …; at least one
+   * @param levels the retention of each feature level, starting with level 1; must not be empty
    */
   public SessionTable(List<Retention> levels) {
     this.levels = List.copyOf(levels);
@@ -84,9 +90,9 @@ public final class SessionTable {
   }
 
   /**
-   * Goes on by the rules of a feature level; nothing when it is in force or surpassed.
+   * Raises the feature level. Does nothing if the table is already at that level or a higher one.
    *
-   * @throws IllegalStateException when this program does not know it
+   * @throws IllegalStateException if this release does not support the level
    */
   public void raise(int to) {
     if (to > levels.size()) {
@@ -105,9 +111,9 @@ public final class SessionTable {
   }
 
   /**
-   * A command is about to be executed.
+   * Looks up a command before it is executed. Also removes expired sessions.
    *
-   * @param logTimeMillis log time of its entry
+   * @param logTimeMillis the log time of the command's entry
    */
   public Lookup begin(UUID clientId, long sequence, long logTimeMillis) {
     expire(sessions, logTimeMillis);
@@ -131,9 +137,9 @@ public final class SessionTable {
   }
 
   /**
-   * A command was executed.
+   * Stores the reply to an executed command.
    *
-   * @param reply kept, not copied
+   * @param reply stored without being copied
    */
   public void record(UUID clientId, long sequence, byte[] reply, long logTimeMillis) {
     Session session = sessions.get(clientId);
@@ -154,7 +160,7 @@ public final class SessionTable {
     silence();
   }
 
-  /** Takes the replies of those that were silent for longest, until the others have room. */
+  /** Drops the replies of the least recently used sessions until the rest fit the memory limit. */
   private void silence() {
     Iterator<Map.Entry<UUID, Session>> oldest = sessions.entrySet().iterator();
     while (replyBytes > retention().maxReplyBytes()) {
@@ -167,12 +173,12 @@ public final class SessionTable {
     }
   }
 
-  /** Number of clients that are remembered. */
+  /** Returns the number of client sessions. */
   public int size() {
     return sessions.size() + silent.size();
   }
 
-  /** Writes the table; equal tables are written as equal bytes. The version is the level. */
+  /** Writes the table. Equal tables produce equal bytes. The level serves as the format version. */
   public void writeTo(DataOutput out) throws IOException {
     out.writeByte(level);
     out.writeInt(size());
@@ -189,9 +195,9 @@ public final class SessionTable {
   }
 
   /**
-   * Replaces the content, and the level, by what {@link #writeTo} wrote.
+   * Replaces the sessions and the level with those that {@link #writeTo} wrote.
    *
-   * @throws IOException when the bytes are cut short, impossible, or of an unknown level
+   * @throws IOException if the data is truncated or invalid, or has an unsupported level
    */
   public void readFrom(DataInput in) throws IOException {
     int version = in.readUnsignedByte();
