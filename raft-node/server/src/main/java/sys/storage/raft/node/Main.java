@@ -25,7 +25,7 @@ import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.TlsFilesException;
 
-/** The node's command. */
+/** The {@code raft-node} command, which runs one member. */
 @Command(
     name = "raft-node",
     mixinStandardHelpOptions = true,
@@ -50,8 +50,9 @@ import sys.storage.raft.node.tls.TlsFilesException;
 public final class Main implements Callable<Integer> {
 
   static {
-    // A pod comes back with its name and another address; by default the JVM remembers the old one
-    // for 30 s. It reads these when the first name is resolved: the settings' defaults do that.
+    // A recreated pod keeps its name but gets a new address, and by default the JVM caches the old
+    // address for 30 s. The JVM reads these properties at the first name lookup, which happens when
+    // the defaults of the settings are computed.
     Security.setProperty("networkaddress.cache.ttl", "1");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
@@ -68,7 +69,7 @@ public final class Main implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private NodeSettings settings;
 
-  /** Made by picocli, which sets the fields. */
+  /** Sets placeholder values, which picocli replaces. */
   private Main() {
     spec = CommandSpec.create();
     settings = new NodeSettings();
@@ -76,7 +77,8 @@ public final class Main implements Callable<Integer> {
 
   /** Runs until a signal stops the process. */
   public static void main(String[] args) {
-    // For the subcommands: by default Logback prints every library's debug lines, secrets included.
+    // Needed for the subcommands. By default, Logback prints the debug lines of every library,
+    // including secrets.
     LogSetup.configure("info", "text");
     CommandLine program = commandLine();
     BackupCommands.addTo(program, args);
@@ -111,13 +113,13 @@ public final class Main implements Callable<Integer> {
     Thread.setDefaultUncaughtExceptionHandler(end::threadDied);
     var started = new AtomicReference<@Nullable NodeProcess>();
     var departing = new AtomicBoolean();
-    // Before a port is open: a node may be told to end as soon as it answers.
+    // Register before any port opens: SIGTERM may arrive as soon as the member responds.
     Sigterm.handle(
         () -> {
           NodeProcess process = started.get();
           if (process == null) {
             log.info("stopped before start-up had completed");
-          } else if (departing.compareAndSet(false, true)) { // A second signal ends it at once.
+          } else if (departing.compareAndSet(false, true)) { // A second SIGTERM skips the drain.
             log.info("shutting down: serving requests until no more arrive, for at most 5 s");
             process.depart();
           }
@@ -166,7 +168,10 @@ public final class Main implements Callable<Integer> {
     }
   }
 
-  /** After SIGTERM, or at once. Whatever hangs, the kubelet's patience is the outer bound. */
+  /**
+   * The shutdown hook. After SIGTERM it runs once the requests are drained; otherwise it runs
+   * immediately. If a step hangs, the kubelet kills the process at the end of its grace period.
+   */
   private static void stop(NodeProcess process, EndProcess end) {
     log.info("stopping");
     end.stopping = true;
@@ -182,12 +187,13 @@ public final class Main implements Callable<Integer> {
   }
 
   /**
-   * Ends the process. After a failure it halts: nothing that still runs may acknowledge anything.
-   * The new cluster begins after a stop in order, since the member has stopped already.
+   * Ends the process. After a failure it halts the JVM, because no thread that is still running may
+   * acknowledge anything. A restart for a new cluster uses an orderly shutdown instead, because the
+   * member has already stopped.
    */
   private static final class EndProcess implements FatalErrors {
 
-    /** Threads may meet anything when what they work with is closed. */
+    /** Set during shutdown, when threads may fail in any way because their resources are closed. */
     private volatile boolean stopping;
 
     @Override
@@ -205,7 +211,7 @@ public final class Main implements Callable<Integer> {
       log.warn(
           "this member is leaving its cluster and restarting as the only voter of cluster {}",
           newClusterId);
-      // The process ends as at a signal: the answer to the caller leaves first.
+      // Shut down in order, as on a signal, so that the caller still gets its response.
       Thread.ofPlatform().name("restart").start(() -> System.exit(0));
     }
 
@@ -217,7 +223,7 @@ public final class Main implements Callable<Integer> {
       }
       try {
         log.error("thread {} died, the member is stopping", thread.getName(), cause);
-      } finally { // Where memory ran out, writing the line may fail as well.
+      } finally { // After an OutOfMemoryError, logging may fail too.
         Runtime.getRuntime()
             .halt(cause instanceof OutOfMemoryError ? OUT_OF_MEMORY : INVARIANT_VIOLATED);
       }

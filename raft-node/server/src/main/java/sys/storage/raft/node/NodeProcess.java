@@ -54,7 +54,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
 import sys.storage.raft.node.transport.PeerLocationCheck;
 import sys.storage.raft.node.transport.PeerTransport;
 
-/** Everything that runs in a node's process, put together. */
+/** Creates, connects and owns all components of a member's process. */
 final class NodeProcess implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(NodeProcess.class);
@@ -109,7 +109,7 @@ final class NodeProcess implements AutoCloseable {
   }
 
   /**
-   * Recovers the node and opens its ports.
+   * Recovers the member from its data directory and opens its ports.
    *
    * @throws IOException when the data directory or a port cannot be used
    * @throws sys.storage.raft.node.disk.CorruptionException when the data directory is damaged
@@ -136,10 +136,10 @@ final class NodeProcess implements AutoCloseable {
   }
 
   /**
-   * The same, on a directory that is open already.
+   * Starts the member on a data directory that is already open.
    *
-   * @param faults that stand in the way of its disk, and will in that of its messages; empty: in
-   *     that of nothing
+   * @param faults already applied to the directory's disk; this method also applies them to the
+   *     member's messages. Empty if fault injection is off
    */
   static NodeProcess start(
       DataDirectory directory,
@@ -282,9 +282,7 @@ final class NodeProcess implements AutoCloseable {
     return new NodeStatus.Tls(tls.mode().wireName(), tls.notAfter().toString());
   }
 
-  /**
-   * Opens the port. Where a real etcd has it, a node of an earlier release started all the same.
-   */
+  /** Tolerates a busy default port: etcd may hold it, and earlier releases started regardless. */
   private static Optional<EtcdPort> openEtcdPort(
       RaftNode node,
       KeyValueState state,
@@ -334,7 +332,7 @@ final class NodeProcess implements AutoCloseable {
     return apiPort.port();
   }
 
-  /** The port of the etcd API; empty when the node has none. */
+  /** Returns the port of the etcd API, or empty if that API is not served. */
   OptionalInt etcdPort() {
     return etcdPort.map(port -> OptionalInt.of(port.port())).orElse(OptionalInt.empty());
   }
@@ -348,14 +346,14 @@ final class NodeProcess implements AutoCloseable {
   }
 
   /**
-   * Lets clients go elsewhere before the end: the node is not ready any more and does not lead, and
-   * answers whoever still comes. Bounded in time.
+   * Gives clients time to move to other members before shutdown. The member reports not ready and
+   * transfers leadership, but still answers the requests that arrive. The wait is bounded.
    */
   void depart() {
     drain.begin();
     handOver();
     if (node.member().isEmpty()) {
-      return; // It had nothing to answer.
+      return; // A process outside any cluster has no clients to drain.
     }
     try {
       drain.awaitQuiet();
@@ -364,13 +362,13 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** Gives leadership away, so that the cluster need not wait for an election. Bounded in time. */
+  /** Transfers leadership, so that the cluster need not wait for an election. Takes at most 1 s. */
   void handOver() {
     LeadershipHandover.run(node);
   }
 
   /**
-   * Ends the member's work, and closes the ports when the last answers have left.
+   * Stops the member, and closes the ports after the last responses have been sent.
    *
    * @throws IOException when the files cannot be closed
    */

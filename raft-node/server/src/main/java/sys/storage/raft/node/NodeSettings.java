@@ -17,8 +17,8 @@ import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.node.directory.MemberName;
 
 /**
- * What a user sets. Each option has a flag and an environment variable of the same name; the flag
- * wins.
+ * The user's settings for a member. Each setting has a flag and a matching environment variable.
+ * The flag takes precedence.
  */
 final class NodeSettings {
 
@@ -27,13 +27,15 @@ final class NodeSettings {
   private static final Duration LONGEST_SNAPSHOT_INTERVAL =
       Duration.ofHours(SettingLimits.LONGEST_SNAPSHOT_INTERVAL_HOURS);
 
-  /** A place stands in headers and in messages: it has no character that either would break on. */
+  /**
+   * A place appears in HTTP headers and in messages, so it may only use characters safe in both.
+   */
   private static final Pattern PLACE = Pattern.compile("[-_.A-Za-z0-9]{0,63}");
 
-  /** More than a member opens to the leader for the clients that ask it. */
+  /** More than the connections that a member opens to the leader to forward client requests. */
   private static final int FEWEST_CONNECTIONS_PER_CLIENT = 1_000;
 
-  /** The port at which clients of etcd look for a server. */
+  /** The standard client port of etcd. */
   static final int ETCD_PORT = 2_379;
 
   @Option(
@@ -233,7 +235,9 @@ final class NodeSettings {
   }
 
   /**
-   * @throws IllegalArgumentException when a value is out of its range; the message is for the user
+   * Validates the settings.
+   *
+   * @throws IllegalArgumentException when a value is out of range; the message is for the user
    */
   void check() {
     MemberName.check(name);
@@ -288,7 +292,10 @@ final class NodeSettings {
         "--log-format '%s' is not one of %s".formatted(logFormat, SettingLimits.LOG_FORMATS));
   }
 
-  /** Member addresses are made of it: what no URI takes would fail much later. */
+  /**
+   * Rejects a host that is invalid in a URI. Member addresses are built from the host, so the error
+   * would otherwise appear much later.
+   */
   private static void requireHost(String flag, String host) {
     boolean valid;
     try {
@@ -323,7 +330,7 @@ final class NodeSettings {
     }
   }
 
-  /** Reads {@code 500ms}, {@code 30s}, {@code 5m}, {@code 1h}. */
+  /** Parses durations such as {@code 500ms}, {@code 30s}, {@code 5m} and {@code 1h}. */
   static final class DurationConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {

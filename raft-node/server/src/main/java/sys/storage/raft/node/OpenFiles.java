@@ -5,10 +5,10 @@ import java.lang.management.ManagementFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How many files and connections the system lets this process have open. */
+/** Checks the operating system's limit on the open files and connections of this process. */
 final class OpenFiles {
 
-  /** Jars, segments of the log, peers, and some hundred clients. */
+  /** Covers the JARs, the log segments, the peers and a few hundred clients. */
   private static final long ENOUGH = 1_024;
 
   private static final Logger log = LoggerFactory.getLogger(OpenFiles.class);
@@ -16,8 +16,8 @@ final class OpenFiles {
   private OpenFiles() {}
 
   /**
-   * Says so where they are few: the node would start, and fail later with "Too many open files".
-   * The JVM has raised the soft limit to the hard one before.
+   * Logs a warning if the limit is too low. The member would start anyway, and fail later with "Too
+   * many open files". The JVM has already raised the soft limit to the hard limit.
    */
   static void check() {
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system

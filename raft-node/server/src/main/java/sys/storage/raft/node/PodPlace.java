@@ -11,20 +11,21 @@ import java.util.stream.Stream;
 import sys.storage.raft.node.directory.Place;
 
 /**
- * Finds out where this node runs, which is the namespace of its pod. What the pod was made with may
- * be that of another one: a backup is restored word for word. So only what the kubelet says when
- * the container starts is believed.
+ * Determines the {@link Place} of this member, which is the namespace of its pod. A pod that is
+ * restored from a backup keeps its manifest unchanged, so the manifest may name another namespace.
+ * Only the values that the kubelet supplies when the container starts are trusted.
  */
 final class PodPlace {
 
-  /** The kubelet writes the search domains of the pod's own namespace into it. */
+  /** The kubelet writes the DNS search domains of the pod's namespace into this file. */
   static final Path RESOLVER = Path.of("/etc/resolv.conf");
 
   private static final String LABEL = "([a-z0-9](?:[-a-z0-9]*[a-z0-9])?)";
   private static final Pattern SEARCH = Pattern.compile("search\\s+" + LABEL + "\\.svc[. ].*");
 
   /**
-   * The namespace is part of the pattern of host names that releases without a place were given.
+   * Extracts the namespace from the peer host template. Earlier releases recorded no place, but
+   * their template included the namespace.
    */
   private static final Pattern PEERS =
       Pattern.compile("[^.]+\\." + LABEL + "\\." + LABEL + "\\.svc(?:\\..*)?");
@@ -32,9 +33,11 @@ final class PodPlace {
   private PodPlace() {}
 
   /**
-   * @param given what the user or the operator has set; may be empty
-   * @param peerHost pattern of the members' host names
-   * @param resolver file of the system's resolver
+   * Returns the place of this process, and the place to assume for data of earlier releases.
+   *
+   * @param given the place that the user or the operator has set; may be empty
+   * @param peerHost the template for the members' host names
+   * @param resolver the configuration file of the system's DNS resolver
    */
   static Place find(String given, String peerHost, Path resolver) {
     Matcher peers = PEERS.matcher(peerHost);
@@ -51,7 +54,7 @@ final class PodPlace {
           .map(search -> search.group(1))
           .findFirst();
     } catch (IOException | UncheckedIOException unread) {
-      return Optional.empty(); // Not every machine has one.
+      return Optional.empty(); // Not every machine has this file.
     }
   }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import sys.storage.raft.node.snapshot.Progress;
 
-/** Says every few seconds how far long work is; nothing of work that is done sooner. */
+/** Prints the progress of a long task every few seconds. A shorter task prints nothing. */
 final class ProgressLines implements Progress {
 
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -15,7 +15,9 @@ final class ProgressLines implements Progress {
   private long told;
 
   /**
-   * @param clock in nanoseconds
+   * Starts the first interval.
+   *
+   * @param clock returns the time in nanoseconds
    */
   ProgressLines(PrintWriter out, LongSupplier clock) {
     this.out = out;

@@ -19,7 +19,7 @@ import sys.storage.raft.node.snapshot.Progress;
 import sys.storage.raft.node.snapshot.SavedSnapshot;
 import sys.storage.raft.node.storage.SnapshotRestoration;
 
-/** Makes a data directory of a snapshot that {@code etcdctl snapshot save} has saved. */
+/** Creates a data directory from a snapshot file written by {@code etcdctl snapshot save}. */
 @Command(
     name = "restore",
     mixinStandardHelpOptions = true,
@@ -56,7 +56,7 @@ final class RestoreCommand implements Callable<Integer> {
       description = "Name of the member that will be started on this directory.")
   private String name;
 
-  /** Made by picocli, which sets the fields. */
+  /** Sets placeholder values, which picocli replaces. */
   private RestoreCommand() {
     spec = CommandSpec.create();
     file = Path.of("");
@@ -95,7 +95,10 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  /** Finds out before a long file is read; leaves a directory alone that is not there yet. */
+  /**
+   * Fails if the directory already belongs to a cluster, before time is spent on reading a large
+   * file. Does not create a missing directory.
+   */
   private void requireBlank() throws IOException {
     if (Files.exists(dataDir)) {
       try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
@@ -104,7 +107,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  /** A value in a snapshot of ours may look like a page of an etcd. */
+  /** Tests for this store's own format first, because a stored value may look like a bbolt page. */
   private boolean isOfEtcd() throws IOException {
     return !SavedSnapshot.isOne(file) && EtcdFile.isOne(file);
   }

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells SIGTERM, with which Kubernetes announces the end, from Ctrl-C: to a shutdown hook both are
- * the same. The JDK has only {@code sun.misc.Signal} for it, which the compiler warns of wherever
- * it is named.
+ * Handles SIGTERM, which Kubernetes sends to stop a pod, separately from Ctrl-C. A shutdown hook
+ * cannot tell the two apart. The JDK's only API for this is {@code sun.misc.Signal}. This class
+ * uses reflection, because the compiler warns about every direct reference to that API.
  */
 final class Sigterm {
 
@@ -19,7 +19,9 @@ final class Sigterm {
   private Sigterm() {}
 
   /**
-   * @param action runs in a thread of its own at each SIGTERM, which then does nothing else
+   * Replaces the JVM's default handling of SIGTERM, so the signal no longer ends the process.
+   *
+   * @param action runs in a new thread on each SIGTERM
    */
   static void handle(Runnable action) {
     try {

@@ -4,7 +4,7 @@ import java.net.URI;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** Finds members by a pattern of DNS names; all nodes use the same ports. */
+/** Builds the addresses of members from a host name template. All members use the same ports. */
 record TemplateAddresses(
     String hostTemplate, int clientPort, int peerPort, int adminPort, int etcdPort)
     implements PeerAddresses {

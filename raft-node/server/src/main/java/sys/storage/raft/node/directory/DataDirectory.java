@@ -14,10 +14,11 @@ import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
 
 /**
- * The directory that a member's identity lives in, held by one process at a time.
+ * A member's data directory, which also stores the member's identity. A lock ensures that only one
+ * process uses the directory at a time.
  *
- * <p>{@code metadata.json} is written at the first start with the member's name and a new
- * incarnation; the cluster id is absent while the directory is blank.
+ * <p>The first start writes {@code metadata.json} with the member's name and a new incarnation. The
+ * file has no cluster id while the directory is blank.
  */
 public final class DataDirectory implements Closeable {
 
@@ -46,10 +47,10 @@ public final class DataDirectory implements Closeable {
   /**
    * Opens the directory, creating it at the first start.
    *
-   * @throws sys.storage.raft.node.disk.CorruptionException when its metadata is damaged, or lost
-   *     while there is a log
-   * @throws IOException when it cannot be used: held by another process, another member's, of an
-   *     unknown format version, or a failing disk; the message says which
+   * @throws sys.storage.raft.node.disk.CorruptionException when the metadata is damaged, or is
+   *     missing although a log exists
+   * @throws IOException when another process holds the directory, it belongs to another member, its
+   *     format version is unknown, or the disk fails; the message says which
    */
   public static DataDirectory open(Disk disk, Path root, String memberName) throws IOException {
     return open(disk, root, memberName, Place.UNKNOWN, UUID::randomUUID);
@@ -59,8 +60,8 @@ public final class DataDirectory implements Closeable {
    * Opens the directory, creating it at the first start.
    *
    * @param place where this process runs
-   * @param incarnations draws the incarnation of a new directory; must never repeat itself
-   * @throws IOException when it cannot be used, as above
+   * @param incarnations generates the incarnation of a new directory; must never repeat a value
+   * @throws IOException when the directory cannot be used, as in {@link #open(Disk, Path, String)}
    */
   public static DataDirectory open(
       Disk disk, Path root, String memberName, Place place, Supplier<UUID> incarnations)
@@ -100,31 +101,34 @@ public final class DataDirectory implements Closeable {
     }
   }
 
-  /** The member that this directory is. */
+  /** Returns the identity of the member that owns this directory. */
   public MemberId member() {
     return new MemberId(metadata.memberName(), metadata.incarnation());
   }
 
-  /** The cluster that the directory belongs to; empty while it is blank. */
+  /** Returns the cluster that the directory belongs to, or empty while the directory is blank. */
   public Optional<UUID> clusterId() {
     return metadata.clusterId();
   }
 
-  /** Where this process runs; empty where nothing tells. */
+  /** Returns where this process runs, or empty if that is unknown. */
   public Optional<String> place() {
     return place.name();
   }
 
-  /** Where these data are at home, when that is not here: then they are a copy. */
+  /**
+   * Returns the place that the data belongs to if this directory is a copy from another place.
+   * Otherwise returns empty.
+   */
   public Optional<String> copiedFrom() {
     return metadata.place().filter(_ -> place.isAway(metadata.place()));
   }
 
   /**
-   * Makes a blank directory part of a cluster, durably. Called by {@link
-   * sys.storage.raft.node.storage.NodeStorage#format} when the log exists.
+   * Durably assigns a blank directory to a cluster. {@link
+   * sys.storage.raft.node.storage.NodeStorage#format} calls this method after creating the log.
    *
-   * @throws IllegalStateException when it belongs to a cluster already
+   * @throws IllegalStateException when the directory already belongs to a cluster
    */
   public void format(UUID clusterId) throws IOException {
     metadata
@@ -151,40 +155,41 @@ public final class DataDirectory implements Closeable {
     return metadata.promisedNanos();
   }
 
-  /** Writes down, durably, how long a leader may count on the member from now on. */
+  /** Durably records the longest election timeout that a leader may rely on from now on. */
   public void promise(long nanos) throws IOException {
     write(metadata.promising(nanos));
   }
 
   /**
-   * What was decided about this member, and is not carried out yet.
+   * Returns the pending decision to found a new cluster, if there is one.
    *
-   * @throws sys.storage.raft.node.disk.CorruptionException when the decision is damaged
+   * @throws sys.storage.raft.node.disk.CorruptionException when the decision's file is damaged
    */
   public Optional<NewClusterDecision> newClusterDecision() throws IOException {
     return new NewClusterFile(disk, root).read();
   }
 
-  /** Takes the decision, durably: every later start carries it out before anything else. */
+  /** Durably records the decision. The next start carries it out before the member runs. */
   public void decide(NewClusterDecision decision) throws IOException {
     new NewClusterFile(disk, root).write(decision.takenAt(place.name()));
   }
 
   /**
-   * Makes this a directory of the new cluster, durably. That is at home where it was decided: a
-   * decision that was copied with the data stays one of the original.
+   * Durably assigns the directory to the new cluster. The directory is bound to the place where the
+   * decision was made. A decision that was copied along with the data therefore cannot turn the
+   * copy into an original.
    */
   public void moveTo(NewClusterDecision decision) throws IOException {
     belongTo(decision.newClusterId(), decision.place().or(metadata::place));
   }
 
-  /** The decision is carried out. */
+  /** Deletes the recorded decision. */
   public void forgetNewClusterDecision() throws IOException {
     new NewClusterFile(disk, root).delete();
   }
 
   /**
-   * The voters that were imposed on this member, if any were.
+   * Returns the voter list that was set outside the log, if there is one.
    *
    * @throws sys.storage.raft.node.disk.CorruptionException when the list is damaged
    */
@@ -192,7 +197,7 @@ public final class DataDirectory implements Closeable {
     return new StaticPeersFile(disk, root).read();
   }
 
-  /** Writes the voters down that are imposed on this member, durably. */
+  /** Durably records a voter list that is set outside the log. */
   public void write(StaticPeers peers) throws IOException {
     new StaticPeersFile(disk, root).write(peers);
   }
@@ -205,7 +210,7 @@ public final class DataDirectory implements Closeable {
     return root;
   }
 
-  /** Where the log's segments live. */
+  /** Returns the directory of the log segments. */
   public Path logDirectory() {
     return root.resolve(LOG);
   }
@@ -214,12 +219,12 @@ public final class DataDirectory implements Closeable {
     return root.resolve(SNAPSHOTS);
   }
 
-  /** Bytes that may still be written to the volume. */
+  /** Returns how many bytes can still be written to the volume. */
   public long usableBytes() throws IOException {
     return disk.usableBytes(root);
   }
 
-  /** Lets go of the lock. */
+  /** Releases the lock. */
   @Override
   public void close() throws IOException {
     lock.close();

@@ -16,13 +16,14 @@ import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.DiskFile;
 
 /**
- * A small JSON object that is replaced whole: temporary file, fsync, rename, fsync of directory.
- * After a crash the file is there as it was or as it is to be, or not at all if it never was.
+ * A file with a small JSON object that is replaced atomically. A write creates a temporary file,
+ * fsyncs it, renames it, and fsyncs the directory. After a crash, the file has either its old or
+ * its new content. If the file did not exist before, it may still be missing.
  *
- * <p>Beside its fields it has a format version and a checksum. Counter-example without the
- * checksum: a bit flips in the name of {@code clusterId}; the member then looks blank, but has its
- * old incarnation, so its leader writes to it; it makes itself a new log and forgets votes and
- * entries that it has confirmed.
+ * <p>The object also has a format version and a checksum. Without the checksum, a flipped bit in
+ * the field name {@code clusterId} would make the member look blank. The member would keep its
+ * incarnation, so the leader would still replicate to it. The member would then create a new log,
+ * and forget its votes and the entries that it had acknowledged.
  */
 final class JsonFile {
 
@@ -45,12 +46,12 @@ final class JsonFile {
   }
 
   /**
-   * Reads the object; empty when there is no file.
+   * Reads the object, or returns empty if the file does not exist.
    *
-   * @param parse makes the value of its fields; throws {@link IllegalArgumentException} where one
-   *     is missing or wrong
-   * @throws CorruptionException when the file is not what was written
-   * @throws IOException when it is of another format version, or cannot be read
+   * @param parse builds the result from the fields; throws {@link IllegalArgumentException} if a
+   *     field is missing or invalid
+   * @throws CorruptionException when the file is damaged
+   * @throws IOException when the file has another format version, or cannot be read
    */
   <T> Optional<T> read(Function<JsonNode, T> parse) throws IOException {
     if (!disk.exists(path)) {
@@ -89,7 +90,7 @@ final class JsonFile {
     }
   }
 
-  /** Replaces the object, durably. */
+  /** Durably replaces the object. */
   void write(ObjectNode fields) throws IOException {
     ObjectNode object = object().put("formatVersion", FORMAT_VERSION).setAll(fields);
     object.put("checksum", checksum(object));
@@ -108,12 +109,12 @@ final class JsonFile {
     syncDirectory();
   }
 
-  /** Makes durable what a process that was killed may have renamed. */
+  /** Fsyncs the directory. This also makes a rename durable that a killed process left unsynced. */
   void syncDirectory() throws IOException {
     disk.syncDirectory(directory);
   }
 
-  /** CRC32C of the fields in their order, as they are written, in hexadecimal digits. */
+  /** Returns the CRC32C of the fields, serialized in their order, in hexadecimal. */
   private static String checksum(ObjectNode fields) throws JsonProcessingException {
     var crc = new CRC32C();
     crc.update(JSON.writeValueAsBytes(fields));

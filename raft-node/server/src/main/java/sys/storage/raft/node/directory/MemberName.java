@@ -3,8 +3,8 @@ package sys.storage.raft.node.directory;
 import java.util.regex.Pattern;
 
 /**
- * What a member may be called. Its name is part of the host name by which the others find it: one
- * that no resolver takes must not get into a configuration.
+ * Validates member names. The name is part of the host name by which peers reach the member, so a
+ * name that DNS cannot resolve must never enter a configuration.
  */
 public final class MemberName {
 
@@ -15,7 +15,9 @@ public final class MemberName {
   private MemberName() {}
 
   /**
-   * @throws IllegalArgumentException when it is no host name; the message is for the user
+   * Checks that the name is a valid host name.
+   *
+   * @throws IllegalArgumentException when the name is invalid; the message is for the user
    */
   public static void check(String name) {
     if (name.length() > MAX_LENGTH) {

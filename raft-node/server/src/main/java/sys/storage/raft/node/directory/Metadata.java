@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Who a data directory is.
+ * The identity of a data directory.
  *
- * @param incarnation drawn when the directory was first used
- * @param clusterId empty while blank
- * @param place where the directory is at home; empty when nothing has told yet
- * @param promisedNanos the longest election timeout by which a leader may still count on the
- *     member; 0 when it has none yet, or had it under an earlier release
+ * @param incarnation generated when the directory was first used
+ * @param clusterId empty while the directory is blank
+ * @param place the place that the directory belongs to; empty if that is not known yet
+ * @param promisedNanos the longest election timeout of this member that a leader may still rely on;
+ *     0 if none is recorded yet, or an earlier release wrote the file
  */
 record Metadata(
     String memberName,

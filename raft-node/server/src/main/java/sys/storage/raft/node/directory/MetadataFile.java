@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.Disk;
 
-/** The {@link Metadata} of this node, in {@code metadata.json}. */
+/** Stores the member's {@link Metadata} in {@code metadata.json}. */
 final class MetadataFile {
 
   private static final String NAME = "metadata.json";
 
-  /** Earlier releases lack it, and drop it when they write the file. */
+  /** Earlier releases do not know this field, and drop it when they write the file. */
   private static final String PROMISED = "electionTimeoutNanos";
 
   private final Disk disk;
@@ -44,7 +44,8 @@ final class MetadataFile {
     }
     Optional<String> home = place.home(metadata.place());
     if (metadata.clusterId().isEmpty() && place.isAway(home)) {
-      // The original may be a member by now: only another identity keeps the two apart.
+      // This is a copy of a blank directory. The original may have joined a cluster since, so the
+      // copy needs a new incarnation.
       return begin(memberName, place, incarnations);
     }
     if (!home.equals(metadata.place())) {
@@ -52,7 +53,7 @@ final class MetadataFile {
       write(settled);
       return settled;
     }
-    // The process before may have been killed between a rename and this.
+    // The previous process may have been killed after a rename, but before the directory fsync.
     file.syncDirectory();
     return metadata;
   }
@@ -64,7 +65,10 @@ final class MetadataFile {
     return created;
   }
 
-  /** The metadata is durable before anything else is written. */
+  /**
+   * Fails if there is a log or a snapshot. The metadata is made durable before either is written,
+   * so such a directory has lost its metadata.
+   */
   private void requireNew() throws IOException {
     for (String part : List.of(DataDirectory.LOG, DataDirectory.SNAPSHOTS)) {
       Path directory = root.resolve(part);

@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A decision that is carried out when the node starts next: it leaves its cluster, and is the only
- * voter of another one.
+ * A decision that the member leaves its cluster and becomes the only voter of a new one. The member
+ * carries out the decision at its next start.
  *
- * @param clusterId the cluster that it leaves
- * @param newClusterId the one that it founds, with the log and the state that it has
- * @param operatorEpoch of the operator that asked for it
- * @param place where it was taken: the new cluster is at home there, also when it is founded from a
- *     copy; empty where nothing tells
+ * @param clusterId the cluster that the member leaves
+ * @param newClusterId the cluster that the member founds with its current log and state
+ * @param operatorEpoch the epoch of the operator that requested the new cluster
+ * @param place where the decision was made, or empty if that is unknown. The new cluster belongs to
+ *     this place, even if it is founded from a copy
  */
 public record NewClusterDecision(
     UUID clusterId, UUID newClusterId, long operatorEpoch, Optional<String> place) {

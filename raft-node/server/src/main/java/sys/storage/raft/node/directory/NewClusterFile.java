@@ -10,8 +10,8 @@ import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.Disk;
 
 /**
- * The {@link NewClusterDecision} of this node, in {@code new-cluster.json}, from when it is taken
- * until it is carried out.
+ * Stores a {@link NewClusterDecision} in {@code new-cluster.json} until the decision has been
+ * carried out.
  */
 final class NewClusterFile {
 
@@ -22,7 +22,9 @@ final class NewClusterFile {
   }
 
   /**
-   * @throws CorruptionException when it is not what was written
+   * Reads the decision, or returns empty if there is none.
+   *
+   * @throws CorruptionException when the file is damaged
    */
   Optional<NewClusterDecision> read() throws IOException {
     return file.read(

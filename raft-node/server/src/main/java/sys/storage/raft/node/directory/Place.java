@@ -3,13 +3,13 @@ package sys.storage.raft.node.directory;
 import java.util.Optional;
 
 /**
- * Where a node runs: the namespace of its pod. A data directory remembers where it was written, so
- * that a copy that was restored elsewhere is told from the original.
+ * Where a member runs: the namespace of its pod. A data directory records the place where it was
+ * written, so that a copy restored elsewhere can be distinguished from the original.
  *
- * @param name empty where nothing tells, as on a machine without Kubernetes: nothing is a copy
- *     there
- * @param former the place of data that say nothing of it, as earlier releases wrote them; empty: it
- *     is {@code name}
+ * @param name empty if the place is unknown, as on a machine without Kubernetes. No directory
+ *     counts as a copy then
+ * @param former the place to assume for data of earlier releases, which recorded none. If empty,
+ *     {@code name} is assumed
  */
 public record Place(Optional<String> name, Optional<String> former) {
 
@@ -20,15 +20,15 @@ public record Place(Optional<String> name, Optional<String> former) {
   }
 
   /**
-   * Where data are at home.
+   * Returns the place that a data directory belongs to.
    *
-   * @param recorded what they say themselves
+   * @param recorded the place in the directory's metadata
    */
   Optional<String> home(Optional<String> recorded) {
     return recorded.or(() -> name.flatMap(here -> former.or(() -> name)));
   }
 
-  /** Whether data that are at home there were brought here. */
+  /** Returns whether data that belongs to {@code home} is a copy from another place. */
   boolean isAway(Optional<String> home) {
     return name.isPresent() && home.isPresent() && !home.equals(name);
   }

@@ -11,8 +11,8 @@ import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.Disk;
 
 /**
- * The list of voters that was imposed on this node, in {@code static-peers.json}; only in the mode
- * unsafe-early-vote.
+ * Stores a voter list that was set outside the log in {@code static-peers.json}. Only the mode
+ * unsafe-early-vote uses this file.
  */
 final class StaticPeersFile {
 
@@ -23,7 +23,9 @@ final class StaticPeersFile {
   }
 
   /**
-   * @throws CorruptionException when it is not what was written
+   * Reads the voter list, or returns empty if there is none.
+   *
+   * @throws CorruptionException when the file is damaged
    */
   Optional<StaticPeers> read() throws IOException {
     return file.read(

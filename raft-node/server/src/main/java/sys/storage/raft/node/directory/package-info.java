@@ -1,4 +1,4 @@
-/** The data directory: whose it is, who holds it, and how much room is left. */
+/** The data directory: the member's identity, the lock, and the free space of the volume. */
 @NullMarked
 package sys.storage.raft.node.directory;
 

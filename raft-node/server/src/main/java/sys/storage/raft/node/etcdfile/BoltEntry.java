@@ -3,17 +3,17 @@ package sys.storage.raft.node.etcdfile;
 import java.io.IOException;
 
 /**
- * An element of a leaf of a bbolt file, by which its key and its value are found.
+ * An element of a bbolt leaf page, which locates one key and its value.
  *
- * @param at where the element stands in the file
- * @param isBucket whether the value is another tree
+ * @param at the element's offset in the file
+ * @param isBucket whether the value is a nested bucket
  */
 record BoltEntry(
     long at, boolean isBucket, long keyAt, int keyBytes, long valueAt, long valueBytes) {
 
   private static final int BUCKET = 1;
 
-  /** Keys that etcd makes are short, but for a bucket of users by name. */
+  /** etcd's own keys are short. Only the buckets that are keyed by name can have long keys. */
   private static final int MAX_KEY_BYTES = 1 << 20;
 
   static BoltEntry at(ForeignFile file, long at) throws IOException {

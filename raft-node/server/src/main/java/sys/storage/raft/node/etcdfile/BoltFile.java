@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A bbolt file: a B+ tree of named buckets, each a tree of its own. Reads page by page; the list of
- * free pages is not looked at. One thread at a time.
+ * Reads a bbolt file, which is a B+ tree of named buckets. Each bucket is a B+ tree too. The file
+ * is read page by page, and the freelist is ignored. Not thread-safe.
  */
 final class BoltFile implements Closeable {
 
-  /** A tree of etcd has five levels at most: it grows by a factor of a hundred with each. */
+  /** A generous bound: with a fan-out of about 100, etcd's trees have at most five levels. */
   private static final int MAX_DEPTH = 32;
 
   private static final int BUCKET_BYTES = 16;
@@ -33,7 +33,7 @@ final class BoltFile implements Closeable {
     this.meta = meta;
   }
 
-  /** Whether a file is one, as far as its first pages tell. */
+  /** Returns whether the file's first pages identify it as a bbolt file. */
   static boolean isOne(Path path) throws IOException {
     try (ForeignFile file = ForeignFile.open(path)) {
       return BoltMeta.order(file).isPresent();
@@ -41,6 +41,8 @@ final class BoltFile implements Closeable {
   }
 
   /**
+   * Opens the file and reads its list of buckets.
+   *
    * @throws IOException when the file is damaged
    */
   static BoltFile open(Path path) throws IOException {
@@ -62,7 +64,7 @@ final class BoltFile implements Closeable {
     }
   }
 
-  /** Takes the elements of a bucket. */
+  /** Receives the elements of a bucket. */
   @FunctionalInterface
   interface Visitor {
     void visit(BoltEntry entry) throws IOException;
@@ -82,7 +84,7 @@ final class BoltFile implements Closeable {
     return buckets.containsKey(bucket);
   }
 
-  /** Visits the elements of a bucket in the order of their keys; none when there is no such one. */
+  /** Visits the elements of a bucket in key order. Does nothing if the bucket does not exist. */
   void forEach(String bucket, Visitor visitor) throws IOException {
     BoltEntry entry = buckets.get(bucket);
     if (entry == null) {
@@ -92,7 +94,7 @@ final class BoltFile implements Closeable {
       throw file.damaged(entry.valueAt(), "the bucket %s is truncated".formatted(bucket));
     }
     long root = file.signed64(entry.valueAt());
-    // A small bucket stands in the place of its number.
+    // A small bucket has the root page number 0, and is stored inline in the value.
     walk(
         root == 0
             ? BoltPage.at(
@@ -105,7 +107,10 @@ final class BoltFile implements Closeable {
     new Walk(visitor).visit(root, 0);
   }
 
-  /** One way through a tree. Keys that ascend make sure that it comes to no page twice. */
+  /**
+   * One traversal of a tree. The keys must be strictly ascending, which rejects a damaged tree that
+   * refers to a page twice.
+   */
   private final class Walk {
     private final Visitor visitor;
     private Optional<byte[]> last = Optional.empty();
@@ -135,12 +140,12 @@ final class BoltFile implements Closeable {
     }
   }
 
-  /** An element that was visited before. */
+  /** Rereads an element that was visited before, given its offset in the file. */
   BoltEntry entry(long at) throws IOException {
     return BoltEntry.at(file, at);
   }
 
-  /** The key of an element whose keys are text. */
+  /** Returns the element's key, decoded as UTF-8. */
   String text(BoltEntry entry) throws IOException {
     return new String(key(entry), UTF_8);
   }
@@ -162,7 +167,7 @@ final class BoltFile implements Closeable {
     return meta.pages();
   }
 
-  /** How many pages were looked at so far. */
+  /** Returns how many pages have been read so far. */
   long pagesRead() {
     return pagesRead;
   }

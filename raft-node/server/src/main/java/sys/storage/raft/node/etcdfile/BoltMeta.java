@@ -8,17 +8,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What stands at the beginning of a bbolt file, twice: a transaction writes the one that the last
- * one has not written.
+ * A bbolt meta page. The file begins with two meta pages, which transactions overwrite alternately.
  *
- * <p>Layout behind the header of the page, in the byte order of the machine: magic (4), format
- * version (4), page size (4), flags (4), root page (8), sequence (8), free list (8), number of
- * pages (8), transaction (8), FNV-1a of all that (8).
+ * <p>The layout after the page header, in the byte order of the machine that wrote the file, is:
+ * magic (4), format version (4), page size (4), flags (4), root page (8), sequence (8), freelist
+ * (8), number of pages (8), transaction id (8), and the FNV-1a hash of these fields (8).
  *
- * @param pageBytes size of a page
- * @param root number of the page with which the tree of all buckets begins
- * @param pages that the file has at least
- * @param transaction that wrote this
+ * @param pageBytes the page size
+ * @param root the root page of the tree that lists all buckets
+ * @param pages the minimum number of pages that the file must have
+ * @param transaction the id of the transaction that wrote this meta page
  */
 record BoltMeta(long pageBytes, long root, long pages, long transaction) {
 
@@ -32,9 +31,9 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
   private static final long FNV_START = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
 
-  /** The byte order of a bbolt file; empty when the file is of another kind. */
+  /** Returns the byte order of a bbolt file, or empty if the file is not a bbolt file. */
   static Optional<ByteOrder> order(ForeignFile file) throws IOException {
-    // The second page is looked for as well, since the first one may be damaged.
+    // The first meta page may be damaged, so also look for the second at each possible page size.
     for (long page = 0; page <= MOST_PAGE_BYTES; page = Math.max(LEAST_PAGE_BYTES, 2 * page)) {
       long at = page + BoltPage.HEADER_BYTES;
       if (at + Integer.BYTES > file.size()) {
@@ -52,9 +51,10 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
   }
 
   /**
-   * The newest one of a file.
+   * Returns the newest valid meta page.
    *
-   * @throws IOException when there is none, or the file is shorter than it says
+   * @throws IOException when neither meta page is valid, or the file is shorter than the meta page
+   *     says
    */
   static BoltMeta newest(ForeignFile file) throws IOException {
     Optional<BoltMeta> first = at(file, 0);
@@ -80,7 +80,7 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
     return at(file, pageBytes).filter(found -> found.pageBytes == pageBytes);
   }
 
-  /** Looks for it wherever it may be, as the first page does not tell how large pages are. */
+  /** Searches for the second meta page at each possible page size, if the first one is damaged. */
   private static Optional<BoltMeta> second(ForeignFile file) throws IOException {
     Optional<BoltMeta> found = Optional.empty();
     for (long at = LEAST_PAGE_BYTES; at <= MOST_PAGE_BYTES && found.isEmpty(); at *= 2) {

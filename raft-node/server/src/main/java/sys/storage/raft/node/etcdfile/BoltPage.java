@@ -3,13 +3,13 @@ package sys.storage.raft.node.etcdfile;
 import java.io.IOException;
 
 /**
- * One page of a bbolt file, with those behind it that hold the rest of its content: a header of 16
- * bytes, 16 bytes for each element, then keys and values. An element says where its key begins,
- * counted from itself.
+ * A bbolt page together with its overflow pages. The layout is a 16-byte header, 16 bytes per
+ * element, and then the keys and values. Each element stores the offset of its key relative to the
+ * element.
  *
- * @param at where the page begins in the file
- * @param end first byte behind it
- * @param count of its elements
+ * @param at the page's offset in the file
+ * @param end the offset of the first byte after the page
+ * @param count the number of elements
  */
 record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count) {
 
@@ -23,7 +23,7 @@ record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count
   private static final int BRANCH = 1;
   private static final int LEAF = 2;
 
-  /** A page with a number. */
+  /** Reads the page with the given number. */
   static BoltPage of(ForeignFile file, BoltMeta meta, long number) throws IOException {
     long at = number * meta.pageBytes();
     file.load(at, meta.pageBytes());
@@ -43,7 +43,7 @@ record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count
     return at(file, at, at + pages * meta.pageBytes());
   }
 
-  /** A page that stands anywhere. */
+  /** Reads a page at any offset, such as the inline page of a small bucket. */
   static BoltPage at(ForeignFile file, long at, long end) throws IOException {
     int flags = file.unsigned16(at + FLAGS_AT);
     if (flags != BRANCH && flags != LEAF) {
@@ -60,12 +60,12 @@ record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count
     return at + HEADER_BYTES + (long) index * ELEMENT_BYTES;
   }
 
-  /** The page below an element of a branch. */
+  /** Returns the number of the child page that an element of this branch page refers to. */
   long child(int index) throws IOException {
     return file.signed64(element(index) + 8);
   }
 
-  /** An element of a leaf. */
+  /** Returns an element of this leaf page. */
   BoltEntry entry(int index) throws IOException {
     BoltEntry entry = BoltEntry.at(file, element(index));
     if (entry.valueAt() + entry.valueBytes() > end) {

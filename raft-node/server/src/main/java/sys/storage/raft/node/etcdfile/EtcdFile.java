@@ -18,8 +18,8 @@ import sys.storage.raft.node.state.ForeignState;
 import sys.storage.raft.node.state.auth.Accounts;
 
 /**
- * The data of an etcd, release 3.4 or later, from a file that {@code etcdctl snapshot save} has
- * written or from a copy of {@code member/snap/db}. One thread at a time.
+ * Reads the data of etcd 3.4 or later. The file is either written by {@code etcdctl snapshot save}
+ * or a copy of {@code member/snap/db}. Not thread-safe.
  */
 public final class EtcdFile implements Closeable {
 
@@ -39,15 +39,15 @@ public final class EtcdFile implements Closeable {
     this.revision = keys.revision();
   }
 
-  /** Whether a file is of an etcd, damaged or not. */
+  /** Returns whether the file looks like an etcd database. The file may still be damaged. */
   public static boolean isOne(Path path) throws IOException {
     return BoltFile.isOne(path);
   }
 
   /**
-   * Reads the whole file, but keeps no value.
+   * Scans the whole file, but keeps no values in memory.
    *
-   * @throws IOException when the file is damaged, or holds what does not fit here
+   * @throws IOException when the file is damaged, or its data exceeds the limits of this store
    */
   public static EtcdFile open(Path path, Progress progress) throws IOException {
     if (SavedSnapshot.hasHash(path)) {
@@ -91,7 +91,10 @@ public final class EtcdFile implements Closeable {
     }
   }
 
-  /** The newest changes may have been deletions that are compacted. */
+  /**
+   * Raises the revision to the compaction revision. The newest changes may have been deletions that
+   * compaction has removed from the file.
+   */
   private void setting(BoltEntry entry) throws IOException {
     String name = file.text(entry);
     if (name.equals("finishedCompactRev") || name.equals("scheduledCompactRev")) {
@@ -110,32 +113,32 @@ public final class EtcdFile implements Closeable {
     }
   }
 
-  /** The newest revision, as etcd counts. */
+  /** Returns the newest revision, in etcd's numbering. */
   public long revision() {
     return revision;
   }
 
-  /** Number of keys. */
+  /** Returns the number of keys. */
   public long keys() {
     return keys.size();
   }
 
-  /** Number of leases. */
+  /** Returns the number of leases. */
   public int leases() {
     return leases.size();
   }
 
-  /** Number of users. */
+  /** Returns the number of users. */
   public int users() {
     return accounts.users().size();
   }
 
-  /** Whether the etcd had found that its members had different data. */
+  /** Returns whether etcd had raised the CORRUPT alarm because its members had different data. */
   public boolean foundCorrupt() {
     return foundCorrupt;
   }
 
-  /** What a new cluster begins with. */
+  /** Returns the initial state for a new cluster. */
   public ForeignState state() {
     return new ForeignState(revision - EtcdRange.FIRST_REVISION, accounts, leases, keys);
   }

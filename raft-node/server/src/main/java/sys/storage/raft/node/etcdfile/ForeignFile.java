@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import sys.storage.raft.node.snapshot.SavedSnapshot;
 
 /**
- * Reads numbers and bytes anywhere in a file that another program has written. What it is asked for
- * may lie outside the file, as the places come from the file itself. One thread at a time.
+ * Gives random access to a file that another program wrote. Offsets come from the file itself, so
+ * every read is checked against the file's size. Not thread-safe.
  */
 final class ForeignFile implements Closeable {
 
-  /** Most of what {@link #load} keeps; a page of etcd has 4 KiB unless its values are large. */
+  /** The most that {@link #load} buffers. An etcd page is 4 KiB unless it has large values. */
   private static final int BUFFER_BYTES = 256 << 10;
 
   private final Path path;
@@ -45,17 +45,17 @@ final class ForeignFile implements Closeable {
     return size;
   }
 
-  /** Reads numbers from now on as the program that wrote them. */
+  /** Sets the byte order for later reads of numbers. */
   void setOrder(ByteOrder changed) {
     order = changed;
   }
 
-  /** What to throw when the file is not as it must be. */
+  /** Returns an exception that reports damage at an offset in the file. */
   IOException damaged(long at, String finding) {
     return SavedSnapshot.damaged(path, at, finding);
   }
 
-  /** Keeps a part of the file at hand, as far as it has room. */
+  /** Buffers a range of the file, or as much of its beginning as fits into the buffer. */
   void load(long at, long bytes) throws IOException {
     if (at < 0 || at > size) {
       throw damaged(at, "the file has only %d bytes".formatted(size));
@@ -108,12 +108,12 @@ final class ForeignFile implements Closeable {
     return Integer.toUnsignedLong(number(at, Integer.BYTES).getInt());
   }
 
-  /** Sizes beyond 2^63 come out negative: they are refused like other impossible ones. */
+  /** A size of 2^63 or more comes out negative, and is rejected like any other invalid size. */
   long signed64(long at) throws IOException {
     return number(at, Long.BYTES).getLong();
   }
 
-  /** A part of the file from its start; skips without reading. */
+  /** Returns a stream over a range of the file. Skipping in the stream reads nothing. */
   InputStream stream(long start, long length) {
     return new InputStream() {
       private long position = start;

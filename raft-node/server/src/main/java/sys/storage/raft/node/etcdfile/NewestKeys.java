@@ -21,20 +21,22 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
 
 /**
- * The newest version of each key of an etcd. The file has all versions in the order of their
- * revisions: the keys are sorted here, outside the heap, and the values stay in the file until they
- * are asked for.
+ * The newest version of each key in an etcd database. The file stores all versions in revision
+ * order, so this class sorts the keys, off-heap. The values stay in the file until they are needed.
  */
 final class NewestKeys implements ForeignState.Keys, AutoCloseable {
 
   static final String BUCKET = "key";
 
-  /** Revision (8), an underscore, number of the change within it (8); then a t if it deletes. */
+  /**
+   * The length of a bbolt key: the revision (8), an underscore, and the sub-revision (8). A
+   * tombstone has an extra {@code t} at the end.
+   */
   private static final int WRITE_BYTES = 17;
 
   private static final int DELETION_BYTES = 18;
 
-  /** A new cluster leaves revisions out, for which there has to be room. */
+  /** Leaves room for the range of revisions that a new cluster skips. */
   private static final long MOST_REVISION = Long.MAX_VALUE / 2;
 
   private static final int NAMED = 5;
@@ -44,14 +46,14 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
   private final Progress progress;
   private final KeyTree numbers = new KeyTree();
 
-  /** Where the newest version of a key stands, by the number of the key. */
+  /** The file offset of each key's newest version, indexed by the key's number. */
   private long[] places = new long[1024];
 
   private int used;
   private long size;
   private long revision = EtcdRange.FIRST_REVISION;
 
-  /** Keys that do not fit here, each with its finding. */
+  /** The keys that exceed this store's size limits, each with a description for the error. */
   private final SortedMap<byte[], String> tooLarge = new TreeMap<>(Arrays::compareUnsigned);
 
   private NewestKeys(BoltFile file, Progress progress) {
@@ -60,9 +62,9 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
   }
 
   /**
-   * Looks at all versions.
+   * Scans all versions of all keys.
    *
-   * @throws IOException when the file is damaged, or a key does not fit here
+   * @throws IOException when the file is damaged, or a key or its value is too large for this store
    */
   static NewestKeys read(BoltFile file, Progress progress) throws IOException {
     var keys = new NewestKeys(file, progress);
@@ -76,12 +78,12 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
     }
   }
 
-  /** Number of keys. */
+  /** Returns the number of keys. */
   long size() {
     return size;
   }
 
-  /** The newest revision of any change, as etcd counts. */
+  /** Returns the revision of the newest change, in etcd's numbering. */
   long revision() {
     return revision;
   }
@@ -99,7 +101,7 @@ final class NewestKeys implements ForeignState.Keys, AutoCloseable {
     }
     StoredVersion found = version(entry);
     if (found.key().length == 0) {
-      return; // A revision that etcdutl has left out when it restored a snapshot.
+      return; // A placeholder for revisions that etcdutl skipped when it restored a snapshot.
     }
     tooLarge.remove(found.key());
     OptionalInt number = numbers.get(found.key());

@@ -16,7 +16,7 @@ import sys.storage.raft.etcd.api.Role;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.User;
 
-/** Reads the users and roles of an etcd. Their passwords go on to be right. */
+/** Reads the users and roles of an etcd database. Their passwords remain valid. */
 final class StoredAccounts {
 
   private static final int TOKEN_KEY_BYTES = 32;
@@ -35,7 +35,9 @@ final class StoredAccounts {
   }
 
   /**
-   * @throws IOException when the file is damaged, or has more than there is room for
+   * Reads the users, the roles and the authentication settings.
+   *
+   * @throws IOException when the file is damaged, or the accounts exceed this store's size limit
    */
   static Accounts read(BoltFile file) throws IOException {
     var found = new StoredAccounts(file);
@@ -68,7 +70,7 @@ final class StoredAccounts {
         }
       }
       default -> {
-        // Of a later release.
+        // Ignore the settings of later etcd releases.
       }
     }
   }

@@ -7,11 +7,11 @@ import java.io.InputStream;
 import sys.storage.raft.etcd.api.KeyValue;
 
 /**
- * What etcd keeps of a version of a key, without the value.
+ * etcd's record of one version of a key, without the value.
  *
- * @param key empty where a revision stands for no key: {@code etcdutl} leaves such ones
- * @param createRevision as etcd counts, from 2
- * @param modRevision as etcd counts, from 2
+ * @param key empty in the placeholder records that {@code etcdutl} writes
+ * @param createRevision in etcd's numbering, where the first write has revision 2
+ * @param modRevision in etcd's numbering
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record StoredVersion(
@@ -19,7 +19,7 @@ record StoredVersion(
 
   private static final int BUFFER_BYTES = 512;
 
-  /** Reads a message {@link KeyValue}, whose value may have any size. */
+  /** Parses a {@link KeyValue} message, and skips its value, which may be of any size. */
   static StoredVersion read(InputStream message) throws IOException {
     var in = CodedInputStream.newInstance(message, BUFFER_BYTES);
     byte[] key = new byte[0];

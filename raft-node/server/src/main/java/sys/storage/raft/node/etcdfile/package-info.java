@@ -1,6 +1,6 @@
 /**
- * Reads the files in which an etcd keeps its data: a saved snapshot, or {@code member/snap/db}.
- * Whatever stands in them may be wrong.
+ * Reads etcd's data files: a saved snapshot, or {@code member/snap/db}. The code assumes that any
+ * part of a file may be damaged.
  */
 @NullMarked
 package sys.storage.raft.node.etcdfile;

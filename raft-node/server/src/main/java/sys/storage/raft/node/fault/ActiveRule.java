@@ -9,7 +9,7 @@ import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.client.admin.FaultRule.Direction;
 import sys.storage.raft.client.admin.FaultRule.MessageKind;
 
-/** A rule in force. Any thread. */
+/** A fault rule that is in effect. Thread-safe. */
 final class ActiveRule {
 
   private static final int ALL_PERCENT = 100;
@@ -22,8 +22,10 @@ final class ActiveRule {
   private final LongAdder hits = new LongAdder();
 
   /**
-   * @param rule one that {@link RuleCheck} has passed
-   * @param endNanos by {@link System#nanoTime}
+   * Activates a rule.
+   *
+   * @param rule must have passed {@link RuleCheck}
+   * @param endNanos when the rule expires, on the clock of {@link System#nanoTime}
    */
   ActiveRule(String token, FaultRule rule, long endNanos) {
     this.token = token;
@@ -48,7 +50,7 @@ final class ActiveRule {
     return nowNanos - endNanos >= 0;
   }
 
-  /** Whether it hits this message; counted if so. */
+  /** Returns whether the rule applies to this message, and counts the hit if so. */
   boolean hits(Direction direction, String peer, MessageKind kind, long nowNanos) {
     return rule.direction().filter(direction::equals).isPresent()
         && (rule.peer().isEmpty() || rule.peer().get().equals(peer))
@@ -56,7 +58,7 @@ final class ActiveRule {
         && happens(nowNanos);
   }
 
-  /** Whether it hits this fsync; counted if so. */
+  /** Returns whether the rule applies to this fsync, and counts the hit if so. */
   boolean hitsFsync(long nowNanos) {
     return !rule.kind().ofMessages() && happens(nowNanos);
   }

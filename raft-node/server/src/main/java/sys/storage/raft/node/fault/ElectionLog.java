@@ -10,7 +10,7 @@ import sys.storage.raft.client.admin.FaultRule.Direction;
 import sys.storage.raft.client.admin.FaultRule.MessageKind;
 import sys.storage.raft.core.message.Message;
 
-/** Remembers the latest messages of elections. Any thread. */
+/** Records the most recent election messages. Thread-safe. */
 final class ElectionLog {
 
   private static final int MAX_EVENTS = 512;
@@ -23,7 +23,8 @@ final class ElectionLog {
           add(direction, peer, message, Optional.empty(), lost);
       case Message.VoteResponse response ->
           add(direction, peer, message, Optional.of(response.granted()), lost);
-      // Pre-votes are repeated for as long as a node is cut off; entries are no election.
+      // Pre-votes are not recorded, because an isolated member repeats them indefinitely. The other
+      // messages are not part of an election.
       case Message.PreVoteRequest _,
           Message.PreVoteResponse _,
           Message.AppendRequest _,

@@ -23,8 +23,8 @@ import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.disk.Disk;
 
 /**
- * The faults of one node: the rules in force, and what stands in the way of its messages and its
- * disk. Any thread.
+ * Injects faults into one member. Holds the active rules, and provides the wrappers that apply them
+ * to the member's messages and disk. Thread-safe.
  */
 public final class Faults implements AutoCloseable {
 
@@ -36,7 +36,7 @@ public final class Faults implements AutoCloseable {
   private final ElectionLog elections = new ElectionLog();
   private final Map<FaultRule.Kind, LongAdder> injected = new EnumMap<>(FaultRule.Kind.class);
 
-  /** Replaced whole, under this object's lock. */
+  /** An immutable list, which is replaced under this object's lock. */
   private volatile List<ActiveRule> rules = List.of();
 
   public Faults() {
@@ -46,10 +46,11 @@ public final class Faults implements AutoCloseable {
   }
 
   /**
-   * Takes the place of the rules of the same token; in force on return.
+   * Activates the request's rules, and removes any earlier rules with the same token. The new rules
+   * are in effect when this method returns.
    *
-   * @param self name of this node
-   * @throws IllegalArgumentException when the rules make no sense; the message is for the user
+   * @param self this member's name
+   * @throws IllegalArgumentException when the rules are invalid; the message is for the user
    */
   public void inject(FaultRequest.Inject request, String self) {
     RuleCheck.check(request, self);
@@ -76,9 +77,9 @@ public final class Faults implements AutoCloseable {
   }
 
   /**
-   * Ends the rules of a token; nothing when there are none.
+   * Removes the rules with this token, if there are any.
    *
-   * @throws IllegalArgumentException when it cannot be a token
+   * @throws IllegalArgumentException when the token is malformed
    */
   public void remove(String token) {
     RuleCheck.checkToken(token);
@@ -104,18 +105,18 @@ public final class Faults implements AutoCloseable {
         peers.report());
   }
 
-  /** Lists who asked whom for a vote, and who gave it. */
+  /** Returns the most recent election messages, such as vote requests and their responses. */
   public ElectionTrace elections() {
     return elections.report();
   }
 
-  /** How often faults of a kind were injected since the start. */
+  /** Returns how many faults of a kind have been injected since startup. */
   public long injected(FaultRule.Kind kind) {
     LongAdder count = injected.get(kind);
     return count == null ? 0 : count.sum();
   }
 
-  /** What messages pass on their way to the network. */
+  /** Wraps the network, so that the rules apply to outgoing messages. */
   public Consumer<List<Message>> sending(Consumer<List<Message>> network) {
     return messages -> {
       for (Message message : messages) {
@@ -132,7 +133,7 @@ public final class Faults implements AutoCloseable {
     };
   }
 
-  /** What messages pass on their way from the network. */
+  /** Wraps the member's receiver, so that the rules apply to incoming messages. */
   public Consumer<Message> receiving(Consumer<Message> node) {
     return message -> {
       String peer = message.envelope().from().name();
@@ -151,7 +152,7 @@ public final class Faults implements AutoCloseable {
     };
   }
 
-  /** A message that is counted where it is heard, and not acted upon. */
+  /** Creates a probe: a message that the receiver counts but does not act on. */
   public static Message probe(UUID clusterId, MemberId from, MemberId to) {
     return Probes.of(clusterId, from, to);
   }
@@ -190,7 +191,7 @@ public final class Faults implements AutoCloseable {
     }
   }
 
-  /** The disk, with fsyncs that may be slow or fail. */
+  /** Wraps a disk, so that the rules can delay or fail its fsyncs. */
   public Disk disk(Disk disk) {
     return new FaultyDisk(disk, this::beforeFsync);
   }
@@ -225,7 +226,7 @@ public final class Faults implements AutoCloseable {
     }
   }
 
-  /** Messages that are held back are lost. */
+  /** Drops the messages that are still delayed. */
   @Override
   public void close() {
     held.close();

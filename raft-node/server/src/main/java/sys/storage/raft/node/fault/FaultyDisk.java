@@ -8,13 +8,13 @@ import java.util.List;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.DiskFile;
 
-/** A disk on which something happens before each fsync. */
+/** A disk that runs a hook before each fsync. */
 final class FaultyDisk implements Disk {
 
   private final Disk disk;
   private final BeforeFsync before;
 
-  /** May take long, or fail in place of the fsync. */
+  /** The hook. It may block to simulate a slow fsync, or throw to simulate a failed one. */
   @FunctionalInterface
   interface BeforeFsync {
     void run() throws IOException;

@@ -6,8 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import sys.storage.raft.node.member.Uncaught;
 
 /**
- * Messages that come later. One thread delivers them, those of equal delay in their order. Their
- * number is bounded: what is too much is lost, as on a network.
+ * Delivers messages after a delay, on a single thread. Messages with the same delay keep their
+ * order. The number of delayed messages is bounded. Excess messages are dropped, as on a real
+ * network.
  */
 final class HeldMessages implements AutoCloseable {
 
@@ -22,7 +23,7 @@ final class HeldMessages implements AutoCloseable {
     clock.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  /** Delivers after the delay, or never. */
+  /** Delivers a message after the delay, or drops it if too many messages are waiting. */
   void deliverAfter(long nanos, Runnable delivery) {
     if (held.incrementAndGet() > MAX_MESSAGES) {
       held.decrementAndGet();
@@ -36,14 +37,14 @@ final class HeldMessages implements AutoCloseable {
         });
   }
 
-  /** Does something after the delay, unless this is closed first. */
+  /** Runs a task after the delay, unless this object is closed first. */
   void schedule(long nanos, Runnable work) {
     if (!clock.isShutdown()) {
       var _ = clock.schedule(Uncaught.reporting(work), nanos, TimeUnit.NANOSECONDS);
     }
   }
 
-  /** What is held is lost. */
+  /** Drops the messages that are still delayed. */
   @Override
   public void close() {
     clock.shutdownNow();

@@ -6,10 +6,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import sys.storage.raft.client.admin.FaultReport;
 
-/** What passed between this node and each other one. Any thread. */
+/** Counts the messages that this member has exchanged with each peer. Thread-safe. */
 final class PeerCounts {
 
-  /** More than a cluster has members, also over time. The names come from outside. */
+  /**
+   * Bounds the map, because peer names come from the network. No cluster has this many members,
+   * even over its lifetime.
+   */
   private static final int MAX_PEERS = 1_000;
 
   private record Counts(LongAdder sent, LongAdder heard, LongAdder probes) {}

@@ -6,8 +6,9 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 
 /**
- * A message by which a way is tried. It is an answer to a round that no leader ever began, in a
- * term before the first: a node that does not know of probes ignores it.
+ * Creates and recognizes probes, which test the network path to a member. A probe is a heartbeat
+ * response with term 0 and a read round that no leader ever starts. A member that does not know
+ * about probes therefore ignores it.
  */
 final class Probes {
 

@@ -8,7 +8,7 @@ import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.node.directory.MemberName;
 
-/** Whether what came from outside is a set of rules that makes sense. */
+/** Validates the fault rules of an admin request. */
 final class RuleCheck {
 
   static final int MAX_RULES = 256;
@@ -20,8 +20,10 @@ final class RuleCheck {
   private RuleCheck() {}
 
   /**
-   * @param self name of this node, which is no peer of its own
-   * @throws IllegalArgumentException when it does not; the message is for the user
+   * Validates a request.
+   *
+   * @param self this member's name, which a rule must not use as its peer
+   * @throws IllegalArgumentException when the request is invalid; the message is for the user
    */
   static void check(FaultRequest.Inject request, String self) {
     checkToken(request.token());

@@ -3,7 +3,7 @@ package sys.storage.raft.node.fault;
 import java.util.stream.Collectors;
 import sys.storage.raft.client.admin.FaultRule;
 
-/** A rule in words, for the log. */
+/** Describes a fault rule for the log. */
 final class RuleText {
 
   private RuleText() {}

@@ -1,6 +1,6 @@
 /**
- * Faults injected on purpose, into messages and the disk: for demonstrations and tests, in nodes
- * that were started for it. Nothing of this is in the way of a message in any other node.
+ * Injects faults into messages and the disk, for demonstrations and tests. A member must be started
+ * with fault injection enabled. Otherwise its messages never pass through this package.
  */
 @NullMarked
 package sys.storage.raft.node.fault;

@@ -9,14 +9,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The text of an answer, as it is written. A short one leaves whole; of a long one there is never
- * more in memory than the client takes in a moment. Blocks while the client is busy.
+ * Streams a response body to the client. A short body is sent in one piece. A long body is sent in
+ * parts, and writes block while the client is not reading, so little of it is buffered.
  */
 final class Answer extends OutputStream implements Exchange.Listener {
 
   static final int PART_BYTES = 64 << 10;
 
-  /** In it a client has to take half of a part. */
+  /** The time within which the client must read half of a part. */
   private static final long PATIENCE_SECONDS = 30;
 
   private final Exchange exchange;
@@ -28,7 +28,9 @@ final class Answer extends OutputStream implements Exchange.Listener {
   private ByteBuf part = Unpooled.buffer();
 
   /**
-   * @param headers names and values in turn
+   * Creates the body of a 200 response.
+   *
+   * @param headers alternating header names and values
    */
   Answer(Exchange exchange, String type, String... headers) {
     this.exchange = exchange;
@@ -70,7 +72,7 @@ final class Answer extends OutputStream implements Exchange.Listener {
     }
   }
 
-  /** Lets the rest leave: the answer is whole. */
+  /** Sends the rest of the body, and completes the response. */
   void finish() {
     if (begun) {
       exchange.send(part);

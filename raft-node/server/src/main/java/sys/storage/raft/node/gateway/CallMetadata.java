@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The headers of HTTP that a call of gRPC has as well. */
+/** Converts HTTP request headers to gRPC metadata. */
 final class CallMetadata {
 
-  /** Begins the names of headers that are meant for the call. */
+  /** A header with this prefix is passed to the call, without the prefix. */
   private static final String PREFIX = "grpc-metadata-";
 
   private static final Set<String> TAKEN = Set.of("authorization", "x-request-id");
 
-  /** Not those of bytes, and not those by which members mark what they pass on. */
+  /**
+   * The allowed metadata names. Excludes binary metadata, and the {@code raft-} names with which
+   * members mark forwarded calls.
+   */
   private static final Pattern NAME = Pattern.compile("(?!raft-)[0-9a-z_.-]+(?<!-bin)");
 
   private CallMetadata() {}

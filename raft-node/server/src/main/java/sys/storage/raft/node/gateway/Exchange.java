@@ -23,25 +23,28 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** A request that has come whole, and the way back to its client. Any thread. */
+/** A fully received HTTP request, and the means to respond to it. Thread-safe. */
 final class Exchange {
 
   static final String TEXT = "text/plain; charset=utf-8";
   static final String JSON = "application/json";
 
-  /** Pages of other origins may ask, as etcd lets them. */
+  /** CORS allows every origin, as in etcd. */
   private static final String ORIGINS = "*";
 
   private static final String METHODS = "POST, GET, OPTIONS, PUT, DELETE";
   private static final String HEADERS = "accept, content-type, authorization";
 
-  /** Learns how the client takes the answer; by the thread of its connection. */
+  /**
+   * Observes the client's connection during a response. Runs on the connection's event loop, except
+   * when {@link #listen} finds the connection closed.
+   */
   interface Listener {
 
-    /** Takes more after it was busy. */
+    /** Called when the connection's writability changes, so the client may accept more data. */
     void onReady();
 
-    /** Has gone before the answer was whole. */
+    /** Called when the client disconnects before the response is complete. */
     void onGone();
   }
 
@@ -62,9 +65,11 @@ final class Exchange {
   private volatile Listener listener = NONE;
 
   /**
-   * @param context what is written there goes down to the client
-   * @param client as the calls of gRPC know a client
-   * @param whenAnswered runs by the thread of the connection when the answer has left
+   * Creates an exchange for a received request.
+   *
+   * @param context the context to which the response is written
+   * @param client the client's attributes, in the form that gRPC calls expect
+   * @param whenAnswered runs on the connection's event loop after the response has been sent
    */
   Exchange(
       ChannelHandlerContext context,
@@ -87,7 +92,7 @@ final class Exchange {
     return head.uri();
   }
 
-  /** The path alone, as it came. */
+  /** Returns the path without the query string. The path is not decoded. */
   String path() {
     String uri = head.uri();
     int query = uri.indexOf('?');
@@ -106,7 +111,7 @@ final class Exchange {
     return new ByteArrayInputStream(body);
   }
 
-  /** Sets the listener, which is told at once when the client has gone already. */
+  /** Sets the listener. If the client has already disconnected, notifies the listener at once. */
   void listen(Listener present) {
     listener = present;
     if (!context.channel().isActive()) {
@@ -124,12 +129,12 @@ final class Exchange {
     last.onGone();
   }
 
-  /** Whether the client takes more at the moment. */
+  /** Returns whether the connection can accept more data now. */
   boolean isReady() {
     return context.channel().isWritable();
   }
 
-  /** Answers with a text that is there whole. */
+  /** Sends a complete response with a body. */
   void answer(HttpResponseStatus status, String type, ByteBuf text, String... more) {
     var answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, text);
     complete(answer, Optional.of(type), more);
@@ -137,7 +142,7 @@ final class Exchange {
     finish(answer);
   }
 
-  /** Answers with nothing but the headers. */
+  /** Sends a response without a body. */
   void answer(HttpResponseStatus status) {
     var answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.EMPTY_BUFFER);
     complete(answer, Optional.empty());
@@ -145,11 +150,11 @@ final class Exchange {
     finish(answer);
   }
 
-  /** Begins an answer that comes in parts. */
+  /** Starts a streamed response. */
   void begin(HttpResponseStatus status, String type, String... more) {
     var answer = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
     complete(answer, Optional.of(type), more);
-    // A client of HTTP/1.0 reads until the connection is closed.
+    // HTTP/1.0 has no chunked encoding, so such a client reads until the connection closes.
     HttpUtil.setTransferEncodingChunked(answer, head.protocolVersion().isKeepAliveDefault());
     var unused = context.write(answer);
   }
@@ -158,12 +163,14 @@ final class Exchange {
     var unused = context.writeAndFlush(new DefaultHttpContent(part));
   }
 
-  /** Ends an answer that came in parts. */
+  /** Completes a streamed response. */
   void end() {
     finish(new DefaultLastHttpContent());
   }
 
-  /** Gives up an answer that is not whole: the client is to see that it is not. */
+  /**
+   * Aborts an incomplete response by closing the channel, so that the client notices the failure.
+   */
   void abandon() {
     var unused = context.close();
   }

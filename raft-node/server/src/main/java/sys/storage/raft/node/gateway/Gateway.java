@@ -30,15 +30,15 @@ import sys.storage.raft.node.gateway.Routes.Route;
 import sys.storage.raft.node.http.RequestMemory;
 
 /**
- * Answers clients of the etcd API that speak HTTP and JSON in place of gRPC. Their calls go through
- * the same services and checks, without another connection.
+ * Serves etcd clients that use HTTP and JSON instead of gRPC. Their calls go through the same
+ * services and checks as gRPC calls, in-process and without another connection.
  */
 public final class Gateway implements AutoCloseable {
 
-  /** What etcd takes, and what gRPC adds to it. */
+  /** etcd's request limit of 1.5 MiB, plus 512 KiB for gRPC overhead. */
   public static final int MAX_REQUEST_BYTES = (1536 + 512) << 10;
 
-  /** Base64 takes a third more; and there may be blanks. */
+  /** Allows for Base64, which adds a third, and for whitespace. */
   static final int MAX_BODY_BYTES = 3 << 20;
 
   static final Status OVERLOADED =
@@ -56,12 +56,14 @@ public final class Gateway implements AutoCloseable {
   private final Pages pages;
   private final RequestMemory memory;
 
-  /** What closes each connection when its requests are answered. */
+  /** One action per open connection, which closes it after its current requests are answered. */
   private final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param services whose calls are taken
-   * @param tracers that are told of each call, as those of gRPC are
+   * Creates a gateway.
+   *
+   * @param services the gRPC services to expose
+   * @param tracers notified of each call, as for a gRPC call
    */
   public Gateway(
       List<ServerServiceDefinition> services,
@@ -75,10 +77,10 @@ public final class Gateway implements AutoCloseable {
   }
 
   /**
-   * Serves a connection by HTTP/1.1.
+   * Serves a connection with HTTP/1.1.
    *
-   * @param behind the handler that stands below those of the gateway
-   * @param client tells what is known of the client by now
+   * @param behind the name of the pipeline handler after which the gateway adds its own handlers
+   * @param client supplies the client's current attributes
    */
   public void serve(ChannelPipeline pipeline, String behind, Supplier<Attributes> client) {
     var requests = new HttpRequests(this, client, memory);
@@ -91,7 +93,7 @@ public final class Gateway implements AutoCloseable {
     closing(pipeline.channel(), () -> context.executor().execute(() -> requests.close(context)));
   }
 
-  /** Serves a connection by HTTP/2. */
+  /** Serves a connection with HTTP/2. */
   public void serveHttp2(ChannelPipeline pipeline, String behind, Supplier<Attributes> client) {
     var codec =
         Http2FrameCodecBuilder.forServer()
@@ -149,7 +151,7 @@ public final class Gateway implements AutoCloseable {
     }
   }
 
-  /** Leaves the thread of the connection, which is that of all others. */
+  /** Handles a request on a virtual thread, because all connections share one event loop. */
   private static void work(Exchange exchange, Runnable answer) {
     Thread.startVirtualThread(
         () -> {
@@ -190,7 +192,7 @@ public final class Gateway implements AutoCloseable {
     exchange.answer(HttpCodes.of(status.getCode()), Exchange.JSON, text, more);
   }
 
-  /** Ends connections when their requests are answered. */
+  /** Closes each connection after its current requests are answered. */
   @Override
   public void close() {
     connections.forEach(Runnable::run);

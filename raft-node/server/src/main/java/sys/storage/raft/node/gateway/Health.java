@@ -2,10 +2,10 @@ package sys.storage.raft.node.gateway;
 
 import java.util.Optional;
 
-/** What probes want to know of this member. Any thread. */
+/** The facts about this member that health probes check. Thread-safe. */
 public interface Health {
 
-  /** The alarm that is on, by etcd's name for it. */
+  /** Returns etcd's name for the active alarm, if there is one. */
   Optional<String> alarm();
 
   boolean knowsLeader();
@@ -13,9 +13,9 @@ public interface Health {
   boolean isLearner();
 
   /**
-   * Why a read fails now; may block.
+   * Returns why a read would fail now, or empty if it would succeed. May block.
    *
-   * @param linearizable whether the read is to see all writes of the cluster
+   * @param linearizable whether to test a linearizable read instead of a serializable one
    */
   Optional<String> faultOfRead(boolean linearizable);
 }

@@ -3,7 +3,7 @@ package sys.storage.raft.node.gateway;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpResponseStatus;
 
-/** What the codes of gRPC are in HTTP, as gateways of gRPC translate them. */
+/** Maps gRPC status codes to HTTP status codes, as gRPC gateways do. */
 final class HttpCodes {
 
   private static final HttpResponseStatus CLIENT_HAS_GONE =

@@ -19,13 +19,13 @@ import java.util.function.Supplier;
 import sys.storage.raft.node.http.RequestMemory;
 
 /**
- * Collects the requests of a connection, or the one of a stream of HTTP/2, and lets the gateway
- * answer them in turn. A body may not come as slowly as its client likes. By the thread of the
- * connection.
+ * Assembles the requests of an HTTP/1.1 connection, or the single request of an HTTP/2 stream.
+ * Passes the requests to the gateway one at a time. Closes the channel if a request body arrives
+ * too slowly. Runs on the connection's event loop.
  */
 final class HttpRequests extends ChannelInboundHandlerAdapter {
 
-  /** Clients keep connections for their next request. */
+  /** Long, because clients keep connections open for their next request. */
   private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final long GRACE_SECONDS = 30;
@@ -36,7 +36,7 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
   private final Supplier<Attributes> client;
   private final RequestMemory.Reservation memory;
 
-  /** What came while a request was answered. */
+  /** Pipelined input that arrived while an earlier request was being answered. */
   private final Queue<Object> later = new ArrayDeque<>();
 
   private Optional<Coming> coming = Optional.empty();
@@ -45,14 +45,14 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
   private long idleSinceNanos = System.nanoTime();
   private boolean closes;
 
-  /** A request whose body is on its way. */
+  /** A request whose body is still arriving. */
   private static final class Coming {
     private final HttpRequest head;
     private final ByteBuf body;
     private final long sinceNanos = System.nanoTime();
     private long bytes;
 
-    /** Why the body is not kept: the client learns of it when it has sent all. */
+    /** Why the body is being discarded. The client gets this error after sending the whole body. */
     private Optional<Status> refusal = Optional.empty();
 
     private Coming(HttpRequest head, ByteBuf body) {
@@ -67,7 +67,9 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * @param client tells what is known of the client by now
+   * Creates the handler for one connection or stream.
+   *
+   * @param client supplies the client's current attributes
    */
   HttpRequests(Gateway gateway, Supplier<Attributes> client, RequestMemory memory) {
     this.gateway = gateway;
@@ -93,7 +95,7 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Closes the connection as soon as the present request is answered. */
+  /** Closes the connection as soon as the current request is answered. */
   void close(ChannelHandlerContext context) {
     closes = true;
     if (answered.isEmpty()) {
@@ -105,7 +107,8 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (answered.isPresent()) {
       later.add(message);
-      // The end of the connection is noticed as long as nothing comes in advance.
+      // Stop reading only now that the client is pipelining. Reading until this point lets the
+      // handler notice a disconnect.
       context.channel().config().setAutoRead(false);
     } else {
       take(context, message);
@@ -188,7 +191,7 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
     context.fireChannelInactive();
   }
 
-  /** A client that has gone, or does not speak HTTP. */
+  /** Closes the connection. The client has disconnected, or does not speak HTTP. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     var unused = context.close();

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.gateway.Routes.Route;
 
-/** A call that came as JSON: for its service it is like one that came by gRPC. Any thread. */
+/** Presents a JSON request to its service as an ordinary gRPC call. Thread-safe. */
 final class JsonCall extends ServerCall<Message, Message> implements Exchange.Listener {
 
-  /** Said by gateways of gRPC, and looked for by some of their clients. */
+  /** gRPC gateways send this response header, and some of their clients check for it. */
   private static final String[] BY_GRPC = {"Grpc-Metadata-Content-Type", "application/grpc"};
 
   private static final Logger log = LoggerFactory.getLogger(JsonCall.class);
@@ -38,21 +38,23 @@ final class JsonCall extends ServerCall<Message, Message> implements Exchange.Li
   private final AtomicBoolean over = new AtomicBoolean();
   private volatile boolean cancelled;
 
-  /** What the service hears, it hears in order. */
+  /** Serializes the callbacks to the service, and keeps them in order. */
   private final SynchronizationContext turns = new SynchronizationContext((_, e) -> failed(e));
 
-  // By turns.
+  // Accessed only by tasks that run in turns.
   private final Queue<Message> sent;
   private Listener<Message> service = new Listener<>() {};
   private int asked;
   private boolean halfClosed;
 
-  // By the service, one after the other.
+  // Accessed only by the service, whose calls do not overlap.
   private Optional<Message> answer = Optional.empty();
   private boolean begun;
 
   /**
-   * @param sent all messages of the client
+   * Creates a call whose request has been fully received.
+   *
+   * @param sent all request messages of the client
    */
   JsonCall(
       Exchange exchange,
@@ -135,7 +137,7 @@ final class JsonCall extends ServerCall<Message, Message> implements Exchange.Li
 
   @Override
   public void sendHeaders(Metadata more) {
-    // They leave with the first message, as those of etcd do.
+    // The headers are sent with the first message, as in etcd.
   }
 
   private boolean isStream() {
@@ -173,7 +175,7 @@ final class JsonCall extends ServerCall<Message, Message> implements Exchange.Li
           exchange, status, isStream() ? JsonWriter.error(status) : JsonWriter.text(status));
     } else if (answer.isPresent()) {
       Message whole = answer.get();
-      // The client may take it slowly.
+      // Use another thread, because the write blocks if the client reads slowly.
       Thread.startVirtualThread(() -> send(whole));
     } else {
       exchange.answer(HttpResponseStatus.OK);
@@ -187,7 +189,7 @@ final class JsonCall extends ServerCall<Message, Message> implements Exchange.Li
       JsonWriter.write(whole, out);
       out.finish();
     } catch (IOException _) {
-      // The client has gone.
+      // The client has disconnected.
     }
   }
 

@@ -27,19 +27,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads requests from JSON by the rules of Protocol Buffers: a field has either of its names, a
- * number may be text, bytes are Base64 of either alphabet. Fields that a message does not have are
- * passed over, as etcd does.
+ * Parses requests according to the JSON mapping of Protocol Buffers. A field may use its proto name
+ * or its JSON name. A number may be a string. Bytes may use standard or URL-safe Base64. Unknown
+ * fields are ignored, as in etcd.
  */
 final class JsonReader {
 
   private static final JsonFactory JSON = new JsonFactory();
   private static final int MAX_SHOWN_CHARACTERS = 64;
 
-  /** Digits of a number that is worth a look: {@code 1e999999999} would fill the memory. */
+  /** Limits a number's digits and exponent. Expanding {@code 1e999999999} would exhaust memory. */
   private static final int MAX_DIGITS = 40;
 
-  /** Members read no message that is deeper, neither from each other nor from the log. */
+  /** Members cannot parse a more deeply nested message, either from a peer or from the log. */
   private static final int MAX_DEPTH = 100;
 
   private final JsonParser json;
@@ -50,11 +50,11 @@ final class JsonReader {
   }
 
   /**
-   * Reads the messages that follow one another in a body.
+   * Parses the consecutive messages in a request body.
    *
-   * @param type an empty message
-   * @param most that are read; what stands behind them is not looked at
-   * @throws StatusRuntimeException when one cannot be understood: it tells why
+   * @param type an empty message of the expected type
+   * @param most the maximum number of messages to read; the rest of the body is ignored
+   * @throws StatusRuntimeException when a message is invalid; the status says why
    */
   static List<Message> read(Message type, InputStream body, int most) {
     List<Message> found = new ArrayList<>();
@@ -69,7 +69,7 @@ final class JsonReader {
       throw invalid(
           "proto: syntax error %s: %s".formatted(place(e.getLocation()), e.getOriginalMessage()));
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // The body is in memory.
+      throw new UncheckedIOException(e); // Cannot happen: the body is in memory.
     }
     return found;
   }
@@ -141,7 +141,7 @@ final class JsonReader {
     }
   }
 
-  /** A choice that the member does not know is passed over, as an unknown field is. */
+  /** Returns false for an unknown enum name, which is ignored like an unknown field. */
   private boolean isKnown(FieldDescriptor field) throws IOException {
     return field.getJavaType() != JavaType.ENUM
         || json.currentToken() != JsonToken.VALUE_STRING
@@ -162,7 +162,7 @@ final class JsonReader {
       case LONG -> number(field, Long.SIZE).longValue();
       case INT -> number(field, Integer.SIZE).intValue();
       case ENUM -> choice(field);
-      case FLOAT, DOUBLE -> throw wrong(field); // No message of etcd has one.
+      case FLOAT, DOUBLE -> throw wrong(field); // No etcd message has such a field.
     };
   }
 
@@ -209,7 +209,7 @@ final class JsonReader {
           }
         }
       } catch (ArithmeticException | NumberFormatException _) {
-        // Told below.
+        // Reported below.
       }
     }
     throw wrong(field);

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes messages as JSON, as etcd does: fields have the names of the {@code .proto} files, numbers
- * of 64 bits and bytes are text, and fields with their default value are left out.
+ * Writes messages as JSON in etcd's format. Fields use their names from the {@code .proto} files.
+ * 64-bit integers and bytes are written as strings. Fields with their default value are omitted.
  */
 final class JsonWriter {
 
@@ -34,17 +34,17 @@ final class JsonWriter {
     }
   }
 
-  /** One message of a stream, which is a line of its own. */
+  /** Encodes one message of a stream as a line. */
   static ByteBuf result(Message message) {
     return line("result", json -> message(message, json));
   }
 
-  /** Why a stream ended, as its last line. */
+  /** Encodes the error that ended a stream as the stream's last line. */
   static ByteBuf error(Status status) {
     return line("error", json -> status(status, json));
   }
 
-  /** Why a call failed. */
+  /** Encodes the error of a failed call. */
   static ByteBuf text(Status status) {
     return text(json -> status(status, json));
   }
@@ -70,7 +70,7 @@ final class JsonWriter {
     try (JsonGenerator json = JSON.createGenerator((OutputStream) out)) {
       part.write(json);
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // It goes to memory.
+      throw new UncheckedIOException(e); // Cannot happen: the output is in memory.
     }
     return out.buffer();
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What etcd shows by GET: its version, how the member is, and metrics. Blocks. */
+/** Serves etcd's GET endpoints for the version, health checks and metrics. Calls may block. */
 public final class Pages {
 
   private static final String[] NO_SNIFFING = {"X-Content-Type-Options", "nosniff"};
@@ -22,15 +22,17 @@ public final class Pages {
   private final Health health;
   private final Supplier<String> metrics;
 
-  /** The checks of each page, in their order. */
+  /** The checks of each probe path, in the order in which they run. */
   private final Map<String, List<Check>> probes;
 
-  /** One check, and why it fails now. */
+  /** A named health check. {@code fault} returns why the check fails, or empty if it passes. */
   private record Check(String name, Supplier<Optional<String>> fault) {}
 
   /**
-   * @param version of the protocol that is spoken
-   * @param metrics for Prometheus
+   * Creates the endpoints.
+   *
+   * @param version the etcd version to report
+   * @param metrics supplies the metrics in Prometheus' text format
    */
   public Pages(String version, Health health, Supplier<String> metrics) {
     this.version = version;
@@ -77,7 +79,7 @@ public final class Pages {
     try {
       return new QueryStringDecoder(exchange.uri()).parameters();
     } catch (IllegalArgumentException _) {
-      return Map.of(); // A percent sign that stands for nothing.
+      return Map.of(); // The query has an invalid percent-encoding.
     }
   }
 
@@ -86,7 +88,7 @@ public final class Pages {
     exchange.answer(status, Exchange.TEXT, Unpooled.copiedBuffer(text, UTF_8), headers);
   }
 
-  /** All checks of a page, or the one that its path names. */
+  /** Returns all checks of a probe, or the single check that a subpath names. */
   private List<Check> checks(String path) {
     int slash = path.indexOf('/', 1);
     return slash < 0
@@ -147,7 +149,7 @@ public final class Pages {
       answer.write(metrics.get().getBytes(UTF_8));
       answer.finish();
     } catch (IOException _) {
-      // The client has gone.
+      // The client has disconnected.
     }
   }
 }

@@ -13,20 +13,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The calls that the gateway takes, by the paths that their {@code .proto} files name in the option
- * {@code google.api.http}.
+ * Maps HTTP paths to gRPC methods. The paths come from the {@code google.api.http} option in the
+ * {@code .proto} files.
  */
 final class Routes {
 
   private static final String VERSION = "/v3/";
 
-  /** Clients of etcd 3.3 begin their paths with it. */
+  /** The path prefix that clients of etcd 3.3 use. */
   private static final String FORMER_VERSION = "/v3beta/";
 
   /**
-   * One call.
+   * A gRPC method that the gateway exposes.
    *
-   * @param request an empty message of the type that it takes
+   * @param request an empty message of the method's request type
    */
   record Route(ServerMethodDefinition<Message, Message> method, Message request) {}
 
@@ -48,7 +48,7 @@ final class Routes {
     if (rule.getPost().isEmpty()) {
       return;
     }
-    @SuppressWarnings("unchecked") // All messages of the generated services are of this type.
+    @SuppressWarnings("unchecked") // The generated services use only this message type.
     var route = new Route((ServerMethodDefinition<Message, Message>) method, request);
     routes.put(rule.getPost(), route);
     rule.getAdditionalBindingsList().forEach(other -> routes.put(other.getPost(), route));

@@ -1,6 +1,6 @@
 /**
- * HTTP on the port of the etcd API: the calls of its {@code .proto} files as JSON, and the pages of
- * etcd for people, probes and Prometheus. What a call does is not decided here.
+ * Serves plain HTTP on the port of the etcd API: the gRPC methods as JSON, and etcd's version,
+ * health and metrics endpoints. The services in other packages implement the methods.
  */
 @NullMarked
 package sys.storage.raft.node.gateway;

@@ -5,7 +5,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** What all members of a cluster do, as one of them hears it from the others. */
+/** A feed of the whole cluster's state, which this member collects from all members. */
 public final class ClusterFeed extends Feed<ClusterSight> {
 
   private final MemberFeed own;
@@ -14,8 +14,10 @@ public final class ClusterFeed extends Feed<ClusterSight> {
   private final NodeHttpClient calls;
 
   /**
-   * @param own what this member does
-   * @param calls reach the client ports of the others
+   * Creates the feed.
+   *
+   * @param own the feed of this member
+   * @param calls the HTTP client for the client ports of the other members
    */
   public ClusterFeed(MemberFeed own, MemberId self, PeerAddresses addresses, NodeHttpClient calls) {
     this.own = own;

@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A cluster at a moment, as one of its members sees it.
+ * The state of a cluster at one moment, as one member sees it.
  *
- * @param atNanos since 1970
- * @param self name of that member
- * @param members by name, as they were when they were heard last
- * @param silent names of those that do not answer
- * @param notices what has happened since the moment before, in words
+ * @param atNanos the time since 1970
+ * @param self the name of the observing member
+ * @param members the last reported state of each member, by name
+ * @param silent the names of the members that do not respond
+ * @param notices descriptions of the events since the previous state
  */
 public record ClusterSight(
     long atNanos,
@@ -30,12 +30,12 @@ public record ClusterSight(
   }
 
   /**
-   * What a page shows.
+   * The data that the web page displays.
    *
-   * @param self the member that shows it
-   * @param mode safety mode of that member
-   * @param names of all members, in the order of their numbers in {@code frame}
-   * @param keysHidden whether there are keys that the reader may not read
+   * @param self the name of the member that serves the page
+   * @param mode that member's safety mode
+   * @param names the name of each member, keyed and ordered by its number in {@code frame}
+   * @param keysHidden whether any keys are hidden because the viewer may not read them
    */
   public record Shown(
       String self,
@@ -46,7 +46,7 @@ public record ClusterSight(
       Frame frame) {}
 
   /**
-   * The sight for a reader.
+   * Returns the data for the web page, without the keys and values that the viewer may not read.
    *
    * @param mayRead see {@link SeenEntry#shown}
    */

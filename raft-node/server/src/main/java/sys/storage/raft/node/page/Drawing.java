@@ -27,19 +27,22 @@ import sys.storage.raft.node.page.Frame.LogEntry;
 import sys.storage.raft.node.page.Frame.Part;
 
 /**
- * Makes a frame of what members have told. Who follows a leader is what that leader says: it counts
- * by that as well.
+ * Builds a {@link Frame} from the members' reports. A leader's followers are taken from the
+ * leader's own report, because the leader counts its majority from the same information.
  */
 final class Drawing {
 
-  /** The number of a pod, at the end of its name. */
+  /** Matches the ordinal at the end of a pod name. */
   private static final Pattern NUMBERED = Pattern.compile(".*?(\\d{1,4})");
 
   private final ClusterSight sight;
   private final Predicate<Optional<ByteString>> mayRead;
   private final Map<String, Integer> numbers;
 
-  /** This member knows the keys in its log, which others hide where users are asked for. */
+  /**
+   * This member's own state. Its log supplies the keys that other members hide from their reports
+   * while authentication is enabled.
+   */
   private final MemberSight self;
 
   private boolean keysHidden;
@@ -77,7 +80,10 @@ final class Drawing {
         .flatMap(List::stream);
   }
 
-  /** The numbers that the names end with; where they have none, the places of the names. */
+  /**
+   * Numbers the members by the ordinals in their names. If any ordinal is missing or duplicated,
+   * numbers all members in name order instead.
+   */
   private static Map<String, Integer> numbers(SortedSet<String> names) {
     var ends = new TreeMap<String, Integer>();
     for (String name : names) {
@@ -117,7 +123,7 @@ final class Drawing {
         new Frame(sight.atNanos(), members.size(), members, sides, claims));
   }
 
-  /** Former members, which only old entries name, are left out. */
+  /** Returns the members' names by number. Omits former members that appear only in old entries. */
   private Map<Integer, String> shownNames() {
     Set<String> present = new HashSet<>(sight.members().keySet());
     sight.members().values().stream()
@@ -172,7 +178,10 @@ final class Drawing {
     return new LogEntry(line.index(), line.term(), content);
   }
 
-  /** Two logs have the same entry where index and term are the same (section 5.3 of the paper). */
+  /**
+   * Returns this member's own copy of the entry, which includes the key, if there is one. Entries
+   * with the same index and term are identical (section 5.3 of the Raft paper).
+   */
   private SeenEntry known(SeenEntry entry) {
     return entry.key().isPresent()
         ? entry
@@ -185,7 +194,9 @@ final class Drawing {
             .orElse(entry);
   }
 
-  /** Returns what each leader claims, and each side that hears none. */
+  /**
+   * Returns one claim per leader, plus one for the voters that have no leader, if there are any.
+   */
   private List<Claim> claims() {
     List<NodeStatus> present =
         sight.members().entrySet().stream()
@@ -194,7 +205,7 @@ final class Drawing {
             .toList();
     var claims = new ArrayList<Claim>();
     var counted = new HashSet<MemberId>();
-    // A leader that has not heard yet of a newer one has lost those who follow that one.
+    // Newest term first: a stale leader must not count members that follow a newer leader.
     present.stream()
         .filter(NodeStatus::isLeader)
         .sorted(Comparator.comparingLong(NodeStatus::term).reversed())

@@ -23,10 +23,10 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Value;
 
-/** Says in words what an entry of the log is. */
+/** Summarizes log entries for display. */
 final class EntryWords {
 
-  /** Longest text of a key or value: a page has no room for more. */
+  /** Longer keys and values are truncated, because the page has no room for them. */
   private static final int MAX_SHOWN_BYTES = 64;
 
   private EntryWords() {}
@@ -76,7 +76,7 @@ final class EntryWords {
         Optional.of(key));
   }
 
-  /** What is no text is shown with the sign for that. */
+  /** Decodes the bytes as UTF-8. Invalid bytes appear as the replacement character. */
   private static String text(ByteString bytes) {
     return bytes.size() <= MAX_SHOWN_BYTES
         ? bytes.toString(StandardCharsets.UTF_8)
@@ -90,7 +90,7 @@ final class EntryWords {
           ? etcd(entry, EtcdCommand.decode(command))
           : plain(entry, CommandCodec.decode(command));
     } catch (EtcdFailure | IllegalArgumentException e) {
-      return entry(entry, "other"); // The state machine refuses it as well.
+      return entry(entry, "other"); // The state machine rejects this command too.
     }
   }
 
@@ -103,7 +103,7 @@ final class EntryWords {
       case TxnRequest _ -> entry(entry, "transaction");
       case CompactionRequest _ -> entry(entry, "compaction");
       case LeaseGrantRequest _, LeaseRevokeRequest _ -> entry(entry, "lease");
-      default -> entry(entry, "users"); // Their passwords are in there.
+      default -> entry(entry, "users"); // An auth command, which may contain a password.
     };
   }
 

@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * What happens, one thing after the other, for any number of readers. It is found out only while
- * somebody reads. Each reader goes at its own pace: one that is slow misses things, and holds
- * nobody up. Any thread.
+ * Publishes an ordered sequence of items to any number of readers. Items are produced only while
+ * there is a reader. Each reader reads at its own pace. A slow reader misses items, but never
+ * delays the producer or other readers. Thread-safe.
  */
 public abstract class Feed<T> {
 
-  /** A reader that falls behind by more goes on with the oldest of these. */
+  /** The number of buffered items. A reader that falls further behind resumes at the oldest one. */
   private static final int KEPT = 64;
 
   private final Deque<T> kept = new ArrayDeque<>();
@@ -21,11 +21,11 @@ public abstract class Feed<T> {
   private int readers;
   private Run run = new Run();
 
-  /** From the first reader until the last one has gone. */
+  /** One period of production, from when the first reader opens until the last reader closes. */
   private final class Run {
     private Runnable end = () -> {};
 
-    /** What comes late, from a run that has ended, is dropped. */
+    /** Publishes an item, or drops it if this run has already ended. */
     private void put(T item) {
       synchronized (Feed.this) {
         if (run != this || readers == 0) {
@@ -42,14 +42,14 @@ public abstract class Feed<T> {
   }
 
   /**
-   * Begins to find out what happens. Must be quick, as must what it returns.
+   * Starts producing items. Both this method and the action that it returns must finish quickly.
    *
-   * @param taker of all that happens; any thread may call it
-   * @return ends that
+   * @param taker receives each item; any thread may call it
+   * @return an action that stops producing items
    */
   protected abstract Runnable begin(Consumer<T> taker);
 
-  /** Begins to read, with the latest that others have read where there are any. */
+  /** Opens a reader. If other readers are open, the new reader starts with the buffered items. */
   public final synchronized Reader read() {
     if (readers++ == 0) {
       run = new Run();
@@ -58,7 +58,7 @@ public abstract class Feed<T> {
     return new Reader(count - kept.size());
   }
 
-  /** Reads a feed until it is closed. One thread. */
+  /** Reads the feed until it is closed. Not thread-safe. */
   public final class Reader implements AutoCloseable {
 
     private long next;
@@ -68,10 +68,10 @@ public abstract class Feed<T> {
     }
 
     /**
-     * Takes what has happened since the last call.
+     * Returns the items that were published since the last call.
      *
-     * @param millis for how long to wait when that is nothing
-     * @return in order; empty when still nothing has happened
+     * @param millis how long to wait if there are no new items
+     * @return the items in order; empty if the wait timed out
      */
     public List<T> take(long millis) throws InterruptedException {
       synchronized (Feed.this) {

@@ -12,13 +12,16 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * What a cluster looked like at one moment. Members go by the number of their pod.
+ * The state of a cluster at one moment, ready to be drawn. Members are identified by the ordinal of
+ * their pod.
  *
- * @param atNanos virtual time since the beginning of a run; of real clusters, time since 1970
- * @param wanted how many members the user wants
- * @param members those that have a pod, in order
- * @param sides groups of pods that hear each other; one group while nothing is cut
- * @param claims who leads or could, and by which majorities, side by side
+ * @param atNanos in the simulator, the virtual time since the start of the run; for a real cluster,
+ *     the time since 1970
+ * @param wanted the desired number of members
+ * @param members the members that have a pod, in order
+ * @param sides the groups of pods that can reach each other; a single group if there is no
+ *     partition
+ * @param claims for each side, the members that lead or could be elected, with their majorities
  */
 public record Frame(
     long atNanos,
@@ -33,22 +36,22 @@ public record Frame(
     claims = List.copyOf(claims);
   }
 
-  /** Whether something else is to be seen than at another moment. */
+  /** Returns whether the two frames differ in anything but their time. */
   public boolean differs(Frame other) {
     return !equals(new Frame(atNanos, other.wanted, other.members, other.sides, other.claims));
   }
 
-  /** What a member is at one moment. */
+  /** A member's role or condition. */
   public enum Part {
-    /** Its process does not run. */
+    /** The member's process is not running. */
     DOWN,
-    /** The member does not answer: it is down, or cut off. */
+    /** The member does not respond, because it is down or partitioned away. */
     SILENT,
-    /** It runs and belongs to no cluster. */
+    /** The member is running but belongs to no cluster. */
     BLANK,
-    /** The node was a member, and is none any more. */
+    /** The member has been removed from the cluster. */
     REMOVED,
-    /** It receives the log, and its vote does not count. */
+    /** The member receives the log, but its vote does not count. */
     LEARNER,
     FOLLOWER,
     CANDIDATE,
@@ -58,9 +61,9 @@ public record Frame(
   /**
    * One member.
    *
-   * @param term 0 while it is blank
-   * @param commitIndex entries up to here are committed, as far as it knows
-   * @param log its last entries; what its disk holds while it is down
+   * @param term 0 while the member is blank
+   * @param commitIndex the last index that the member knows to be committed
+   * @param log the member's last entries; for a member that is down, the last entries on its disk
    */
   public record Member(int number, Part part, long term, long commitIndex, List<LogEntry> log) {
     public Member {
@@ -68,36 +71,35 @@ public record Frame(
     }
   }
 
-  /**
-   * One entry of a log.
-   *
-   * @param content what it says
-   */
+  /** One log entry. */
   public record LogEntry(long index, long term, Content content) {}
 
-  /** What an entry says. */
+  /** The content of a log entry. */
   public sealed interface Content {
 
-    /** A leader's first entry, or a setting that no reader asks for. */
+    /** A leader's first entry, or an internal entry that is of no interest to the viewer. */
     record Blank() implements Content {}
 
     /** A client's write in the simulator. */
     record Value(long value) implements Content {}
 
     /**
-     * A client's command.
-     *
-     * @param kind see {@link LogLine}, as for the others
+     * A client's command. The fields correspond to the kind, key and value of a {@link LogLine}.
      */
     record Command(String kind, Optional<String> key, Optional<String> text) implements Content {}
 
-    /** Who votes from here on: with {@code outgoing}, a majority of both sets decides. */
+    /**
+     * A configuration entry. If {@code outgoing} is not empty, the configuration is joint, and
+     * decisions need a majority of both {@code voters} and {@code outgoing}.
+     */
     record Voters(
         SortedSet<Integer> voters, SortedSet<Integer> outgoing, SortedSet<Integer> learners)
         implements Content {
 
       /**
-       * @param number of a member
+       * Converts a configuration.
+       *
+       * @param number maps a member to its number
        */
       public static Voters of(Configuration configuration, Function<MemberId, Integer> number) {
         return new Voters(
@@ -109,10 +111,11 @@ public record Frame(
   }
 
   /**
-   * A member that leads, or that could be elected on a side where nobody leads.
+   * A leader, or a member that could be elected on a side that has no leader.
    *
-   * @param leads whether it leads
-   * @param majorities all that it needs to decide anything, by the configuration that it uses
+   * @param leads whether the member is a leader
+   * @param majorities all majorities that the member needs for a decision under its current
+   *     configuration
    */
   public record Claim(int member, boolean leads, long term, List<Majority> majorities) {
     public Claim {
@@ -120,10 +123,10 @@ public record Frame(
     }
 
     /**
-     * A claim by the configuration that the member uses.
+     * Creates a claim from the member's current configuration.
      *
-     * @param agree those that follow it, or could vote for it
-     * @param number of a member
+     * @param agree the members that follow this member, or could vote for it
+     * @param number maps a member to its number
      */
     public static Claim of(
         MemberId member,
@@ -154,38 +157,38 @@ public record Frame(
   }
 
   /**
-   * A set of voters of which more than half have to agree.
+   * A set of voters, of which more than half must agree.
    *
-   * @param set which of the two sets of a joint configuration it is
-   * @param agree the voters that follow the leader and can answer it; where nobody leads, those
-   *     that could vote
+   * @param set the role of this voter set in the configuration
+   * @param agree the voters that follow the leader and can reach it; if there is no leader, the
+   *     voters that could vote
    */
   public record Majority(VoterSet set, SortedSet<Integer> voters, SortedSet<Integer> agree) {
 
-    /** How many have to agree. */
+    /** Returns how many voters must agree. */
     @JsonProperty
     public int needed() {
       return voters.size() / 2 + 1;
     }
 
-    /** Whether enough of them do. */
+    /** Returns whether enough voters agree. */
     @JsonProperty
     public boolean reached() {
       return agree.size() >= needed();
     }
   }
 
-  /** The place of a set of voters in a configuration. */
+  /** The role of a voter set in a configuration. */
   public enum VoterSet {
-    /** There is no other. */
+    /** The voters of a configuration that is not joint. */
     ONLY,
-    /** It is being left. */
+    /** The outgoing voters of a joint configuration. */
     OLD,
-    /** It is being entered. */
+    /** The incoming voters of a joint configuration. */
     NEW
   }
 
-  /** The numbers of members, in order. */
+  /** Returns the members' numbers in ascending order. */
   public static SortedSet<Integer> numbers(
       Stream<MemberId> members, Function<MemberId, Integer> number) {
     var numbers = new TreeSet<Integer>();

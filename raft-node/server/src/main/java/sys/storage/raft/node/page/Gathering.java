@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * Puts together what the members of a cluster tell, while a page watches. Each has a thread that
- * waits for it.
+ * Merges the reports of all members into one view of the cluster while a web page is open. Runs one
+ * virtual thread per member, which waits for that member's reports.
  */
 final class Gathering {
 
@@ -28,7 +28,7 @@ final class Gathering {
   private final Map<String, MemberSight> seen = new HashMap<>();
   private final Set<String> silent = new TreeSet<>();
 
-  /** Threads that wait for a member, by its name. */
+  /** The thread that follows each member, by member name. */
   private final Map<String, Thread> threads = new ConcurrentHashMap<>();
 
   private volatile boolean ended;
@@ -43,7 +43,10 @@ final class Gathering {
     start(self.name(), () -> followSelf(own));
   }
 
-  /** Takes no lock: whoever ends this may hold what {@link #taker} waits for. */
+  /**
+   * Stops all threads. Takes no lock, because the caller may hold a lock that {@link #taker} is
+   * waiting for.
+   */
   void end() {
     ended = true;
     threads.values().forEach(Thread::interrupt);
@@ -58,7 +61,7 @@ final class Gathering {
     }
   }
 
-  /** Whether the calling thread is still to wait for the member. */
+  /** Returns whether the calling thread should keep following the member. */
   private boolean isWanted(String name) {
     return !ended && Thread.currentThread().equals(threads.get(name));
   }
@@ -69,7 +72,7 @@ final class Gathering {
         reader.take(SILENT_MILLIS).forEach(sight -> heard(self.name(), sight));
       }
     } catch (InterruptedException e) {
-      // No page watches any more.
+      // The last web page was closed.
     }
   }
 
@@ -83,7 +86,7 @@ final class Gathering {
         TimeUnit.MILLISECONDS.sleep(answered ? AGAIN_MILLIS : SILENT_MILLIS);
       }
     } catch (InterruptedException e) {
-      // No page watches any more, or the member has left the cluster.
+      // The last web page was closed, or the member has left the cluster.
     }
   }
 
@@ -105,7 +108,10 @@ final class Gathering {
     }
   }
 
-  /** Waits for whoever is a member by what another one knows, and for nobody else. */
+  /**
+   * Follows exactly those peers that appear in the configuration of some other responding member.
+   * Stops following all other peers.
+   */
   private void followAll() {
     Map<String, MemberId> named =
         seen.entrySet().stream()

@@ -7,12 +7,12 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.LogReader;
 
-/** Reads the last entries of a log, each once. One thread. */
+/** Reads the last entries of the log, and caches them between calls. Not thread-safe. */
 final class LastEntries {
 
   private static final int COUNT = 12;
 
-  /** Values may be large, and of each some words are kept. */
+  /** Limits each read, because values may be large and only their first bytes are kept. */
   private static final int MAX_BYTES_AT_ONCE = 1 << 20;
 
   private List<SeenEntry> known = List.of();
@@ -20,11 +20,12 @@ final class LastEntries {
   private long lastTerm;
 
   /**
-   * @param core the member's status at the moment that is asked for
-   * @return what is durable of them
+   * Returns the last durable entries.
+   *
+   * @param core the member's status at the moment to be shown
    */
   List<SeenEntry> read(LogReader log, CoreStatus core) {
-    // Another leader may have replaced entries; within a term none are.
+    // A new leader may have replaced entries. Within one term, entries are never replaced.
     if (core.term() != term || core.lastTerm() != lastTerm) {
       known = List.of();
       term = core.term();
@@ -45,7 +46,7 @@ final class LastEntries {
         }
       }
     } catch (IllegalArgumentException | UncheckedIOException e) {
-      // Cut off or compacted meanwhile: the next look finds what is there then.
+      // The log was truncated or compacted meanwhile. The next call reads its new contents.
     }
     known = List.copyOf(entries);
     return known;

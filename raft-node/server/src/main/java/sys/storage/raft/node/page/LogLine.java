@@ -6,14 +6,14 @@ import java.util.Optional;
 import sys.storage.raft.client.ConfigurationView;
 
 /**
- * An entry of a log, in words.
+ * A log entry, summarized for display.
  *
- * @param kind {@code blank}, {@code configuration}, {@code feature-level}, or what a command does:
- *     {@code put}, {@code delete}, {@code transaction}, {@code compaction}, {@code lease}, {@code
- *     users}, {@code other}
- * @param key that is written, for whoever may read it; the beginning of a long one
- * @param value likewise
- * @param configuration that takes effect with the entry
+ * @param kind {@code blank}, {@code configuration}, {@code feature-level}, or the type of a
+ *     command: {@code put}, {@code delete}, {@code transaction}, {@code compaction}, {@code lease},
+ *     {@code users}, {@code other}
+ * @param key the written key, truncated if it is long; present only if the viewer may read it
+ * @param value the written value, truncated and hidden in the same way
+ * @param configuration the configuration that takes effect with this entry
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -25,7 +25,7 @@ public record LogLine(
     Optional<String> value,
     Optional<ConfigurationView> configuration) {
 
-  /** The same without what a user has written. */
+  /** Returns a copy without the key and the value. */
   public LogLine withoutKey() {
     return new LogLine(index, term, kind, Optional.empty(), Optional.empty(), configuration);
   }

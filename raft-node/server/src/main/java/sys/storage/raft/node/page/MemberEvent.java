@@ -5,10 +5,10 @@ import java.util.List;
 import sys.storage.raft.client.admin.NodeStatus;
 
 /**
- * What a member tells of itself when something has changed.
+ * The report that a member sends when its state has changed.
  *
- * @param log the last entries that are durable there
- * @param notices what has happened, in words; empty when the log has grown and no more
+ * @param log the member's last durable entries
+ * @param notices descriptions of what has happened; empty if, for example, only the log has grown
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MemberEvent(NodeStatus status, List<LogLine> log, List<String> notices) {

@@ -21,15 +21,17 @@ import sys.storage.raft.node.storage.WriteResult;
 import sys.storage.raft.node.telemetry.NoticeLog;
 
 /**
- * What this member does: a sight for each notice of its core, so that none of its states is missed,
- * however short, and others as its log grows.
+ * A feed of this member's state. Publishes the state whenever the Raft core emits a notice, so that
+ * even a brief state is visible. Also polls for other changes, such as a growing log.
  */
 public final class MemberFeed extends Feed<MemberSight> implements MemberListener {
 
-  /** Notices that wait; a member that makes more of them is not to be followed by eye. */
+  /**
+   * The queue's capacity. Notices beyond it are dropped, because no viewer could follow so many.
+   */
   private static final int MAX_WAITING = 64;
 
-  /** How often it is looked whether the log has grown. */
+  /** How often to poll for changes that emit no notice. */
   private static final long LOOK_MILLIS = 100;
 
   private final RaftNode node;
@@ -40,7 +42,7 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
 
   private record Running(RaftCore core, NodeStorage storage) {}
 
-  /** What the core has said, and how it was then. */
+  /** The notices of one step of the core, and the core's status after that step. */
   private record Turn(CoreStatus status, List<String> notices) {}
 
   public MemberFeed(RaftNode node, StatusView view) {
@@ -53,7 +55,7 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
     running = Optional.of(new Running(core, storage));
   }
 
-  /** On the loop, which alone may ask the core. */
+  /** Runs on the event loop, which is the only place where the core may be accessed. */
   @Override
   public void turned(List<Event> events, Effects effects) {
     if (!watched || effects.notices().isEmpty()) {
@@ -75,12 +77,12 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
   @Override
   public void written(List<PersistBatch> batches, WriteResult result, long nanos) {}
 
-  /** What this member is now, whoever watches. */
+  /** Returns this member's current status, even if the feed has no reader. */
   public NodeStatus status() {
     return view.status();
   }
 
-  /** The last entries of the log now. */
+  /** Returns the last entries of the log, without their keys and values. */
   public List<LogLine> log() {
     return sight(new LastEntries()).log().stream().map(entry -> entry.line().withoutKey()).toList();
   }
@@ -111,7 +113,7 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
         }
       }
     } catch (InterruptedException e) {
-      // No page watches any more.
+      // The last reader was closed.
     }
   }
 

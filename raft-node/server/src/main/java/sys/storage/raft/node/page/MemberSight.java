@@ -7,10 +7,10 @@ import java.util.function.Predicate;
 import sys.storage.raft.client.admin.NodeStatus;
 
 /**
- * A member at a moment.
+ * The state of one member at one moment.
  *
- * @param log its last entries
- * @param notices what has happened since the moment before, in words
+ * @param log the member's last entries
+ * @param notices descriptions of the events since the previous state
  */
 public record MemberSight(NodeStatus status, List<SeenEntry> log, List<String> notices) {
 
@@ -19,7 +19,7 @@ public record MemberSight(NodeStatus status, List<SeenEntry> log, List<String> n
     notices = List.copyOf(notices);
   }
 
-  /** Returns what another member has told of itself. */
+  /** Converts another member's report. */
   static MemberSight of(MemberEvent event) {
     return new MemberSight(
         event.status(),
@@ -28,7 +28,7 @@ public record MemberSight(NodeStatus status, List<SeenEntry> log, List<String> n
   }
 
   /**
-   * The sight for a reader.
+   * Returns the report for a viewer, without the keys and values that the viewer may not read.
    *
    * @param mayRead see {@link SeenEntry#shown}
    */
@@ -37,7 +37,7 @@ public record MemberSight(NodeStatus status, List<SeenEntry> log, List<String> n
         status, log.stream().map(entry -> entry.shown(mayRead)).toList(), notices);
   }
 
-  /** Whether a page would show something else. */
+  /** Returns whether the two states differ in anything that the web page displays. */
   boolean differs(MemberSight other) {
     return !shownFacts().equals(other.shownFacts());
   }

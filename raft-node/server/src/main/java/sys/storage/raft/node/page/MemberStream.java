@@ -17,10 +17,10 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** What other members tell of themselves. Any thread; blocks. */
+/** Reads the event streams of other members. Thread-safe. Calls block. */
 final class MemberStream {
 
-  /** A stream is opened anew after so long: it may be that no page watches here any more. */
+  /** A stream is reopened after this long, because the web page may have been closed meanwhile. */
   private static final Duration LONGEST = Duration.ofMinutes(1);
 
   private static final Duration STATUS_TIME = Duration.ofSeconds(2);
@@ -39,10 +39,10 @@ final class MemberStream {
   }
 
   /**
-   * Passes on what the member tells until its stream ends. One of an earlier release has none, and
-   * is asked for its status once.
+   * Passes on a member's reports until its stream ends. A member of an earlier release has no
+   * stream, so its status is requested once instead.
    *
-   * @return false when it does not answer
+   * @return false if the member does not respond
    */
   boolean follow(MemberId member, Consumer<MemberSight> taker) throws InterruptedException {
     URI client = addresses.client(member);
@@ -58,7 +58,7 @@ final class MemberStream {
         return true;
       }
     } catch (IOException e) {
-      return true; // It is seen at the next call whether the member is there.
+      return true; // The next call shows whether the member is still reachable.
     }
     return askOnce(client.resolve("/status"), taker);
   }

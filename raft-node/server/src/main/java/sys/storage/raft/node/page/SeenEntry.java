@@ -5,17 +5,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * An entry of a log as this member knows it.
+ * A log entry as this member knows it.
  *
- * @param key that decides who may read {@code line}; empty where it has none, and where another
- *     member has told of the entry
+ * @param key the key that determines who may read {@code line}; empty if the entry has no key, or
+ *     was reported by another member
  */
 record SeenEntry(LogLine line, Optional<ByteString> key) {
 
   /**
-   * The entry for a reader.
+   * Returns the entry, without its key and value if the viewer may not read them.
    *
-   * @param mayRead a key; one that is not known only when no user is asked for
+   * @param mayRead tests whether the viewer may read a key. An empty argument stands for an unknown
+   *     key, which is readable only while authentication is disabled
    */
   LogLine shown(Predicate<Optional<ByteString>> mayRead) {
     return line.key().isEmpty() || mayRead.test(key) ? line : line.withoutKey();

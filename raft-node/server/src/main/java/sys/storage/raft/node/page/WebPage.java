@@ -12,10 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A page with clusters as one file. All such pages share their frame, styles and drawings.
+ * A self-contained HTML page that displays clusters. All such pages share their HTML skeleton,
+ * styles and drawing code.
  *
- * @param headers that each answer with the page has, among them its {@code
- *     Content-Security-Policy}: it runs its own script, and speaks to its own server
+ * @param headers the headers of every response that serves the page. The {@code
+ *     Content-Security-Policy} lets the page run only its own script, and connect only to its own
+ *     server
  */
 public record WebPage(String html, Map<String, String> headers) {
 
@@ -24,11 +26,11 @@ public record WebPage(String html, Map<String, String> headers) {
   }
 
   /**
-   * Puts a page together.
+   * Assembles a page.
    *
-   * @param begin stands above the clusters
-   * @param end stands below them
-   * @param script runs after the drawings
+   * @param begin the HTML above the clusters
+   * @param end the HTML below the clusters
+   * @param script JavaScript that runs after the shared drawing code
    */
   public static WebPage of(String title, String begin, String end, String script) {
     String style = read(WebPage.class, "page.css");
@@ -44,9 +46,9 @@ public record WebPage(String html, Map<String, String> headers) {
   }
 
   /**
-   * Reads parts of a page.
+   * Reads and concatenates classpath resources.
    *
-   * @param owner a class beside them
+   * @param owner a class in the same package as the resources
    */
   public static String resources(Class<?> owner, String... names) {
     return Stream.of(names).map(name -> read(owner, name)).collect(Collectors.joining());

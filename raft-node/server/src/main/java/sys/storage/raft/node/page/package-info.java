@@ -1,6 +1,6 @@
 /**
- * The page on which people watch a cluster in a browser: what members do, as it happens, and how it
- * is drawn. Nothing works here while no page watches.
+ * The web page that shows a cluster live in a browser. This package collects the members' states as
+ * they change, and prepares them for drawing. It does no background work while no page is open.
  */
 @NullMarked
 package sys.storage.raft.node.page;

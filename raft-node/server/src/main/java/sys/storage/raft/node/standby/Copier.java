@@ -152,7 +152,7 @@ public final class Copier implements AutoCloseable {
     Lineage lineage = state.lineage();
     if (!lineage.epochs().id().equals(epoch)
         || lineage.position().filter(reached -> reached.index() == last).isEmpty()) {
-      return BUSY; // A command of an earlier leader came in between.
+      return BUSY; // An earlier leader's command was executed in between.
     }
     delay.copied(epoch, last);
     if (last == page.hash().appliedIndex() && hash != page.hash().hash()) {

@@ -31,7 +31,9 @@ final class Delay {
     }
   }
 
-  /** The latest time at which the primary had no entry after the index, if that is known. */
+  /**
+   * Returns the latest time at which the primary had no entry after the index, if that is known.
+   */
   synchronized OptionalLong currentAt(UUID epoch, long index) {
     return waiting.stream()
         .filter(sample -> sample.epoch.equals(epoch) && sample.index <= index)
@@ -45,7 +47,10 @@ final class Delay {
   }
 
   /**
-   * @param recordedMillis what the previous leaders wrote into the log; 0 if nothing
+   * Returns the standby's delay, or empty if the delay is unknown.
+   *
+   * @param recordedMillis when the standby was last current, as recorded in the log by previous
+   *     leaders; 0 if nothing is recorded
    */
   synchronized Optional<Long> millis(long recordedMillis, long nowMillis) {
     long since = Math.max(currentAtMillis, recordedMillis);

@@ -34,7 +34,7 @@ public final class Fencing {
   /** The former primary's side: see {@link Primary#handOver}. */
   public static boolean handOver(OwnCluster cluster, StandbyCommand.HandOver request)
       throws IOException, InterruptedException {
-    // Also for a request that has no effect, because the answer must not come from a stale state.
+    // Execute even a request that has no effect, so that the response never reflects a stale state.
     cluster.execute(request);
     Lineage lineage = cluster.state().lineage();
     return !lineage.standing().acceptsWrites()

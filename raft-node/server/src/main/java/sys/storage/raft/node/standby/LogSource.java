@@ -12,7 +12,7 @@ import sys.storage.raft.node.state.lineage.Position;
 /** Reads a member's committed log for a standby. The member keeps no entries for standbys. */
 public final class LogSource {
 
-  /** A standby executes a page as one entry, during which its readers wait. */
+  /** Small, because a standby executes a page as one entry, and its reads wait meanwhile. */
   private static final int PAGE_BYTES = 1 << 20;
 
   private LogSource() {}
@@ -29,6 +29,8 @@ public final class LogSource {
   }
 
   /**
+   * Reads the next page of committed entries.
+   *
    * @param epoch the standby's current epoch
    * @param after the standby's {@link Position#index}
    * @param confirmed see {@link SourcePage#confirmed}
@@ -41,7 +43,7 @@ public final class LogSource {
     long last = hash.appliedIndex();
     Optional<List<Entry>> entries =
         after >= last ? Optional.of(List.of()) : entries(state, log, epoch, after, last);
-    // Read last, because the epoch may have ended while the entries were read.
+    // Read the lineage last, because the epoch may have ended while the entries were read.
     Lineage lineage = state.lineage();
     boolean continues = entries.isPresent() && isCurrent(epoch, lineage);
     SourcePage.Kind kind = continues ? SourcePage.Kind.ENTRIES : SourcePage.Kind.NO_ENTRIES;

@@ -12,7 +12,7 @@ public interface Primary {
   /** See {@link LogSource#read}. */
   SourcePage read(UUID epoch, long after) throws IOException, InterruptedException;
 
-  /** Has a member take a snapshot, and starts to receive it. */
+  /** Asks a member of the primary to take a snapshot, and starts receiving it. */
   Snapshot snapshot() throws IOException, InterruptedException;
 
   /**
@@ -25,10 +25,11 @@ public interface Primary {
   /**
    * A snapshot that is being received.
    *
-   * @param index of its last entry in the primary's log
+   * @param index the index of the snapshot's last entry in the primary's log
    * @param logTimeMillis the primary's log time at that entry
    * @param memoryBytes how much memory the primary uses for the data
-   * @param body has {@code bodyBytes}; reading its last byte fails if the snapshot is damaged
+   * @param body a stream of {@code bodyBytes} bytes; reading the last byte fails if the snapshot is
+   *     damaged
    */
   record Snapshot(
       long index, long logTimeMillis, long memoryBytes, long bodyBytes, InputStream body)

@@ -41,10 +41,10 @@ final class RemotePrimary implements Primary, AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A large page may take longer than this, as long as bytes keep arriving. */
+  /** The idle timeout. A large page may take longer than this, as long as bytes keep arriving. */
   private static final Duration SILENCE = Duration.ofSeconds(5);
 
-  /** Time enough to write a large state to a slow volume. */
+  /** Long enough for the primary to write a large snapshot to a slow volume. */
   private static final Duration SNAPSHOT_SILENCE = Duration.ofMinutes(5);
 
   private static final int MAX_JSON_BYTES = 4 << 10;

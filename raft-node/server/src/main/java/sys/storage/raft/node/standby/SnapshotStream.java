@@ -10,9 +10,10 @@ import java.util.zip.CheckedInputStream;
 import sys.storage.raft.node.snapshot.HeldSnapshot;
 
 /**
- * How a snapshot travels to a standby: a format number (4); index, log time, memory use, length of
- * the file and offset of the body (8 each); then the snapshot file. The file ends with the checksum
- * that was computed when it was written, so damage on the primary's disk is detected too.
+ * The wire format of a snapshot that is sent to a standby. The header is a format number (4),
+ * followed by the index, log time, memory use, file length and body offset (8 each). The snapshot
+ * file comes next. The file ends with the checksum that was computed when it was written, so damage
+ * on the primary's disk is detected too.
  */
 public final class SnapshotStream {
 
@@ -20,7 +21,7 @@ public final class SnapshotStream {
 
   private SnapshotStream() {}
 
-  /** Writes what precedes the file. */
+  /** Writes the header that precedes the snapshot file. */
   public static void writeHead(HeldSnapshot snapshot, long memoryBytes, DataOutputStream out)
       throws IOException {
     out.writeInt(FORMAT);

@@ -10,11 +10,12 @@ import sys.storage.raft.node.state.lineage.Epochs;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 
 /**
- * The primary's answer to a standby that asks for log entries.
+ * The primary's response to a standby's request for log entries.
  *
- * @param confirmed the member that answered has every write that was acknowledged before the call
- * @param hash of the member's state, with the last index that the member has executed
- * @param entries committed, and consecutive from the requested index
+ * @param confirmed whether the responding member has every write that was acknowledged before the
+ *     call
+ * @param hash the hash of that member's state, with the last index that the member has executed
+ * @param entries consecutive committed entries, starting at the requested index
  */
 public record SourcePage(
     Kind kind,
@@ -31,7 +32,7 @@ public record SourcePage(
     entries = List.copyOf(entries);
   }
 
-  /** What the standby can do. The order of the constants is part of the format. */
+  /** Whether the standby can continue copying. The order of the constants is part of the format. */
   public enum Kind {
     /** The entries continue the standby's copy. There are none if the standby has them all. */
     ENTRIES,

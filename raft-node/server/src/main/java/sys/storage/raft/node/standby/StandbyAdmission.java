@@ -54,7 +54,11 @@ final class StandbyAdmission implements Admission {
     return recoveredIndex > 0;
   }
 
-  /** A standby that asks for the log in the leader's term has not been promoted. */
+  /**
+   * Returns whether writes must wait because a standby may have been promoted during an outage. No
+   * wait is needed once a standby has requested the log in the leader's term, because that standby
+   * has not been promoted.
+   */
   private boolean holdsWrites(long standbyTerm) {
     Optional<CoreStatus> status = node.member().map(RaftMember::status);
     return status.filter(it -> it.term() > standbyTerm && observe(it)).isPresent();

@@ -45,8 +45,10 @@ public final class StandbyFiles implements StandbyStorage {
   }
 
   /**
-   * @param clusterId the access is for this cluster only. A cluster that is created from a copy of
-   *     the disk must not take over from the original's primary
+   * The stored endpoints and credentials of the primary.
+   *
+   * @param clusterId the only cluster that may use the access. A cluster that is created from a
+   *     copy of the disk must not take over from the original's primary
    */
   record StoredAccess(UUID clusterId, PrimaryAccess access) {}
 
@@ -74,7 +76,10 @@ public final class StandbyFiles implements StandbyStorage {
     }
   }
 
-  /** The file with the writes. A member that was not running at the time may lack it. */
+  /**
+   * Returns the file with a range of diverged writes. A member that was not running when the writes
+   * were saved may lack the file.
+   */
   public Path fileOf(Diverged range) {
     return directory.resolve(
         "diverged-%d-%d.jsonl".formatted(range.afterRevision(), range.lastRevision()));

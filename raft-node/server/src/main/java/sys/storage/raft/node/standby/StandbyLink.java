@@ -20,8 +20,8 @@ import sys.storage.raft.node.tls.PrimaryTls;
 
 /**
  * A member's thread for calls to another cluster. The leader of a standby runs a {@link Copier}.
- * After a promotion without a hand-over, every member that has the access fences the former
- * primary.
+ * After a promotion without a hand-over, every member that has the former primary's endpoints and
+ * credentials fences that cluster.
  */
 public final class StandbyLink implements AutoCloseable {
 
@@ -29,7 +29,7 @@ public final class StandbyLink implements AutoCloseable {
 
   private static final Duration LOOK = Duration.ofSeconds(1);
 
-  /** A follower of a standby looks more often, because it may become the leader. */
+  /** A follower of a standby polls its role more often, because it may become the leader. */
   private static final Duration LOOK_AS_STANDBY = Duration.ofMillis(200);
 
   private final StoredPrimaryAccess access;
@@ -52,7 +52,7 @@ public final class StandbyLink implements AutoCloseable {
     return admission;
   }
 
-  /** Starts the thread, once the node has started and before its ports are open. */
+  /** Starts the thread. Call this after the member has started and before its ports open. */
   public void start() {
     admission.recovered();
     thread.start();

@@ -22,7 +22,10 @@ final class Takeover {
   private final long begunNanos;
   private long progressNanos;
 
-  /** The primary may start another epoch during the promotion, and must then be asked again. */
+  /**
+   * The epoch that the primary has agreed to end. The primary may start another epoch during the
+   * promotion, and must then be asked again.
+   */
   private Optional<UUID> endedEpoch = Optional.empty();
 
   Takeover(OwnCluster cluster, long roleVersion) {

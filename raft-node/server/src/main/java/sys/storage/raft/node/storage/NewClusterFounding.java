@@ -21,15 +21,17 @@ import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.snapshot.SnapshotStore;
 
 /**
- * Carries out a {@link NewClusterDecision} before a member starts: it keeps log and state, and is
- * the only voter of a new cluster.
+ * Carries out a {@link NewClusterDecision} before the member starts. The member keeps its log and
+ * state, and becomes the only voter of a new cluster.
  *
- * <p>Four steps, each one atomic write, each skipped when it has happened: the rules of the new
- * cluster and the configuration {self} are appended in a new term, the metadata names the new
- * cluster, so does the newest snapshot, the decision is forgotten. Wherever a crash comes between
- * them, the decision still stands, no member has started, and the next start goes on. Entries that
- * were not committed are kept, as etcd's {@code --force-new-cluster} does: the only voter has them,
- * so they commit with its first own entry.
+ * <p>There are four steps. Each is one atomic write, and is skipped if it has already happened.
+ * First, the new cluster's rules and the configuration {self} are appended in a new term. Second,
+ * the metadata gets the new cluster id. Third, the newest snapshot gets the new cluster id. Fourth,
+ * the decision is deleted. After a crash between two steps, the decision still exists and the
+ * member has not started, so the next start continues the work.
+ *
+ * <p>Uncommitted entries are kept, as with etcd's {@code --force-new-cluster}. The only voter has
+ * them, so they are committed together with its first entry as leader.
  */
 public final class NewClusterFounding {
 
@@ -39,7 +41,9 @@ public final class NewClusterFounding {
   private final LongFunction<byte[]> rules;
 
   /**
-   * @param background prepares log segments ahead of need
+   * Prepares to carry out the directory's decision.
+   *
+   * @param background prepares log segments in advance
    * @param rules encodes the rules of the new cluster, given how many entries at the end of the log
    *     may be uncommitted
    */
@@ -55,14 +59,14 @@ public final class NewClusterFounding {
   }
 
   /**
-   * Does what was decided, if anything was.
+   * Carries out the directory's pending decision, if there is one.
    *
-   * @param background prepares log segments ahead of need
+   * @param background prepares log segments in advance
    * @param rules encodes the rules of the new cluster, given how many entries at the end of the log
    *     may be uncommitted
-   * @throws CorruptionException when the directory belongs to neither of the two clusters, or is
-   *     damaged
-   * @throws IOException when it cannot be written; the next start tries again
+   * @throws CorruptionException when the directory is damaged, or belongs to neither the old nor
+   *     the new cluster
+   * @throws IOException when the directory cannot be written; the next start tries again
    */
   public static void carryOut(
       DataDirectory directory,

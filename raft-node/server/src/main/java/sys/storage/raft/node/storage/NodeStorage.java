@@ -29,14 +29,15 @@ import sys.storage.raft.node.snapshot.SnapshotStore;
 import sys.storage.raft.node.storage.WriteResult.RefusedSnapshot;
 
 /**
- * Everything durable of a member. One thread writes ({@link #write}); one may save snapshots beside
- * it ({@link #save}); any may read.
+ * All durable state of a member. One thread calls {@link #write}. One other thread may call {@link
+ * #save} at the same time. Any thread may read.
  *
- * <p>A received snapshot and the log that it replaces are two files, so a crash may come between
- * them. The snapshot is put into place first; then the log is reset by one frame; then old segments
- * are deleted. After a crash in between, the log still ends before the snapshot, or holds another
- * term at its index, and {@link #open} resets it. A log that holds the snapshot's last entry is
- * kept: it is the same log up to there (log matching, section 5.3 of the paper).
+ * <p>A received snapshot and the log that it replaces are separate files, so a crash can interrupt
+ * the installation. The snapshot is put into place first. Then a single frame resets the log. Then
+ * the old segments are deleted. After a crash before the reset, the log still ends before the
+ * snapshot, or has another term at the snapshot's index, and {@link #open} resets it. A log that
+ * contains the snapshot's last entry is kept, because it matches the snapshot up to that entry (log
+ * matching, section 5.3 of the Raft paper).
  */
 public final class NodeStorage implements Closeable {
 
@@ -55,12 +56,12 @@ public final class NodeStorage implements Closeable {
   }
 
   /**
-   * Makes a blank directory part of a cluster: creates the log with what it is born with, then
-   * marks the directory. Repeatable after a crash at any point.
+   * Makes a blank directory part of a cluster. Creates the log with its initial contents, and then
+   * records the cluster id. The call can be repeated after a crash at any point.
    *
    * @param entries the first entries of the log, from index 1; empty for a member that joins
-   * @param background prepares log segments ahead of need
-   * @throws IllegalStateException when the directory is formatted already
+   * @param background prepares log segments in advance
+   * @throws IllegalStateException when the directory is already formatted
    */
   public static NodeStorage format(
       DataDirectory directory,
@@ -90,10 +91,10 @@ public final class NodeStorage implements Closeable {
   }
 
   /**
-   * Recovers what a formatted directory holds.
+   * Recovers the log and the snapshots of a formatted directory.
    *
-   * @param background prepares log segments ahead of need
-   * @throws CorruptionException when it is not what was written
+   * @param background prepares log segments in advance
+   * @throws CorruptionException when the files are damaged
    * @throws IllegalStateException when the directory is blank
    */
   public static NodeStorage open(
@@ -126,7 +127,10 @@ public final class NodeStorage implements Closeable {
     }
   }
 
-  /** What is the member's own counts as room: it is replaced all the time. */
+  /**
+   * Chooses a segment size for the volume. The member's existing log and snapshots count as
+   * available space, because they are replaced continually.
+   */
   private static int segmentBytes(DataDirectory directory, StorageOptions options)
       throws IOException {
     long room = directory.usableBytes();
@@ -146,7 +150,10 @@ public final class NodeStorage implements Closeable {
     return bytes;
   }
 
-  /** The log is believed; the snapshot says what was executed, and committed where they agree. */
+  /**
+   * Recovers with the log as the authority. The snapshot supplies the executed index. If the log
+   * contains the snapshot's last entry, that entry also counts as committed.
+   */
   private static Restored kept(DurableLog log, SnapshotMetadata newest, DataDirectory directory)
       throws IOException {
     Restored found = restored(log, SnapshotMetadata.NONE, newest.index(), directory);
@@ -190,7 +197,10 @@ public final class NodeStorage implements Closeable {
         && log.read(snapshot.index(), snapshot.index(), 0).getFirst().term() != snapshot.term();
   }
 
-  /** The leader's term may have been on its way to the log together with the reset. */
+  /**
+   * Returns a change that resets the log to the snapshot. The crash may have lost the leader's term
+   * along with the original reset, so the term is raised to the snapshot's term if necessary.
+   */
   private static LogChange reset(HardState hardState, SnapshotMetadata snapshot) {
     LogChange reset = LogChange.reset(snapshot.index());
     return snapshot.term() > hardState.term()
@@ -212,14 +222,14 @@ public final class NodeStorage implements Closeable {
         directory.promisedNanos());
   }
 
-  /** What was found when this was opened. */
+  /** Returns the state that was recovered when this storage was opened. */
   public Restored restored() {
     return restored;
   }
 
   /**
-   * A member is about to start with this election timeout: a longer one than before is durable
-   * before it tells another member.
+   * Durably records the election timeout if it is longer than the recorded one. Call this before
+   * the member starts, so that the timeout is durable before any peer learns of it.
    */
   public void promise(long electionTimeoutNanos) throws IOException {
     if (electionTimeoutNanos > restored.promisedNanos()) {
@@ -228,14 +238,14 @@ public final class NodeStorage implements Closeable {
   }
 
   /**
-   * Writes the batches in order; on return they are durable. Several become one frame and one fsync
-   * where their order allows it.
+   * Writes the batches in order. They are durable when this method returns. Consecutive batches
+   * share one frame and one fsync where their order allows it.
    *
-   * <p>No batch may hold entries that follow a received snapshot before the batch with its last
-   * chunk is confirmed: the snapshot may be refused.
+   * <p>Entries that follow a received snapshot must not be written until the batch with the
+   * snapshot's last chunk is confirmed, because the snapshot may be refused.
    *
-   * @throws IOException when a write or an fsync fails; from then on every write fails, and the
-   *     node must stop
+   * @throws IOException when a write or an fsync fails. All later writes then fail too, and the
+   *     member must stop
    */
   public WriteResult write(List<PersistBatch> batches) throws IOException {
     if (failed || snapshots.failed()) {
@@ -243,7 +253,7 @@ public final class NodeStorage implements Closeable {
           "an earlier write to %s failed, so no further writes are accepted"
               .formatted(directory.root()));
     }
-    failed = true; // until all of this has succeeded
+    failed = true; // Cleared only if the whole write succeeds.
     WriteResult result = writeInOrder(batches);
     failed = false;
     return result;
@@ -282,7 +292,7 @@ public final class NodeStorage implements Closeable {
     return refused.isEmpty() ? WriteResult.ALL_WRITTEN : new WriteResult(refused);
   }
 
-  /** Reads entries that are durable; any thread. */
+  /** Returns a reader of the durable entries, which any thread may use. */
   public LogReader log() {
     return log;
   }
@@ -292,25 +302,26 @@ public final class NodeStorage implements Closeable {
     return snapshots.holdNewest();
   }
 
-  /** Reads snapshots in chunks; any thread. */
+  /** Returns a reader of snapshot chunks, which any thread may use. */
   public SnapshotReader snapshots() {
     return snapshots;
   }
 
   /**
-   * Writes a snapshot of the state machine, durably; blocks for as long as that takes. Deletes all
-   * but the newest two. A failure leaves the older ones in place, and no more; but where the fsync
-   * of the directory failed, every later {@link #write} fails, and the node must stop.
+   * Durably writes a snapshot of the state machine, and blocks until that is done. Deletes all
+   * snapshots but the newest two. A failure normally has no effect, and leaves the older snapshots
+   * in place. If the fsync of the directory fails, however, every later {@link #write} fails, and
+   * the member must stop.
    *
-   * @return the metadata with its size; that of the newest snapshot when a newer one arrived
-   *     meanwhile
+   * @return the metadata with the snapshot's size, or the metadata of a newer snapshot that was
+   *     received meanwhile
    */
   public SnapshotMetadata save(SnapshotMetadata metadata, SnapshotContent content)
       throws IOException {
     return snapshots.save(metadata, content);
   }
 
-  /** The newest durable snapshot, or {@link SnapshotMetadata#NONE}. */
+  /** Returns the newest durable snapshot, or {@link SnapshotMetadata#NONE}. */
   public SnapshotMetadata newestSnapshot() {
     return snapshots.newest();
   }
@@ -324,7 +335,7 @@ public final class NodeStorage implements Closeable {
     return snapshots.openNewest();
   }
 
-  /** How full the volume is. Any thread. */
+  /** Measures how full the volume is. Any thread may call this. */
   public VolumeUse volumeUse() throws IOException {
     SnapshotMetadata newest = snapshots.newest();
     return new VolumeUse(
@@ -336,25 +347,29 @@ public final class NodeStorage implements Closeable {
   }
 
   /**
-   * Which entries must go for the log to take no more than so many bytes; any thread.
+   * Finds the entries to drop so that the log fits into {@code bytes}. Only entries that the newest
+   * snapshot covers are considered. Any thread may call this.
    *
-   * @return the last of them, which the newest snapshot holds; 0 when there are none
+   * @return the index of the last entry to drop; 0 if there is none
    */
   public long logSurplus(long bytes) {
     return log.surplus(bytes, snapshots.newest().index());
   }
 
-  /** Gives up the older snapshots. Any thread. */
+  /** Deletes all snapshots but the newest. Any thread may call this. */
   public void keepNewestSnapshot() throws IOException {
     snapshots.keepNewest();
   }
 
-  /** Bytes that the live segments of the log take on the disk. */
+  /** Returns the size of the log's live segments on disk. */
   public long logBytes() {
     return log.bytes();
   }
 
-  /** Closes the files, after writing, saving and reading have ended; not the directory. */
+  /**
+   * Closes the log and the snapshots, but not the data directory. All writes, saves and reads must
+   * have finished.
+   */
   @Override
   public void close() throws IOException {
     log.close();

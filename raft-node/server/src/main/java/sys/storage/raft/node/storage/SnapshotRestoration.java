@@ -16,9 +16,9 @@ import sys.storage.raft.node.snapshot.Progress;
 import sys.storage.raft.node.snapshot.SnapshotContent;
 
 /**
- * Makes a blank directory one of a member that has the state of a snapshot, and decides that it is
- * the only voter of a new cluster: {@link NewClusterFounding} does the rest at its first start.
- * After a crash the directory is still blank, and the same can be done again.
+ * Restores a snapshot into a blank directory, and records the decision that the member becomes the
+ * only voter of a new cluster. {@link NewClusterFounding} carries out that decision at the first
+ * start. After a crash the directory is still blank, and the restore can be repeated.
  */
 public final class SnapshotRestoration {
 
@@ -30,6 +30,8 @@ public final class SnapshotRestoration {
   private final OptionalLong operatorEpoch;
 
   /**
+   * Prepares a restore with a random cluster id and the snapshot's operator epoch.
+   *
    * @throws IOException when the directory belongs to a cluster
    */
   public SnapshotRestoration(DataDirectory directory) throws IOException {
@@ -37,9 +39,11 @@ public final class SnapshotRestoration {
   }
 
   /**
+   * Prepares a restore.
+   *
    * @param newClusterId must never have been used before
-   * @param operatorEpoch of the operator that asks for it: the new cluster obeys none before it;
-   *     empty: that of the snapshot
+   * @param operatorEpoch the epoch of the requesting operator; the new cluster rejects older
+   *     epochs. If empty, the snapshot's epoch is used
    * @throws IOException when the directory belongs to a cluster
    */
   public SnapshotRestoration(DataDirectory directory, UUID newClusterId, OptionalLong operatorEpoch)
@@ -55,15 +59,12 @@ public final class SnapshotRestoration {
     this.operatorEpoch = operatorEpoch;
   }
 
-  /** Where a file is kept that is being brought to a blank node. */
+  /** Returns the temporary file for a backup that is being sent to a blank member. */
   public static Path arriving(DataDirectory directory) {
     return directory.root().resolve(ARRIVING);
   }
 
-  /**
-   * Clears away what a restoration has left that was not finished: a blank node starts as if
-   * nothing had been.
-   */
+  /** Deletes the leftovers of an unfinished restore, so that a blank member starts clean. */
   public static void forgetUnfinished(DataDirectory directory) throws IOException {
     Disk disk = directory.disk();
     disk.delete(arriving(directory));
@@ -80,10 +81,10 @@ public final class SnapshotRestoration {
   }
 
   /**
-   * Goes on with the snapshot of another cluster.
+   * Restores a snapshot of another cluster.
    *
-   * @param bytes with which the file begins and that are the snapshot
-   * @return what the snapshot stands for
+   * @param bytes the length of the snapshot, which is at the start of the file
+   * @return the metadata of the restored snapshot
    * @throws IOException when the file is damaged
    */
   public SnapshotMetadata restore(Path file, long bytes, Progress progress) throws IOException {
@@ -92,9 +93,9 @@ public final class SnapshotRestoration {
     return adopted.metadata();
   }
 
-  /** Goes on with what another store held. */
+  /** Restores the data of another kind of store, such as etcd. */
   public void restore(SnapshotContent content) throws IOException {
-    UUID clusterId = UUID.randomUUID(); // Of a cluster that never was.
+    UUID clusterId = UUID.randomUUID(); // Stands in for the previous cluster.
     var first =
         new SnapshotMetadata(1, 1, 0, 1, 0, Configuration.of(List.of(directory.member())), 0);
     snapshot.write(clusterId, first, content);

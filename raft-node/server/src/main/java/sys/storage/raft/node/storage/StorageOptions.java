@@ -1,12 +1,15 @@
 package sys.storage.raft.node.storage;
 
 /**
- * @param segmentBytes size of a log segment, a multiple of 512; a small volume gets smaller ones, a
- *     larger batch one of its own
- * @param logOutweighsSnapshot where a log from entry 1 on and a snapshot disagree, the log is kept
- *     and the snapshot says only what was executed. For the unsafe modes, in which a log can lose
- *     what the state machine has executed; else such a log is the remains of an installation that a
- *     crash interrupted, and is replaced by the snapshot
+ * Settings for the log and its recovery.
+ *
+ * @param segmentBytes the size of a log segment, a multiple of 512. A small volume gets smaller
+ *     segments. A batch that exceeds the size gets a segment of its own
+ * @param logOutweighsSnapshot whether a log that starts at entry 1 is kept even if it disagrees
+ *     with the snapshot. The snapshot then only shows what was executed. This is for the unsafe
+ *     modes, in which a log can lose entries that the state machine has executed. If false, such a
+ *     log is taken for the result of a crash during a snapshot installation, and the snapshot
+ *     replaces it
  */
 public record StorageOptions(int segmentBytes, boolean logOutweighsSnapshot) {
 
@@ -16,7 +19,9 @@ public record StorageOptions(int segmentBytes, boolean logOutweighsSnapshot) {
   private static final int MAX_SEGMENT_BYTES = 1 << 30;
 
   /**
-   * @throws IllegalArgumentException when a value is out of its range
+   * Validates the segment size.
+   *
+   * @throws IllegalArgumentException when the size is out of range or not a multiple of 512
    */
   public StorageOptions {
     if (segmentBytes < MIN_SEGMENT_BYTES

@@ -1,15 +1,15 @@
 package sys.storage.raft.node.storage;
 
 /**
- * How full the volume of a member is, and how its room is shared out. The log gives way to the next
- * snapshot, and growth of the data is refused before both would no longer fit: a volume on which no
- * snapshot can be written never gets rid of its log.
+ * The usage of a member's volume, and the budget for its space. The log is shortened to make room
+ * for the next snapshot. New data is refused before the log and that snapshot would stop fitting.
+ * Otherwise the member could never write a snapshot, and so could never compact its log.
  *
- * @param freeBytes that may still be written
- * @param logBytes that the log takes, with what is zero-filled ahead of need
- * @param unsavedBytes of the log that the newest snapshot does not hold
- * @param snapshotBytes that all snapshots take
- * @param newestSnapshotBytes that the newest one takes
+ * @param freeBytes the free space on the volume
+ * @param logBytes the size of the log, including the space that is zero-filled in advance
+ * @param unsavedBytes the size of the part of the log that the newest snapshot does not cover
+ * @param snapshotBytes the total size of all snapshots
+ * @param newestSnapshotBytes the size of the newest snapshot
  */
 public record VolumeUse(
     long freeBytes,
@@ -24,41 +24,54 @@ public record VolumeUse(
   private static final long MAX_SHARE_BYTES = 128L << 20;
   private static final long MAX_LOG_BYTES = 1L << 30;
 
-  /** A segment is at most a 64th of what the member may take of the volume. */
+  /** Limits the segment size to 1/64 of the member's capacity, but to no less than 4 KiB. */
   static int segmentBytes(long capacityBytes, int largest) {
     long fitting = Math.max(MIN_SEGMENT_BYTES, capacityBytes / 64 / SECTOR_BYTES * SECTOR_BYTES);
     return (int) Math.min(largest, fitting);
   }
 
-  /** What the member may take of the volume: less than its size where others write to it. */
+  /**
+   * Returns the space that the member can use. This is less than the volume's size if other
+   * programs write to the volume.
+   */
   public long capacityBytes() {
     return freeBytes + logBytes + snapshotBytes;
   }
 
   /**
-   * A 16th. So much is left for what is never refused (deletions, changes of membership, elections)
-   * until a snapshot makes room, and so much may the log grow before one is due.
+   * Returns 1/16 of the capacity, but at most 128 MiB. This much space is reserved for the writes
+   * that are never refused (deletions, membership changes and elections) until a snapshot frees
+   * space. The log may also grow by this much before a snapshot is due.
    */
   public long shareBytes() {
     return Math.min(capacityBytes() / 16, MAX_SHARE_BYTES);
   }
 
-  /** Upper bound of the next snapshot: no entry adds more to the state than it has bytes. */
+  /**
+   * Returns an upper bound for the size of the next snapshot. No entry adds more than its own size
+   * to the state.
+   */
   public long nextSnapshotBytes() {
     return newestSnapshotBytes + unsavedBytes;
   }
 
-  /** What is left for new data; negative when the next snapshot has no room. */
+  /** Returns the space left for new data; negative if the next snapshot and reserve do not fit. */
   public long roomBytes() {
     return freeBytes - nextSnapshotBytes() - shareBytes();
   }
 
-  /** Whether older snapshots and entries have to go, so that writes need not wait for room. */
+  /**
+   * Returns whether older snapshots and entries must be deleted, so that writes need not wait for
+   * space.
+   */
   public boolean isShort() {
     return missingBytes() > 0;
   }
 
-  /** What the log may take: a quarter at most, and less when the volume is short of room. */
+  /**
+   * Returns the size limit for the log. The limit is at most a quarter of the capacity and at most
+   * 1 GiB, and is lower when the volume is short of space.
+   */
   public long logLimitBytes() {
     return Math.min(
         Math.min(capacityBytes() / 4, MAX_LOG_BYTES), logBytes - Math.max(0, missingBytes()));

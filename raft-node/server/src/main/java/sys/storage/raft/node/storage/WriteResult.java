@@ -3,10 +3,10 @@ package sys.storage.raft.node.storage;
 import java.util.List;
 
 /**
- * What came of a write; everything but the refused snapshots is durable.
+ * The result of a write. Everything except the refused snapshots is durable.
  *
- * @param refused received snapshots that failed their checks; their batches were written without
- *     them
+ * @param refused the received snapshots that failed validation; the rest of their batches was
+ *     written
  */
 public record WriteResult(List<RefusedSnapshot> refused) {
 
@@ -18,8 +18,10 @@ public record WriteResult(List<RefusedSnapshot> refused) {
   }
 
   /**
-   * @param snapshotIndex which snapshot
-   * @param reason what is wrong with it
+   * A received snapshot that failed validation.
+   *
+   * @param snapshotIndex the index of the snapshot's last entry
+   * @param reason what is wrong with the snapshot
    */
   public record RefusedSnapshot(long snapshotIndex, String reason) {}
 }

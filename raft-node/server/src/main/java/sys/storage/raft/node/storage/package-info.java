@@ -1,6 +1,6 @@
 /**
- * Everything durable of a node behind one door: data directory, log and snapshots in the order that
- * crash safety needs.
+ * A single interface to a member's durable state. This package updates the data directory, the log
+ * and the snapshots in the order that crash safety requires.
  */
 @NullMarked
 package sys.storage.raft.node.storage;

@@ -10,14 +10,14 @@ import java.util.logging.SimpleFormatter;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Writes what libraries say by {@code java.util.logging} where all other lines go. */
+/** Forwards the {@code java.util.logging} output of libraries to SLF4J. */
 final class LibraryLog extends Handler {
 
   private static final SimpleFormatter TEXT = new SimpleFormatter();
 
   private LibraryLog() {}
 
-  /** Takes the place of all that wrote such lines before. */
+  /** Replaces all handlers of the root logger with this one. */
   static void install() {
     Logger root = LogManager.getLogManager().getLogger("");
     for (Handler former : root.getHandlers()) {

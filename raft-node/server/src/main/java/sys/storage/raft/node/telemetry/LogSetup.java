@@ -9,10 +9,10 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import org.slf4j.LoggerFactory;
 
-/** Where log lines go: standard output, one line for each event. */
+/** Configures logging to standard output, with one line per event. */
 public final class LogSetup {
 
-  /** The format for programs: an object a line. */
+  /** The machine-readable format, with one JSON object per line. */
   private static final String JSON = "json";
 
   private static final String LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg%n";
@@ -20,7 +20,9 @@ public final class LogSetup {
   private LogSetup() {}
 
   /**
-   * @param level of this product's own lines; of the libraries only warnings are shown
+   * Replaces the current logging configuration.
+   *
+   * @param level the level for this project's loggers; libraries log only warnings and errors
    * @param format {@code text} or {@code json}
    */
   public static void configure(String level, String format) {
@@ -48,8 +50,9 @@ public final class LogSetup {
   }
 
   /**
-   * Keys: timestamp (milliseconds), level, threadName, loggerName, formattedMessage, throwable, and
-   * kvpList, where a line about a request names it.
+   * Creates the JSON encoder. Its keys are timestamp (in milliseconds), level, threadName,
+   * loggerName, formattedMessage and throwable. A line about a request also has kvpList, which
+   * identifies the request.
    */
   private static Encoder<ILoggingEvent> json() {
     var encoder = new JsonEncoder();

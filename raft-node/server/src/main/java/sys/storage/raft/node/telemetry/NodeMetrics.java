@@ -29,7 +29,7 @@ import sys.storage.raft.node.member.Violations;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.transport.TransportCounters;
 
-/** The meters of one node. Values are read when they are scraped. Any thread. */
+/** The metrics of one member. Gauges are evaluated at each scrape. Thread-safe. */
 public final class NodeMetrics {
 
   private static final Duration[] WRITE_BUCKETS = {
@@ -68,7 +68,7 @@ public final class NodeMetrics {
         .description("1 if this member was started in an unsafe mode")
         .tags("mode", mode.text())
         .register(registry);
-    // Prometheus' own name for it, which tools look for.
+    // Uses the standard Prometheus name, which tools expect.
     Gauge.builder("process.resident.memory.bytes", ProcessMemory::residentBytes)
         .description("Resident memory size in bytes")
         .register(registry);
@@ -97,7 +97,7 @@ public final class NodeMetrics {
     loadGauges(state);
   }
 
-  /** Where the APIs put meters of their own. */
+  /** Returns the registry, in which the APIs register their own metrics. */
   public MeterRegistry registry() {
     return registry;
   }
@@ -174,7 +174,7 @@ public final class NodeMetrics {
         .register(registry);
   }
 
-  /** Counts what passes the peer port. */
+  /** Exports the traffic counters of the peer transport. */
   public void watch(TransportCounters transport) {
     passed(
         transport,
@@ -224,9 +224,9 @@ public final class NodeMetrics {
   }
 
   /**
-   * Shows when the node's certificate runs out.
+   * Exports the expiry time of the member's certificate.
    *
-   * @param seconds since 1970
+   * @param seconds supplies the expiry time in seconds since 1970
    */
   public void watchCertificate(Supplier<Number> seconds) {
     Gauge.builder("raft.tls.certificate.not.after.seconds", seconds)
@@ -234,14 +234,14 @@ public final class NodeMetrics {
         .register(registry);
   }
 
-  /** Counts what must never be. */
+  /** Exports the number of detected safety violations. */
   public void watch(Violations violations) {
     FunctionCounter.builder("raft.violations", violations, Violations::count)
         .description("Safety violations detected: see /admin/status")
         .register(registry);
   }
 
-  /** Counts the faults that are injected on purpose. */
+  /** Exports the number of injected faults of each kind. */
   public void watch(Faults faults) {
     for (FaultRule.Kind kind : FaultRule.Kind.values()) {
       FunctionCounter.builder("raft.injected.faults", faults, f -> f.injected(kind))
@@ -285,7 +285,7 @@ public final class NodeMetrics {
     logWrite.record(Duration.ofNanos(nanos));
   }
 
-  /** A request of the client port was answered. */
+  /** Records a completed request on the client port. */
   public void request(String method, int status, long nanos) {
     String outcome = status / 100 + "xx";
     requestTimers
@@ -326,7 +326,7 @@ public final class NodeMetrics {
     }
   }
 
-  /** All values in Prometheus' text format. */
+  /** Returns all metrics in Prometheus' text format. */
   public String scrape() {
     List<MultiGauge.Row<?>> rows =
         node.member().stream()

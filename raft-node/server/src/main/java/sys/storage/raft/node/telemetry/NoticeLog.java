@@ -9,17 +9,17 @@ import sys.storage.raft.core.Notice;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
-/** Says in the log what the protocol does: one line for each thing an operator wants to know. */
+/** Logs the notices of the Raft core, with one line for each event that matters in operation. */
 public final class NoticeLog {
 
   private static final Logger log = LoggerFactory.getLogger(NoticeLog.class);
 
-  /** A peer with a wrong address sends many: one line a second is enough. */
+  /** Logs at most one refused message per second, because a misdirected peer sends many. */
   private static final long REFUSED_INTERVAL_NANOS = 1_000_000_000;
 
   private long refusedNanos = System.nanoTime() - REFUSED_INTERVAL_NANOS;
 
-  /** On the core's thread. */
+  /** Logs a notice. Must be called on the core's event loop. */
   public void write(Notice notice) {
     switch (notice) {
       case Notice.RoleChanged _,
@@ -39,11 +39,11 @@ public final class NoticeLog {
           log.warn("{}", words(notice));
         }
       }
-      case Notice.Violation _ -> {} // reported with all other violations
+      case Notice.Violation _ -> {} // Telemetry reports it with all other violations.
     }
   }
 
-  /** Says what has happened, for people. */
+  /** Returns a human-readable description of a notice. */
   public static String words(Notice notice) {
     return switch (notice) {
       case Notice.RoleChanged changed ->

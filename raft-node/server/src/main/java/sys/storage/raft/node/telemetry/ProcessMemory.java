@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The memory of this process, as Linux counts it. */
+/** Reads the memory usage of this process from Linux's proc file system. */
 final class ProcessMemory {
 
   private static final Path STATUS = Path.of("/proc/self/status");
@@ -12,7 +12,7 @@ final class ProcessMemory {
 
   private ProcessMemory() {}
 
-  /** What is in memory now; not a number on other systems. */
+  /** Returns the resident set size, or NaN on systems other than Linux. */
   static double residentBytes() {
     try {
       return Files.readAllLines(STATUS).stream()

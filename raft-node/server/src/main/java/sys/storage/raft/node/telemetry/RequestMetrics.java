@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.IntSupplier;
 
-/** What the meters of all APIs have in common. */
+/** Metric definitions that all APIs share. */
 public final class RequestMetrics {
 
-  /** From a read at a leader that nothing else asks, to a write that waits for an election. */
+  /** The buckets range from a read on an idle leader to a write that waits for an election. */
   private static final Duration[] BUCKETS =
       Arrays.stream(
               new long[] {
@@ -34,15 +34,15 @@ public final class RequestMetrics {
 
   private RequestMetrics() {}
 
-  /** Begins a histogram of the time that requests take. */
+  /** Returns a builder for a histogram of request latencies. */
   public static Timer.Builder timer(String name, String description) {
     return Timer.builder(name).description(description).serviceLevelObjectives(BUCKETS);
   }
 
   /**
-   * Shows how many clients watch keys.
+   * Exports the number of open watches.
    *
-   * @param api by which they do
+   * @param api the API through which the watches were opened
    */
   public static void watches(MeterRegistry registry, String api, IntSupplier open) {
     Gauge.builder("raft.watches", open::getAsInt)

@@ -13,12 +13,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import sys.storage.raft.client.stream.StreamReply.Status;
 
 /**
- * The meters of {@code /stream}. All are there from the start: a request finds its own without a
- * lock. Any thread.
+ * The metrics of {@code /stream}. All meters are created up front, so a request can look up its
+ * meters without a lock. Thread-safe.
  */
 public final class StreamMetrics {
 
-  /** What a request of a stream asks for. */
+  /** The operation of a stream request. */
   public enum Method {
     PUT,
     DELETE,
@@ -65,7 +65,7 @@ public final class StreamMetrics {
     open.decrementAndGet();
   }
 
-  /** A request was answered. */
+  /** Records a completed request. */
   public void answered(Method method, Status status, long nanos) {
     Meters own = Objects.requireNonNull(meters.get(method));
     own.times().record(nanos, TimeUnit.NANOSECONDS);

@@ -12,9 +12,9 @@ import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
 
 /**
- * Counts and logs what the member does.
+ * Turns the member's events into metrics and log lines.
  *
- * @param listeners get the same calls
+ * @param listeners further listeners, to which every call is forwarded
  */
 public record Telemetry(
     NodeMetrics metrics, NoticeLog log, Violations violations, List<MemberListener> listeners)

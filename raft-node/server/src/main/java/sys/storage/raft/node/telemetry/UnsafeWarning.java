@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.SafetyMode;
 
 /**
- * Says in the log, at the start and every few minutes, that a node runs in an unsafe mode: whoever
- * reads any stretch of the log is to see it.
+ * Logs a warning that the member runs in an unsafe mode. The warning appears at startup and then
+ * every two minutes, so that any excerpt of the log is likely to include it.
  */
 public final class UnsafeWarning implements AutoCloseable {
 
@@ -20,7 +20,7 @@ public final class UnsafeWarning implements AutoCloseable {
 
   private UnsafeWarning() {}
 
-  /** Warns from now on until it is closed; in safe mode it never does. */
+  /** Repeats the warning until the returned object is closed. Logs nothing in safe mode. */
   public static UnsafeWarning start(SafetyMode mode) {
     var warning = new UnsafeWarning();
     if (mode != SafetyMode.SAFE) {

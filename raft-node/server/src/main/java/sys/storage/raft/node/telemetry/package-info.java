@@ -1,6 +1,4 @@
-/**
- * What a node measures of itself, for Prometheus and for the log. Nothing here decides anything.
- */
+/** A member's Prometheus metrics and log output. Nothing here affects the member's behavior. */
 @NullMarked
 package sys.storage.raft.node.telemetry;
 

@@ -2,15 +2,21 @@ package sys.storage.raft.node.tls;
 
 import javax.net.ssl.SSLParameters;
 
-/** Groups of callers, by the certificate that a port asks them for. */
+/** The kinds of callers of a port, which determine whether it asks for a client certificate. */
 public enum Callers {
-  /** Members always show theirs. */
+  /** Other members, which must always present a certificate. */
   MEMBERS,
 
-  /** The secret of the admin API is its lock: a certificate is looked at when there is one. */
+  /**
+   * Callers of the admin API. The admin secret protects that API, so a certificate is optional, and
+   * is verified if present.
+   */
   ADMINISTRATORS,
 
-  /** Clients of HTTP, and kubelets, which have no certificate and ask for health all the same. */
+  /**
+   * HTTP clients and kubelets. The handshake never requires a certificate, because kubelets probe
+   * health without one.
+   */
   CLIENTS,
 
   /** Clients of etcd's API. */

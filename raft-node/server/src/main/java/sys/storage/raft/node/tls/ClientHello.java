@@ -7,25 +7,25 @@ import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/** The first words of TLS: by the first byte of the answer a port shows what it speaks. */
+/** Detects whether a port speaks TLS, from the first byte of its response to a ClientHello. */
 final class ClientHello {
 
   private static final int TIMEOUT_MILLIS = 500;
 
-  /** First byte of a refusal. */
+  /** The TLS record type with which a server rejects the handshake. */
   private static final int ALERT = 0x15;
 
-  /** First byte of a server that goes on. */
+  /** The TLS record type with which a server continues the handshake. */
   private static final int HANDSHAKE = 0x16;
 
   private ClientHello() {}
 
   /**
-   * Blocks for a second at most.
+   * Sends a ClientHello to the port. Blocks for at most one second.
    *
-   * @param engine of a client that has said nothing yet
-   * @return whether anything comes back that is no TLS
-   * @throws IOException when nothing comes back
+   * @param engine a client engine that has not started its handshake
+   * @return whether the response is something other than TLS
+   * @throws IOException when there is no response
    */
   static boolean isAnsweredInPlainText(InetSocketAddress port, SSLEngine engine)
       throws IOException {

@@ -10,15 +10,18 @@ import java.util.stream.Stream;
 import sys.storage.raft.client.tls.TlsFiles;
 
 /**
- * Tells whether files have changed without reading them. Kubernetes swaps a link above all of them:
- * each is another file then.
+ * The attributes of the TLS files, which reveal a change without reading the files. Kubernetes
+ * updates the files by swapping a symbolic link to their directory, so each path then refers to a
+ * different file.
  *
- * @param files those of {@link TlsFiles}, in one order
+ * @param files the attributes of each file in {@link TlsFiles}, in a fixed order
  */
 record FileStates(List<Optional<State>> files) {
 
   /**
-   * @param file differs for two files at one path
+   * The attributes of one file.
+   *
+   * @param file the file key, which distinguishes two files that had the same path
    */
   record State(long modifiedMillis, long bytes, String file) {}
 

@@ -22,23 +22,25 @@ import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
 
 /**
- * What the files of one moment say.
+ * The TLS configuration that was loaded from one version of the files.
  *
- * @param context shows the certificate, and trusts the authorities alone; a new one for new files,
- *     so that nothing that was agreed on under the old ones is taken up again
- * @param certificate of the node itself
- * @param clientCertificates whether clients must show one as well
+ * @param context presents the certificate, and trusts only the configured CAs. New files get a new
+ *     context, so that no session from the old files is resumed
+ * @param certificate this member's certificate
+ * @param clientCertificates whether clients must present a certificate too
  */
 record Identity(
     SSLContext context, X509Certificate certificate, TlsMode mode, boolean clientCertificates) {
 
-  /** A client that comes back within this time need not show its certificate again. */
+  /** A client that reconnects within this time can resume its session without a certificate. */
   private static final int SESSION_SECONDS = 3_600;
 
   private static final char[] NO_PASSWORD = {};
 
   /**
-   * @throws TlsFilesException when they cannot be used together
+   * Loads and validates the files.
+   *
+   * @throws TlsFilesException when a file is invalid, or the files do not match each other
    */
   static Identity read(Path directory) throws TlsFilesException {
     Path certificateFile = directory.resolve(TlsFiles.CERTIFICATE);
@@ -120,7 +122,10 @@ record Identity(
     }
   }
 
-  /** Members look at each other in both directions: what all of them would refuse is no use. */
+  /**
+   * Checks that the CAs accept the certificate for both server and client use. Members authenticate
+   * each other in both directions, so every peer would reject a certificate that fails this check.
+   */
   private static void checkTrusted(Path file, X509Certificate[] chain, TrustManager[] trust)
       throws TlsFilesException {
     try {
@@ -186,7 +191,7 @@ record Identity(
     };
   }
 
-  /** For the log. */
+  /** Describes the configuration for the log. */
   @Override
   public String toString() {
     return "certificate of %s, valid until %s; mode %s%s"

@@ -12,8 +12,9 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.tls.TlsMode;
 
 /**
- * The node's certificate, and what its ports speak. The files are looked at each second: new ones
- * hold for new connections, and those that cannot be used change nothing. Any thread.
+ * The member's certificate and TLS mode. The files are checked for changes every second. New files
+ * apply to new connections. Invalid files are ignored, and the previous configuration stays in use.
+ * Thread-safe.
  */
 public final class NodeTls implements AutoCloseable {
 
@@ -33,9 +34,9 @@ public final class NodeTls implements AutoCloseable {
   }
 
   /**
-   * Reads the files, and looks at them from now on.
+   * Loads the files, and starts watching them for changes.
    *
-   * @throws TlsFilesException when they cannot be used
+   * @throws TlsFilesException when the files cannot be used
    */
   public static NodeTls open(Path directory) throws TlsFilesException {
     FileStates files = FileStates.of(directory);
@@ -53,7 +54,7 @@ public final class NodeTls implements AutoCloseable {
       while (true) {
         Thread.sleep(LOOK_INTERVAL);
         FileStates now = FileStates.of(directory);
-        if (!now.equals(taken) && now.equals(last)) { // Not in the middle of a change.
+        if (!now.equals(taken) && now.equals(last)) { // Stable since the last check.
           taken = now;
           toldOfEnd = !take() && toldOfEnd;
         }
@@ -91,27 +92,27 @@ public final class NodeTls implements AutoCloseable {
     return identity.mode();
   }
 
-  /** Whether nothing but TLS may be spoken. */
+  /** Returns whether TLS is required, which means that plain text is refused. */
   public boolean isRequired() {
     return mode() == TlsMode.REQUIRED;
   }
 
-  /** Whether clients must show a certificate. */
+  /** Returns whether clients must present a certificate. */
   public boolean asksClients() {
     return identity.clientCertificates();
   }
 
-  /** When the certificate runs out. */
+  /** Returns when the certificate expires. */
   public Instant notAfter() {
     return identity.certificate().getNotAfter().toInstant();
   }
 
-  /** For calls to other members; another one after each change of the files. */
+  /** Returns the context for calls to other members. Each reload creates a new context. */
   public SSLContext context() {
     return identity.context();
   }
 
-  /** For a call to a member, which must show a certificate for the host. */
+  /** Creates a client engine for a call to a member, whose certificate must match the host. */
   public SSLEngine callTo(String host, int port) {
     SSLEngine engine = context().createSSLEngine(host, port);
     engine.setUseClientMode(true);
@@ -122,7 +123,7 @@ public final class NodeTls implements AutoCloseable {
     return engine;
   }
 
-  /** For a connection that came to a port. */
+  /** Creates a server engine for an incoming connection. */
   public SSLEngine callOf(Callers callers) {
     Identity present = identity;
     SSLEngine engine = present.context().createSSLEngine();
@@ -135,10 +136,11 @@ public final class NodeTls implements AutoCloseable {
   }
 
   /**
-   * The address by which to call another member: by TLS, unless this node need not and the other
-   * one evidently cannot. May block for a second.
+   * Returns the address to use for a call to another member. The address uses TLS, unless this
+   * member allows plain text and the other member is known not to speak TLS. May block for one
+   * second.
    *
-   * @param address begins with {@code http} or {@code ws}
+   * @param address an address with the scheme {@code http} or {@code ws}
    */
   public URI toward(URI address) {
     if (!isRequired() && members.isPlainText(address, this::callTo)) {
@@ -150,9 +152,9 @@ public final class NodeTls implements AutoCloseable {
   }
 
   /**
-   * Lets the next call find out anew what the member speaks.
+   * Reports a failed call, so that the next call detects again whether the member speaks TLS.
    *
-   * @param address that was given to {@link #toward}
+   * @param address the address that was passed to {@link #toward}
    */
   public void failed(URI address) {
     members.forget(address);

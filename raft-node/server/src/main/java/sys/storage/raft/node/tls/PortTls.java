@@ -3,31 +3,32 @@ package sys.storage.raft.node.tls;
 import javax.net.ssl.SSLEngine;
 
 /**
- * TLS of one port.
+ * The TLS configuration of one port.
  *
- * @param callers of this port
+ * @param callers the kind of callers that the port serves
  */
 public record PortTls(NodeTls node, Callers callers) {
 
-  /** For a connection that came to the port. */
+  /** Creates a server engine for an incoming connection. */
   public SSLEngine engine() {
     return node.callOf(callers);
   }
 
-  /** Whether this port turns away who shows no certificate, but for questions of health. */
+  /** Returns whether this port rejects requests without a certificate, except health checks. */
   public boolean asksClients() {
     return callers == Callers.CLIENTS && node.asksClients();
   }
 
-  /** Whether this port turns away who speaks plain text, but for questions of health. */
+  /** Returns whether this port rejects plain-text requests, except health checks. */
   public boolean refusesPlainText() {
     return node.isRequired();
   }
 
   /**
-   * Whether kubelets ask this port for the node's health. They do so each second on a connection of
-   * its own, and a handshake costs a young JVM tens of milliseconds: members that start together
-   * would have no time for anything else.
+   * Returns whether kubelets probe this port, which must then accept health checks in plain text. A
+   * kubelet opens a new connection for its probe every second. A TLS handshake takes tens of
+   * milliseconds on a cold JVM, so members that start together would have no CPU time for anything
+   * else.
    */
   public boolean answersKubelets() {
     return callers == Callers.CLIENTS;

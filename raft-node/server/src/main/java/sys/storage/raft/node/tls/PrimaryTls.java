@@ -24,6 +24,8 @@ public final class PrimaryTls {
   private PrimaryTls() {}
 
   /**
+   * Creates the client context for calls to the primary.
+   *
    * @throws IOException when a certificate or the key cannot be used
    */
   public static SSLContext context(PrimaryAccess access) throws IOException {

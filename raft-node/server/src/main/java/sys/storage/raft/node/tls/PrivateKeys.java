@@ -21,20 +21,22 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 
-/** Reads private keys in the forms that tools write: PKCS#8, PKCS#1 and that of OpenSSL for EC. */
+/** Parses private keys in the common PEM formats: PKCS#8, PKCS#1 and OpenSSL's EC format. */
 final class PrivateKeys {
 
   private static final byte[] PROBE = {1, 2, 3};
 
-  /** The one block of a PKCS#8 key without a password. */
+  /** Matches a file that consists of a single unencrypted PKCS#8 key. */
   private static final Pattern PKCS8 =
       Pattern.compile("\\s*-----BEGIN PRIVATE KEY-----([^-]+)-----END PRIVATE KEY-----\\s*");
 
   private PrivateKeys() {}
 
   /**
-   * @param file that the text is from
-   * @param open the public key, which knows its curve; some tools write the private one without
+   * Parses a private key.
+   *
+   * @param file the source of the text, for error messages
+   * @param open the public key. It supplies the curve, which some tools omit from the private key
    */
   static PrivateKey parse(Path file, String pem, PublicKey open) throws TlsFilesException {
     Optional<PrivateKey> quick = pkcs8(pem, open);
@@ -42,8 +44,8 @@ final class PrivateKeys {
   }
 
   /**
-   * Reads the form that the operator writes by means of the JVM alone. The library for all forms
-   * lies in a signed archive: to verify that takes half a second of a node's start.
+   * Parses PKCS#8, the format that the operator writes, with the JDK alone. This avoids loading
+   * Bouncy Castle, whose signed JAR takes half a second to verify at startup.
    */
   private static Optional<PrivateKey> pkcs8(String pem, PublicKey open) {
     Matcher block = PKCS8.matcher(pem);
@@ -56,7 +58,7 @@ final class PrivateKeys {
           KeyFactory.getInstance(open.getAlgorithm())
               .generatePrivate(new PKCS8EncodedKeySpec(key)));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      return Optional.empty(); // The library says what is wrong.
+      return Optional.empty(); // Fall back to Bouncy Castle, which reports the error.
     }
   }
 
@@ -74,7 +76,7 @@ final class PrivateKeys {
           case PEMEncryptedKeyPair _, PKCS8EncryptedPrivateKeyInfo _ ->
               throw new TlsFilesException(
                   file, "is protected by a password: provide the key without one");
-          default -> {} // Parameters of an elliptic curve stand before its key.
+          default -> {} // For example, the EC parameters that precede the key.
         }
       }
     } catch (TlsFilesException e) {
@@ -96,7 +98,7 @@ final class PrivateKeys {
         : key;
   }
 
-  /** Whether what the private key signs can be checked by the public one. */
+  /** Returns whether the keys form a pair, by verifying a test signature. */
   static boolean belongTogether(PrivateKey key, PublicKey open) {
     try {
       var signature = Signature.getInstance(algorithm(key));
@@ -107,7 +109,7 @@ final class PrivateKeys {
       signature.update(PROBE);
       return signature.verify(signed);
     } catch (GeneralSecurityException e) {
-      return false; // Keys of two kinds, say.
+      return false; // For example, the keys use different algorithms.
     }
   }
 
@@ -115,7 +117,7 @@ final class PrivateKeys {
     return switch (key.getAlgorithm()) {
       case "RSA" -> "SHA256withRSA";
       case "EC" -> "SHA256withECDSA";
-      default -> key.getAlgorithm(); // That of an Edwards curve signs by itself.
+      default -> key.getAlgorithm(); // EdDSA keys and signatures share the algorithm name.
     };
   }
 }

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Which ports of other members speak no TLS yet. That is known for a moment only: a member may come
- * back with TLS at any time, or without.
+ * Caches which ports of other members do not speak TLS yet. Entries expire quickly, because a
+ * member may restart with or without TLS at any time.
  */
 final class SpokenByMembers {
 
@@ -23,15 +23,15 @@ final class SpokenByMembers {
     }
   }
 
-  /** Makes an engine for a connection to a host. */
+  /** Creates a client engine for a connection to a host. */
   @FunctionalInterface
   interface Engines {
     SSLEngine to(String host, int port);
   }
 
   /**
-   * Whether the port evidently speaks plain text alone. Blocks for a second at most; many threads
-   * that ask for one port wait for one answer.
+   * Returns whether the port is known to speak only plain text. Blocks for at most one second.
+   * Concurrent callers for the same port share the response to one probe.
    */
   boolean isPlainText(URI port, Engines engines) {
     return ports
@@ -48,11 +48,13 @@ final class SpokenByMembers {
           ClientHello.isAnsweredInPlainText(address, engines.to(port.getHost(), port.getPort()));
       return new Known(plainText, System.nanoTime() + KNOWN_NANOS);
     } catch (IOException e) {
-      return new Known(false, System.nanoTime()); // No evidence.
+      return new Known(false, System.nanoTime()); // Inconclusive, so expire at once.
     }
   }
 
-  /** A call there has failed: what is known of the port may be wrong. */
+  /**
+   * Drops the cached result after a call to the port has failed, because the result may be wrong.
+   */
   void forget(URI port) {
     ports.remove(port.getAuthority());
   }

@@ -3,7 +3,7 @@ package sys.storage.raft.node.tls;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file for TLS cannot be used; the message names the file and the next step. */
+/** Signals that a TLS file cannot be used. The message names the file and says what to do. */
 public final class TlsFilesException extends IOException {
 
   private static final long serialVersionUID = 1;

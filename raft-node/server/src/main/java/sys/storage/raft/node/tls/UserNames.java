@@ -6,12 +6,12 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** The user that a client's certificate names: its common name. */
+/** Extracts the user name from a client certificate. The user name is the common name. */
 public final class UserNames {
 
   private UserNames() {}
 
-  /** The common name of a certificate's subject; empty when it has none. */
+  /** Returns the common name of a certificate's subject, or empty if the subject has none. */
   public static Optional<String> of(Principal subject) {
     try {
       for (Rdn part : new LdapName(subject.getName()).getRdns()) {

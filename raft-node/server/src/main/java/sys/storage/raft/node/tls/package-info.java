@@ -1,4 +1,7 @@
-/** What the node shows and asks for when it speaks TLS, from files that may change as it runs. */
+/**
+ * A member's TLS configuration: the certificate that it presents and the certificates that it
+ * requires. The configuration comes from files that may change while the member runs.
+ */
 @NullMarked
 package sys.storage.raft.node.tls;
 

@@ -31,6 +31,8 @@ final class DuplicateMembers {
     private volatile long heardNanos = System.nanoTime();
 
     /**
+     * Describes a new connection.
+     *
      * @param process empty if the process runs an earlier release
      * @param promisedNanos see {@link HandshakeHeaders#PROMISED}; 0 for an earlier release
      */

@@ -31,6 +31,8 @@ final class ForwardedRequestHandler {
   private final Supplier<Optional<RaftMember>> member;
 
   /**
+   * Creates the handler.
+   *
    * @param member empty while the node is blank
    */
   ForwardedRequestHandler(Supplier<Optional<RaftMember>> member) {

@@ -47,6 +47,8 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
   }
 
   /**
+   * Creates the response to a command.
+   *
    * @param term the leader's term
    */
   static ForwardedResponse of(long id, long term, CommandResult result) {

@@ -42,8 +42,10 @@ public final class ForwardingConnection extends PongListener {
   }
 
   /**
-   * @return completes with {@link ForwardedResponse.Status#UNKNOWN} when the connection breaks
-   *     first
+   * Sends a request to the leader.
+   *
+   * @return the response, which has the status {@link ForwardedResponse.Status#UNKNOWN} if the
+   *     connection breaks first
    */
   CompletableFuture<ForwardedResponse> ask(ForwardedRequest.Kind kind, byte[] payload) {
     long id = nextId.incrementAndGet();

@@ -29,6 +29,8 @@ final class FrameReader {
   }
 
   /**
+   * Decodes the messages of a frame.
+   *
    * @param promisedNanos the sender's {@link HandshakeHeaders#PROMISED} value, or 0 if it sent none
    * @throws MalformedFrameException if the bytes are not exactly one frame of the known version
    */

@@ -12,13 +12,13 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 
 /**
- * Writes messages from one member to another into a frame, in a buffer that is used again for the
- * next frame. One thread.
+ * Encodes messages from one member to another into a frame. The buffer is reused for the next
+ * frame. Not thread-safe.
  *
- * <p>Frame, big endian: version (1), cluster id (16), sender, target, then messages to the end. A
- * member is its incarnation (16), the length of its name (2) and the name in UTF-8. A message is
- * its type (1), the envelope's term (8) and its fields in the order of the record; an entry is its
- * length (4) and its encoding.
+ * <p>A frame is big-endian, and consists of the version (1), cluster id (16), sender, target, and
+ * then messages up to its end. A member is encoded as its incarnation (16), the length of its name
+ * (2) and the name in UTF-8. A message is its type (1), the envelope's term (8) and its fields in
+ * the order of the record. An entry is its length (4) and its encoding.
  */
 final class FrameWriter {
 

@@ -32,6 +32,8 @@ final class Outbox {
   private volatile long writer;
 
   /**
+   * Creates an empty outbox.
+   *
    * @param broken runs if a write fails, after which nothing more is written
    */
   Outbox(Wire wire, Runnable broken) {

@@ -50,6 +50,8 @@ final class PeerConnector implements AutoCloseable {
   private final WebSocketClient client;
 
   /**
+   * Creates a connector, which must be started before use.
+   *
    * @param promisedNanos see {@link HandshakeHeaders#PROMISED}
    * @param tls empty if the node does not use TLS
    */

@@ -148,8 +148,7 @@ final class PeerLink implements AutoCloseable {
               turn.release();
             },
             _ -> {
-              // The link's thread finds the connection closed at the next message, and reports
-              // that.
+              // The link's thread notices and logs the closed connection at the next message.
               open.close();
               counters.dropped(messages);
               turn.release();

@@ -26,6 +26,8 @@ public final class PeerLocationCheck {
   private final BooleanSupplier allNameTheirs;
 
   /**
+   * Creates the check.
+   *
    * @param here this member's place; empty if unknown
    * @param allNameTheirs whether every member is known to run a release that reports its place
    */
@@ -68,8 +70,8 @@ public final class PeerLocationCheck {
 
   /**
    * Reports whether the feature level is in effect. A member that has just started learns the level
-   * from its own log. It assumes the level until it has executed all entries that it knew to be
-   * committed.
+   * by replaying its log. Until the member has executed all entries that it knew to be committed,
+   * the level is assumed to be in effect.
    */
   private static final class Level implements BooleanSupplier {
 

@@ -32,6 +32,8 @@ public final class PeerTransport implements AutoCloseable {
   private volatile boolean closed;
 
   /**
+   * Creates the transport. {@link #listen} starts it.
+   *
    * @param locationCheck decides which peers this member may communicate with
    * @param promisedNanos how long after a heartbeat this member refuses to vote for another
    *     candidate

@@ -15,6 +15,8 @@ final class SeenAddresses {
   private final Map<String, String> byMember = new ConcurrentHashMap<>();
 
   /**
+   * Records the address from which a member has connected.
+   *
    * @param member the member as given in {@link HandshakeHeaders#FROM}
    * @param address an IP address
    */

@@ -58,12 +58,12 @@ public final class TransportCounters {
     return sentBytes.sum();
   }
 
-  /** Appends handed to the transport. */
+  /** Returns the number of append requests that were passed to the transport. */
   public long sentAppends() {
     return sentAppends.sum();
   }
 
-  /** Vote requests handed to the transport, pre-votes not counted. */
+  /** Returns the number of vote requests that were passed to the transport, excluding pre-votes. */
   public long sentVoteRequests() {
     return sentVoteRequests.sum();
   }
