@@ -11,8 +11,8 @@ import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.client.kv.Outcome;
 
 /**
- * Increments a counter safely, however many do so at once: read, then write on condition that
- * nobody wrote in between. Run it with
+ * Increments a counter safely, even if many clients do so at once. The program reads the counter,
+ * and then writes it on the condition that no other client has written it since. Run it with
  *
  * <pre>java -cp "$(cat test-harness/scenarios/target/classpath)" examples/client/Counter.java http://127.1.0.1:8080 …</pre>
  */
@@ -45,10 +45,10 @@ public final class Counter {
             if (!refused.problem().type().equals(Problem.PRECONDITION_FAILED)) {
               throw new IllegalStateException(refused.problem().detail());
             }
-            // Somebody else was faster: look again.
+            // Another client wrote the counter first, so read it again.
           }
           case Outcome.Unknown<KvReply.Written> unknown ->
-              // It may have counted or not: only a reader of the value can tell.
+              // The increment may or may not have taken effect. Only a read of the value can tell.
               throw new IllegalStateException(unknown.reason());
         }
       }

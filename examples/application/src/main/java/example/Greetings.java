@@ -19,14 +19,19 @@ public final class Greetings implements AutoCloseable {
   private final KvClient store;
 
   /**
-   * @param members any of the cluster's, such as http://demo-client:8080
-   * @param deadline of each call, with all its attempts
+   * Creates a client of the cluster.
+   *
+   * @param members the addresses of one or more members, such as http://demo-client:8080
+   * @param deadline the time limit of each call, including all its attempts
    */
   public Greetings(List<URI> members, Duration deadline) {
     this.store = new KvClient(new KvClientOptions(members, deadline, deadline));
   }
 
-  /** Done, refused, or unknown: then it may have been written, or may yet be. */
+  /**
+   * Stores the greeting. If the outcome is unknown, the greeting may have been written, or may
+   * still be written later.
+   */
   public Outcome<KvReply.Written> set(String greeting) {
     return store.put(KEY, greeting.getBytes(StandardCharsets.UTF_8));
   }

@@ -41,7 +41,10 @@ class GreetingsTest {
     assertFalse(checker.isLinearizable(readOfNothing(30)));
   }
 
-  /** Alice writes from 10 to 20; Bob reads, and finds nothing. */
+  /**
+   * Builds a history in which Alice writes from time 10 to 20. Bob reads from the given time to 40,
+   * and finds no value.
+   */
   private static History<Input, Output> readOfNothing(long from) {
     var events = History.<Input, Output>builder();
     events.invoke("alice", new Input.Write("hello"), 10);

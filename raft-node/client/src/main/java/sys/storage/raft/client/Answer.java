@@ -3,23 +3,23 @@ package sys.storage.raft.client;
 import java.util.function.Function;
 
 /**
- * What came of a call: a value, a refusal by the node, or nothing. What could not be had is never
- * mistaken for something empty.
+ * The result of a call: a value, a refusal by the member, or no usable response. The cases are
+ * separate types, so that a caller cannot mistake a failed call for an empty result.
  */
 public sealed interface Answer<T> {
 
   record Ok<T>(T value) implements Answer<T> {}
 
-  /** The node answered with a problem. Nothing has changed. */
+  /** The member refused the call. Nothing has changed. */
   record Refused<T>(Problem problem) implements Answer<T> {}
 
   /**
-   * No answer: refused connection, timeout, broken reply. Whether the call took effect is not
-   * known.
+   * There was no usable response, for example after a refused connection, a timeout or a malformed
+   * body. The call may or may not have taken effect.
    */
   record Unreachable<T>(String reason) implements Answer<T> {}
 
-  /** The same answer with another value. */
+  /** Applies a function to the value of an {@link Ok}. Passes the other cases through. */
   default <R> Answer<R> map(Function<? super T, ? extends R> function) {
     return switch (this) {
       case Ok<T>(T value) -> new Ok<>(function.apply(value));

@@ -7,10 +7,10 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * A configuration on the wire.
+ * A Raft configuration as it appears in JSON.
  *
- * @param index index of its log entry: the {@code expectedConfigurationIndex} of the next call; 0
- *     when there is none
+ * @param index the index of the configuration's log entry, or 0 if there is none. Pass it as {@code
+ *     expectedConfigurationIndex} in the next call
  * @param committed whether that entry is committed
  */
 public record ConfigurationView(

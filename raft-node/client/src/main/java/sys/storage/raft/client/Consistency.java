@@ -2,11 +2,14 @@ package sys.storage.raft.client;
 
 /** How fresh a read must be. */
 public enum Consistency {
-  /** The leader confirms its leadership by a quorum round: the value is the latest. */
+  /** Returns the latest value. The leader confirms its leadership with a quorum round. */
   LINEARIZABLE("linearizable"),
-  /** The leader answers under its lease: the latest, as long as clocks drift within the bound. */
+  /**
+   * Relies on the leader's lease in place of a quorum round. Returns the latest value as long as
+   * clock drift stays within the bound.
+   */
   LEASE("lease"),
-  /** Whatever the asked node has applied: possibly stale. */
+  /** Returns what the contacted member has applied, which may be stale. */
   LOCAL("local");
 
   private final String wireName;

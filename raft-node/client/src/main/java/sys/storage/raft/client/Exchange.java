@@ -15,25 +15,28 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * One request and its whole answer, bounded in time and size. The JDK's own timeout ends when the
- * headers are there: a body that stops half-way would hold the caller for ever.
+ * Sends an HTTP request and reads the whole response, with limits on time and size. The JDK's own
+ * timeout ends when the headers arrive, so a body that stalls would block the caller forever.
  */
 public final class Exchange {
 
-  /** The JDK's timer fires at the same moment as the caller's, or a little later when busy. */
+  /**
+   * The extra time to wait for the JDK's timeout. That timeout fires at the same moment as the
+   * caller's, or a little later on a busy machine.
+   */
   private static final long VERDICT_MILLIS = 1_000;
 
   private Exchange() {}
 
   /**
-   * Blocks until the answer is there. Any thread.
+   * Sends a request and blocks until the whole response has arrived. Thread-safe.
    *
-   * @param limit until the last byte of the answer
-   * @param maxBytes of the answer's body
-   * @throws java.net.ConnectException when nothing was sent
-   * @throws java.net.http.HttpConnectTimeoutException when nothing was sent
-   * @throws IOException when there is no answer in time, it breaks off, or is too long: the request
-   *     may have been carried out
+   * @param limit the time limit, up to the last byte of the response
+   * @param maxBytes the maximum size of the response body
+   * @throws java.net.ConnectException if the connection failed, so nothing was sent
+   * @throws java.net.http.HttpConnectTimeoutException if connecting timed out, so nothing was sent
+   * @throws IOException if the response is late, incomplete or too long. The request may have been
+   *     executed
    */
   public static HttpResponse<byte[]> send(
       HttpClient http, HttpRequest request, Duration limit, long maxBytes)
@@ -69,7 +72,7 @@ public final class Exchange {
     }
   }
 
-  /** The JDK's own timeout says whether there was a connection, which ours cannot. */
+  /** Adds the JDK's timeout, which unlike ours reports whether a connection was established. */
   private static HttpRequest timed(HttpRequest request, Duration limit) {
     return request.timeout().isPresent()
         ? request

@@ -11,19 +11,22 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 
 /**
- * The one JSON mapper of the wire. Strict: an unknown, missing, null, doubled or wrongly typed
- * field is an error and never a default, because a guessed configuration index could move a
- * cluster. Records that grow say {@code @JsonIgnoreProperties(ignoreUnknown = true)} themselves.
+ * The JSON mapper for all requests and responses. The mapper is strict: an unknown, missing, null,
+ * duplicate or wrongly typed field is an error. It substitutes no default, because a guessed
+ * configuration index could reconfigure a cluster by mistake. Records that may gain fields are
+ * annotated with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
  */
 public final class Json {
 
-  /** Thread-safe; not to be configured further. */
+  /** The shared mapper. Thread-safe. Do not change its configuration. */
   public static final JsonMapper MAPPER = strict();
 
   private Json() {}
 
   /**
-   * @throws IOException when the bytes are not what the type asks for; {@code null} never is
+   * Parses JSON as the given type.
+   *
+   * @throws IOException if the JSON does not match the type, or is {@code null}
    */
   public static <T> T read(byte[] bytes, Class<T> type) throws IOException {
     T value = MAPPER.readValue(bytes, type);

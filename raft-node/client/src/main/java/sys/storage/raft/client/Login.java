@@ -7,7 +7,10 @@ import java.util.Base64;
 public record Login(String user, String password) {
 
   /**
-   * @throws IllegalArgumentException when the name is empty or has a colon, which ends it
+   * Validates the user name.
+   *
+   * @throws IllegalArgumentException if the name is empty or contains a colon, which separates the
+   *     name from the password in Basic authentication
    */
   public Login {
     if (user.isEmpty() || user.indexOf(':') >= 0) {
@@ -15,13 +18,13 @@ public record Login(String user, String password) {
     }
   }
 
-  /** The value of a request's header {@code Authorization}. */
+  /** Returns the value of the {@code Authorization} request header. */
   public String authorization() {
     byte[] text = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
     return "Basic " + Base64.getEncoder().encodeToString(text);
   }
 
-  /** Shows no password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return "Login[user=" + user + "]";

@@ -5,20 +5,20 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
 
 /**
- * An error of the API (RFC 9457, {@code application/problem+json}).
+ * An error response of the API (RFC 9457, {@code application/problem+json}).
  *
- * <p>On the wire the type is this name alone or {@link #typeUri}, as the node's release and the
- * request have it; both are read as the name.
+ * <p>In JSON, the type is either the bare name or the {@link #typeUri}, depending on the member's
+ * release and on the request. Both forms are parsed to the bare name.
  *
- * @param type stable name of the kind of error, for example {@code no-leader}
- * @param title the kind of error in words
- * @param status HTTP status
- * @param detail what happened, and what to do
- * @param leader address of the leader ({@code http://host:port}) at the API that was called, where
- *     another node must be asked
- * @param configuration the configuration in force, where the caller expected another
- * @param operatorEpoch the highest that the node has seen, where the caller's is older; nodes of
- *     earlier releases say it in {@code detail} alone
+ * @param type the stable name of the kind of error, for example {@code no-leader}
+ * @param title a human-readable name of the kind of error
+ * @param status the HTTP status code
+ * @param detail what went wrong, and what to do about it
+ * @param leader the leader's address ({@code http://host:port}) for the API that was called;
+ *     present if the caller must ask another member
+ * @param configuration the current configuration; present if the caller expected a different one
+ * @param operatorEpoch the highest operator epoch that the member has seen; present if the caller's
+ *     epoch is older. Members of earlier releases report it only in {@code detail}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -37,7 +37,7 @@ public record Problem(
     type = type.startsWith(TYPES) ? type.substring(TYPES.length()) : type;
   }
 
-  /** An error that no operator epoch is the cause of. */
+  /** Creates a problem without an operator epoch. */
   public Problem(
       String type,
       String title,
@@ -48,12 +48,15 @@ public record Problem(
     this(type, title, status, detail, leader, configuration, Optional.empty());
   }
 
-  /** The type as RFC 9457 wants a relative URI: with its full path, the same below every path. */
+  /**
+   * Returns the type as a relative URI with a full path, as RFC 9457 recommends. Such a URI
+   * resolves to the same value for every request path.
+   */
   public String typeUri() {
     return TYPES + type;
   }
 
-  /** The stable names. */
+  /** This constant and the following ones are the stable values of {@link #type}. */
   public static final String BAD_REQUEST = "bad-request";
 
   public static final String UNAUTHORIZED = "unauthorized";

@@ -1,4 +1,4 @@
-/** How other programs speak to a node: answers and problems that all its calls share. */
+/** Client code for a member's APIs. This package holds the result and error types they share. */
 @NullMarked
 package sys.storage.raft.client;
 

@@ -23,7 +23,7 @@ import sys.storage.harness.linearizability.verdict.Explanation;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
 /**
- * Checks histories against a model. Immutable; any thread may call, and several at once.
+ * Checks histories against a model. Immutable and thread-safe.
  *
  * @param <S> type of the states
  * @param <I> type of the inputs
@@ -44,25 +44,26 @@ public final class Checker<S, I, O> {
   }
 
   /**
-   * Whether the history is linearizable. Blocks; an interrupt ends it with {@link Verdict.Unknown}
-   * and stays set.
+   * Checks whether the history is linearizable, and blocks until there is a verdict. If an
+   * interrupt stops the search, the verdict is {@link Verdict.Unknown} and the thread's interrupt
+   * flag stays set.
    */
   public Verdict<I, O> check(History<I, O> history) {
     return check(history, () -> {});
   }
 
   /**
-   * The same, and tells of a violation as soon as it is certain: to make the counterexample small
-   * may take much longer.
+   * Checks a history like {@link #check(History)}, and runs {@code violated} as soon as a violation
+   * is certain. Minimizing the counterexample afterwards may take much longer.
    */
   public Verdict<I, O> check(History<I, O> history, Runnable violated) {
     return verdict(results(parts(history)), violated);
   }
 
   /**
-   * Whether the history is linearizable, without a proof for people.
+   * Returns whether the history is linearizable, without building a counterexample.
    *
-   * @throws IllegalStateException when a limit was reached first
+   * @throws IllegalStateException if a limit was reached before the history was decided
    */
   public boolean isLinearizable(History<I, O> history) {
     boolean undecided = false;
@@ -144,7 +145,7 @@ public final class Checker<S, I, O> {
         try {
           results.add(futures.get(results.size()).get());
         } catch (InterruptedException e) {
-          // The workers hear of it, end soon, and are awaited.
+          // The workers see the flag and stop soon. Keep waiting for them.
           interrupted = true;
           cancelled.set(true);
         } catch (ExecutionException e) {

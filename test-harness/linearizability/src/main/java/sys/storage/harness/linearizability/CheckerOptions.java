@@ -6,15 +6,17 @@ import sys.storage.harness.linearizability.search.Limits;
 import sys.storage.harness.linearizability.search.Reduction;
 
 /**
- * How a check is done. None of this changes what is true; limits may leave it unknown.
+ * The settings of a {@link Checker}. No setting can make a verdict wrong, but a limit can make it
+ * unknown.
  *
- * @param limits of the whole check; the bytes are shared by the workers
- * @param workers how many partitions are checked at once, at least 1
- * @param reductions what the search leaves out
- * @param shortCuts what is tried before it
- * @param partitioned whether each partition is checked alone
- * @param minimizeMillis how long a counterexample is made smaller; 0: it is the part as it was
- *     found, and not explained
+ * @param limits the time limit covers all partitions, and the workers share the memory limit. The
+ *     limit on configurations applies to each partition
+ * @param workers how many partitions are checked in parallel, at least 1
+ * @param reductions the rules that prune the search
+ * @param shortCuts the methods to try before the search
+ * @param partitioned whether each partition is checked separately
+ * @param minimizeMillis the time limit for minimizing a counterexample. With 0, the counterexample
+ *     is neither minimized nor explained
  */
 public record CheckerOptions(
     Limits limits,
@@ -29,7 +31,7 @@ public record CheckerOptions(
     WITNESS,
     DISTINCT_VALUES,
     DISTINCT_ELEMENTS,
-    /** Only finds violations. */
+    /** Finds violations, but never proves that a partition is linearizable. */
     STALE_READS
   }
 
@@ -43,7 +45,10 @@ public record CheckerOptions(
     shortCuts = Set.copyOf(shortCuts);
   }
 
-  /** Everything on, standard limits, a worker for each processor, ten seconds to minimize. */
+  /**
+   * Returns the defaults: all reductions and shortcuts, partitioning, the standard limits, one
+   * worker per processor, and ten seconds for minimizing.
+   */
   public static CheckerOptions standard() {
     return new CheckerOptions(
         Limits.standard(),

@@ -16,7 +16,7 @@ import sys.storage.harness.linearizability.search.Search;
 import sys.storage.harness.linearizability.search.SearchResult;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
-/** Decides one partition: by a short cut, in their order, or by search. */
+/** Decides one partition. Tries the enabled shortcuts in order, and then the search. */
 record PartCheck<S, I, O>(
     Model<S, I, O> model, CheckerOptions options, Limits limits, BooleanSupplier cancelled) {
 

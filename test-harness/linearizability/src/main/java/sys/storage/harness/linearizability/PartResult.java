@@ -6,12 +6,12 @@ import sys.storage.harness.linearizability.history.Operation;
 import sys.storage.harness.linearizability.search.SearchResult;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
-/** What is known of one partition. */
+/** The result of checking one partition. */
 sealed interface PartResult<I, O> {
 
   Object partition();
 
-  /** What is wrong with the system's own order, if it gave a wrong one. */
+  /** Why the order that the system under test reported is invalid, if it is. */
   Optional<String> fault();
 
   record Legal<I, O>(
@@ -19,9 +19,12 @@ sealed interface PartResult<I, O> {
       implements PartResult<I, O> {}
 
   /**
-   * @param operations some of the partition that are no part of any linearizable history
-   * @param of how many operations the partition has
-   * @param returned how many of their returns are known to be linearizable
+   * The partition is not linearizable.
+   *
+   * @param operations operations of the partition that no linearizable history can contain
+   * @param of the number of operations in the partition
+   * @param returned how many of the first returns in {@code operations} are known to be
+   *     linearizable
    */
   record Illegal<I, O>(
       Object partition,

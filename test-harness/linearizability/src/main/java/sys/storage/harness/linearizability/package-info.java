@@ -1,7 +1,8 @@
 /**
- * A checker of linearizability that depends on nothing but the JDK. {@link
- * sys.storage.harness.linearizability.Checker} is the way in; {@code history} and {@code model} say
- * what is checked, {@code search} and {@code order} how, {@code verdict} what comes out.
+ * A linearizability checker that depends only on the JDK. The entry point is {@link
+ * sys.storage.harness.linearizability.Checker}. The packages {@code history} and {@code model}
+ * define its input, {@code search} and {@code order} contain the algorithms, and {@code verdict}
+ * defines its output.
  */
 @NullMarked
 package sys.storage.harness.linearizability;

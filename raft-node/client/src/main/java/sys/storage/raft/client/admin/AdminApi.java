@@ -3,15 +3,19 @@ package sys.storage.raft.client.admin;
 import sys.storage.raft.client.Answer;
 
 /**
- * The admin API of one node. Every call is idempotent and conditional: repeating a step that has
- * happened is {@code alreadyDone}, a call from an older epoch or with another configuration index
- * is refused and changes nothing. May be called by any thread; blocks until the answer or the
- * client's timeout.
+ * The admin API of one member. Every call is idempotent and conditional. Repeating a completed step
+ * returns {@code alreadyDone}. A call with an outdated operator epoch or a different configuration
+ * index is refused and changes nothing.
+ *
+ * <p>Thread-safe. Each call blocks until the response arrives or the client times out.
  */
 public interface AdminApi {
 
   /**
-   * @param linearizable the node, which must lead, confirms its leadership by a quorum round first
+   * Returns the member's view of the cluster.
+   *
+   * @param linearizable whether the member first confirms its leadership with a quorum round. In
+   *     that case, the member must be the leader
    */
   Answer<NodeStatus> status(boolean linearizable);
 
@@ -34,14 +38,14 @@ public interface AdminApi {
   Answer<AdminResult.SnapshotTaken> snapshot(AdminRequest.Snapshot request);
 
   /**
-   * Loses what only others hold: for a cluster whose majority is gone for good. The node restarts,
-   * as the only voter of the new cluster.
+   * Restarts the member as the only voter of a new cluster. Use this call only if the majority is
+   * permanently lost. Writes that only other members hold are lost.
    */
   Answer<AdminResult.NewCluster> forceNewCluster(AdminRequest.ForceNewCluster request);
 
-  /** Refused by every node that was not started with unsafe-early-vote. */
+  /** Sets the member's list of voters. Refused unless it was started with unsafe-early-vote. */
   Answer<AdminResult.Changed> unsafePeers(AdminRequest.UnsafePeers request);
 
-  /** Refused by every node that was not started with unsafe-no-joint. */
+  /** Switches to C(new) in one step. Refused unless the member was started with unsafe-no-joint. */
   Answer<AdminResult.Changed> unsafeConfiguration(AdminRequest.UnsafeConfiguration request);
 }

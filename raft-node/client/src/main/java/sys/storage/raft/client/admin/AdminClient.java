@@ -15,16 +15,16 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 
 /**
- * {@link AdminApi} over HTTP. One instance speaks to one node; any thread may call it. A call never
- * blocks longer than the timeout given at construction, plus the waiting time that the request
- * itself names.
+ * Implements {@link AdminApi} over HTTP. Each instance talks to one member. Thread-safe. The time
+ * limit of a request is the timeout passed to the constructor, plus any waiting time that the
+ * request itself specifies.
  */
 public final class AdminClient implements AdminApi, StandbyApi {
 
   private static final int MAX_SHOWN_BODY_CHARS = 200;
   private static final long MAX_ANSWER_BYTES = 4 << 20;
 
-  /** What a node waits at most; it refuses more. */
+  /** The longest waiting time that a member accepts in a request. */
   private static final long MAX_EXTRA_WAIT_MILLIS = 60_000;
 
   private final HttpClient http;
@@ -32,17 +32,21 @@ public final class AdminClient implements AdminApi, StandbyApi {
   private final Duration timeout;
   private final List<String> secrets;
 
-  /** For a node that asks for no secret. */
+  /** Creates a client for a member that requires no secret. */
   public AdminClient(HttpClient http, URI base, Duration timeout) {
     this(http, base, timeout, AdminSecrets.NONE);
   }
 
   /**
-   * @param http shared by many clients; must not follow redirects
-   * @param base {@code http://host:9090}
-   * @param timeout until the answer is there, for calls that do not wait by themselves
-   * @param secrets tried in their order until the node takes one
-   * @throws IllegalArgumentException when the base is no such address or the timeout not positive
+   * Creates a client for one member.
+   *
+   * @param http an HTTP client that does not follow redirects; many instances may share it
+   * @param base the member's admin address, {@code http://host:9090}
+   * @param timeout the time limit for a response, not counting the waiting time that a request
+   *     specifies
+   * @param secrets the secrets to try, in order, until the member accepts one
+   * @throws IllegalArgumentException if {@code base} lacks a scheme or a host, or the timeout is
+   *     not positive
    */
   public AdminClient(HttpClient http, URI base, Duration timeout, AdminSecrets secrets) {
     if (base.getScheme() == null || base.getHost() == null) {
@@ -139,24 +143,24 @@ public final class AdminClient implements AdminApi, StandbyApi {
   }
 
   /**
-   * The faults that are injected into the node. This and the next calls are refused by a node that
-   * was not started with {@code RAFT_FAULT_INJECTION=true}.
+   * Returns the faults that are active on the member. The member refuses this call and all other
+   * fault injection calls unless it was started with {@code RAFT_FAULT_INJECTION=true}.
    */
   public Answer<FaultReport> faults() {
     return send(request("/admin/faults").GET().build(), timeout, FaultReport.class);
   }
 
-  /** Injects faults; effective when this returns. */
+  /** Injects faults. They are active when this method returns. */
   public Answer<FaultReport> inject(FaultRequest.Inject request) {
     return post("faults", request, FaultReport.class, 0);
   }
 
-  /** Ends the faults of a token; nothing when there are none. */
+  /** Removes the faults of a token. Does nothing if the token has none. */
   public Answer<FaultReport> removeFaults(String token) {
     return send(request("/admin/faults/" + token).DELETE().build(), timeout, FaultReport.class);
   }
 
-  /** Ends all faults. */
+  /** Removes all faults. */
   public Answer<FaultReport> removeAllFaults() {
     return send(request("/admin/faults").DELETE().build(), timeout, FaultReport.class);
   }
@@ -166,12 +170,12 @@ public final class AdminClient implements AdminApi, StandbyApi {
     return post("faults/probe", request, FaultReport.class, 0);
   }
 
-  /** Lists the votes that this node was asked for and has asked for, and what came of each. */
+  /** Lists the latest vote requests and responses that the member sent, received or dropped. */
   public Answer<ElectionTrace> elections() {
     return send(request("/admin/faults/elections").GET().build(), timeout, ElectionTrace.class);
   }
 
-  /** Makes one fsync and tells how long it took. */
+  /** Has the member perform one fsync, and returns its duration. */
   public Answer<FsyncProbe> probeFsync() {
     HttpRequest post =
         request("/admin/faults/probe-fsync").POST(HttpRequest.BodyPublishers.noBody()).build();
@@ -243,7 +247,7 @@ public final class AdminClient implements AdminApi, StandbyApi {
       Problem problem = Json.read(response.body(), Problem.class);
       if (problem.type().equals(Problem.OUTCOME_UNKNOWN)
           || problem.type().equals(Problem.INTERNAL)) {
-        // A refusal promises that nothing has changed; these two cannot.
+        // A refusal guarantees that nothing has changed. These two problem types do not.
         return new Answer.Unreachable<>(request.uri() + ": " + problem.detail());
       }
       return new Answer.Refused<>(problem);

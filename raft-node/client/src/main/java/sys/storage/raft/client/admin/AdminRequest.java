@@ -6,20 +6,22 @@ import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.Member;
 
-/** Bodies of the admin calls. Unknown fields are refused. */
+/** The request bodies of the admin calls. A member rejects unknown fields. */
 public sealed interface AdminRequest {
 
   UUID clusterId();
 
   /**
-   * Fencing number of the operator; a node refuses one that is older than the highest it has seen.
+   * The operator's fencing token. A member refuses an epoch that is lower than the highest one it
+   * has seen.
    */
   long operatorEpoch();
 
   /**
-   * Formats a blank node as the only voter of a new cluster.
+   * Initializes a blank member as the only voter of a new cluster.
    *
-   * @param member the node that was seen blank; another one that has its name by now refuses
+   * @param member the member that the caller saw as blank. A different incarnation with the same
+   *     name refuses the call
    */
   record Bootstrap(UUID clusterId, long operatorEpoch, Member member) implements AdminRequest {}
 
@@ -32,12 +34,16 @@ public sealed interface AdminRequest {
       implements AdminRequest {}
 
   /**
-   * @param timeoutMillis how long to wait for the learners, 0 to 60000; 0 answers at once
+   * Waits for the learners to catch up, and reports their progress.
+   *
+   * @param timeoutMillis how long to wait for the learners, 0 to 60000; 0 returns immediately
    */
   record CatchUp(UUID clusterId, long operatorEpoch, long timeoutMillis) implements AdminRequest {}
 
   /**
-   * @param voters every voter of C(new)
+   * Enters the joint configuration C(old,new).
+   *
+   * @param voters all voters of C(new)
    */
   record EnterJoint(
       UUID clusterId, long operatorEpoch, long expectedConfigurationIndex, List<Member> voters)
@@ -51,8 +57,11 @@ public sealed interface AdminRequest {
       implements AdminRequest {}
 
   /**
-   * @param removed members of the old configuration that C(new) does not name, to be told
-   * @param timeoutMillis how long to wait for confirmations, 0 to 60000; 0 answers at once
+   * Waits for the members to confirm the committed C(new).
+   *
+   * @param removed the members of the old configuration that are not in C(new), and must be told of
+   *     their removal
+   * @param timeoutMillis how long to wait for confirmations, 0 to 60000; 0 returns immediately
    */
   record LeaveJoint(
       UUID clusterId,
@@ -67,7 +76,9 @@ public sealed interface AdminRequest {
   }
 
   /**
-   * @param target the new leader; absent: the most caught-up other voter
+   * Transfers the leadership.
+   *
+   * @param target the new leader; if absent, the most up-to-date of the other voters
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   record TransferLeader(UUID clusterId, long operatorEpoch, Optional<Member> target)
@@ -76,29 +87,31 @@ public sealed interface AdminRequest {
   record Snapshot(UUID clusterId, long operatorEpoch) implements AdminRequest {}
 
   /**
-   * Makes the node the only voter of a new cluster, with the log and the state that it has.
+   * Makes the member the only voter of a new cluster. The member keeps its log and its state.
    *
-   * @param clusterId the cluster that the node leaves
-   * @param newClusterId must never have been used before
+   * @param clusterId the cluster that the member leaves
+   * @param newClusterId an ID that has never been used before
    */
   record ForceNewCluster(UUID clusterId, long operatorEpoch, UUID newClusterId)
       implements AdminRequest {}
 
   /**
-   * Gives a blank node the state of the backup that was brought to it, and makes it the only voter
+   * Restores the backup that was uploaded to a blank member, and makes that member the only voter
    * of a new cluster.
    *
-   * @param clusterId must never have been used before
-   * @param member the node that was seen blank; another one that has its name by now refuses
+   * @param clusterId an ID that has never been used before
+   * @param member the member that the caller saw as blank. A different incarnation with the same
+   *     name refuses the call
    */
   record Restore(UUID clusterId, long operatorEpoch, Member member) implements AdminRequest {}
 
   /**
-   * Stores on one member how to reach the primary. A blank member accepts the call too. A new
-   * cluster whose first member has an access refuses writes from its start.
+   * Stores the primary's endpoints and credentials on one member. A blank member accepts the call
+   * too. If the first member of a new cluster has these settings, the cluster refuses writes from
+   * the start.
    *
-   * @param clusterId the access is used only while the member belongs to this cluster
-   * @param access absent to delete the stored access
+   * @param clusterId the member uses the settings only while it belongs to this cluster
+   * @param access the settings to store; absent to delete the stored settings
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   record SetPrimaryAccess(UUID clusterId, long operatorEpoch, Optional<PrimaryAccess> access)
@@ -121,10 +134,11 @@ public sealed interface AdminRequest {
       implements AdminRequest {}
 
   /**
-   * Of the mode unsafe-early-vote: the node goes by this list from now on, whatever its log says,
-   * and a blank one is a member at once. No configuration index guards it: a list has none.
+   * Sets a member's list of voters, in the mode unsafe-early-vote. The member uses this list from
+   * now on, regardless of its log. A blank member joins the cluster immediately. The request has no
+   * expected configuration index, because the list is not a log entry.
    *
-   * @param voters every voter
+   * @param voters all voters
    */
   record UnsafePeers(UUID clusterId, long operatorEpoch, List<Member> voters)
       implements AdminRequest {
@@ -134,9 +148,9 @@ public sealed interface AdminRequest {
   }
 
   /**
-   * Of the mode unsafe-no-joint: goes to C(new) by one entry.
+   * Switches to C(new) with a single log entry, in the mode unsafe-no-joint.
    *
-   * @param voters every voter of C(new)
+   * @param voters all voters of C(new)
    */
   record UnsafeConfiguration(
       UUID clusterId, long operatorEpoch, long expectedConfigurationIndex, List<Member> voters)

@@ -6,30 +6,30 @@ import java.util.UUID;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 
-/** Answers of the admin calls. */
+/** The response bodies of the admin calls. */
 public sealed interface AdminResult {
 
   /**
-   * Of {@code bootstrap}, {@code add-learner}, {@code remove-learner}, {@code enter-joint}, {@code
-   * commit-new}: the configuration is committed.
+   * The response to {@code bootstrap}, {@code add-learner}, {@code remove-learner}, {@code
+   * enter-joint} and {@code commit-new}. The configuration in it is committed.
    *
-   * @param alreadyDone the step had happened before; nothing was changed
+   * @param alreadyDone whether the step was already complete, so that this call changed nothing
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Changed(boolean alreadyDone, long term, ConfigurationView configuration)
       implements AdminResult {}
 
-  /** Answer of {@code catch-up}: every learner's progress, and whether all are ready. */
+  /** The response to {@code catch-up}: each learner's progress, and whether all are ready. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record CatchUpProgress(boolean caughtUp, List<NodeStatus.Peer> learners) implements AdminResult {}
 
   /**
-   * Of {@code leave-joint}.
+   * The response to {@code leave-joint}.
    *
-   * @param finished no reachable member is left to confirm
-   * @param confirmed members that hold the committed C(new), and removed members that know of their
-   *     removal
-   * @param waiting the others
+   * @param finished whether all reachable members have confirmed
+   * @param confirmed the members that have the committed C(new), and the removed members that know
+   *     of their removal
+   * @param waiting the members that have not confirmed yet
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record LeaveProgress(boolean finished, List<Member> confirmed, List<Member> waiting)
@@ -39,10 +39,10 @@ public sealed interface AdminResult {
   record Transferred(boolean alreadyDone, Member leader) implements AdminResult {}
 
   /**
-   * Of {@code force-new-cluster}: decided, durably.
+   * The response to {@code force-new-cluster}. The member has recorded the request on disk.
    *
-   * @param lastIndex where the log of the node ends
-   * @param lastTerm term of that entry
+   * @param lastIndex the index of the last entry in the member's log
+   * @param lastTerm the term of that entry
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record NewCluster(boolean alreadyDone, UUID newClusterId, long lastIndex, long lastTerm)
@@ -51,7 +51,7 @@ public sealed interface AdminResult {
   @JsonIgnoreProperties(ignoreUnknown = true)
   record SnapshotTaken(long index, long sizeBytes) implements AdminResult {}
 
-  /** Answer of {@code primary-access}, {@code follow} and {@code promote}. */
+  /** The response to {@code primary-access}, {@code follow} and {@code promote}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Standby(boolean alreadyDone, StandbyStatus status) implements AdminResult {}
 }

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The secrets that open the admin API of a node: a caller names one of them. There are two while
- * one takes the place of the other. Their text is never shown.
+ * The secrets that grant access to a member's admin API. A caller presents one of them. There are
+ * two during a rotation. Neither {@code toString} nor an error message reveals them.
  *
- * @param values the one to be used first comes first; empty: nothing is asked for
+ * @param values the secrets, with the preferred one first; empty if no secret is required
  */
 public record AdminSecrets(List<String> values) {
 
-  /** For nodes that ask for none. */
+  /** No secrets, for members that require none. */
   public static final AdminSecrets NONE = new AdminSecrets(List.of());
 
   /** The header that carries a secret, after the word {@link #SCHEME}. */
@@ -22,11 +22,13 @@ public record AdminSecrets(List<String> values) {
 
   public static final String SCHEME = "Bearer";
 
-  /** What a header can carry (RFC 6750), and too long to be guessed. */
+  /** The characters that RFC 6750 allows in a bearer token, and a length that prevents guessing. */
   private static final Pattern VALID = Pattern.compile("[A-Za-z0-9._~+/-]{16,512}=*");
 
   /**
-   * @throws IllegalArgumentException when one is too short or has other characters
+   * Validates the secrets.
+   *
+   * @throws IllegalArgumentException unless each secret has 16 to 512 valid characters
    */
   public AdminSecrets {
     values = List.copyOf(values);
@@ -37,16 +39,16 @@ public record AdminSecrets(List<String> values) {
   }
 
   /**
-   * Reads them as they stand in the file that a node is given: one a line.
+   * Parses the contents of a member's secrets file, which has one secret per line.
    *
-   * @throws IllegalArgumentException when one is too short or has other characters
+   * @throws IllegalArgumentException unless each secret has 16 to 512 valid characters
    */
   public static AdminSecrets of(String lines) {
     return new AdminSecrets(
         lines.lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
   }
 
-  /** Whether the text is one of them; takes as long for a near miss as for any other. */
+  /** Returns whether the text is one of the secrets. The comparison takes constant time. */
   public boolean contain(String text) {
     boolean found = false;
     for (String value : values) {

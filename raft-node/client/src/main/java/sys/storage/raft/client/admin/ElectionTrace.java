@@ -6,16 +6,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The latest messages of elections that a node sent, heard and lost to a rule, in order: who asked
- * whom for a vote, and who gave it. Answer of {@code GET /admin/faults/elections}.
+ * The response to {@code GET /admin/faults/elections}. It lists, in order, the latest election
+ * messages that a member sent, received or dropped because of a fault rule. The list shows which
+ * members requested votes, and which granted them.
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ElectionTrace(List<Event> events) {
 
   /**
-   * @param epochMicros the node's wall clock
-   * @param granted of an answer only
-   * @param lost whether a rule dropped it here
+   * One election message.
+   *
+   * @param epochMicros the time on the member's wall clock
+   * @param granted whether the vote was granted; present only for a response
+   * @param lost whether a fault rule on this member dropped the message
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)

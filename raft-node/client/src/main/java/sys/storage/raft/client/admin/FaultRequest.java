@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.UUID;
 import sys.storage.raft.client.Member;
 
-/** Bodies of the calls that inject faults. Unknown fields are refused. */
+/** The request bodies of the fault injection calls. A member rejects unknown fields. */
 public sealed interface FaultRequest {
 
   /**
-   * Takes the place of all rules of the same token.
+   * Activates rules. They replace all earlier rules with the same token.
    *
    * @param token 1 to 64 letters, digits, {@code .}, {@code _} and {@code -}
-   * @param ttlMillis after this the rules end by themselves, 1 to 3600000
-   * @param rules at least one; a node holds 256 of them at most
+   * @param ttlMillis the time after which the rules expire, 1 to 3600000
+   * @param rules at least one rule; a member holds at most 256
    */
   record Inject(String token, long ttlMillis, List<FaultRule> rules) implements FaultRequest {
     public Inject {
@@ -21,8 +21,8 @@ public sealed interface FaultRequest {
   }
 
   /**
-   * Sends one message to the peer, by the way that all others take, that the peer counts and does
-   * not act upon: where it is not counted, the way is cut.
+   * Sends one probe message to a peer, over the same path as all other messages. The peer only
+   * counts the probe. If the peer's count does not increase, the link is cut.
    */
   record Probe(UUID clusterId, Member peer) implements FaultRequest {}
 }

@@ -9,14 +9,15 @@ import java.util.OptionalInt;
 import sys.storage.raft.core.message.Message;
 
 /**
- * One fault that a node is to suffer. On the wire the names are those of the constants, in lower
- * case with {@code -}.
+ * One fault to inject into a member. In JSON, enum constants are written in lower case, with {@code
+ * -} in place of the underscore.
  *
- * @param direction of messages, seen from the node that is told; absent for the disk
- * @param peer name of the other member; absent: all of them
- * @param messages kinds of messages; absent: all of them
- * @param percent how many of the matching messages or fsyncs are hit, 1 to 100; absent: all
- * @param millis for how long, 1 to 60000; present for what takes time, and for nothing else
+ * @param direction the direction of the messages, as seen from the member that has the rule; absent
+ *     for disk faults
+ * @param peer the name of the other member; absent for all peers
+ * @param messages the kinds of messages to affect; absent for all kinds
+ * @param percent the percentage of matching messages or fsyncs to affect, 1 to 100; absent for all
+ * @param millis the delay, 1 to 60000; present if and only if {@link Kind#takesTime} is true
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record FaultRule(
@@ -31,22 +32,22 @@ public record FaultRule(
     messages = messages.map(List::copyOf);
   }
 
-  /** What happens. */
+  /** The kind of fault. */
   public enum Kind {
     /** The message is lost. */
     DROP,
-    /** The message comes {@code millis} later; the order is kept. */
+    /** The message arrives {@code millis} later. Messages keep their order. */
     DELAY,
-    /** The message comes twice. */
+    /** The message arrives twice. */
     DUPLICATE,
-    /** The message comes up to {@code millis} later, so that others overtake it. */
+    /** The message arrives up to {@code millis} later, so other messages may overtake it. */
     REORDER,
     /** Each fsync takes {@code millis} longer. */
     SLOW_FSYNC,
-    /** The fsync fails, and the node stops. */
+    /** The fsync fails, which stops the member. */
     FAIL_FSYNC;
 
-    /** Whether messages are hit; else it is the disk. */
+    /** Returns whether this fault affects messages rather than the disk. */
     public boolean ofMessages() {
       return switch (this) {
         case DROP, DELAY, DUPLICATE, REORDER -> true;
@@ -54,7 +55,7 @@ public record FaultRule(
       };
     }
 
-    /** Whether it takes {@code millis}. */
+    /** Returns whether a rule of this kind requires {@code millis}. */
     public boolean takesTime() {
       return switch (this) {
         case DELAY, REORDER, SLOW_FSYNC -> true;
@@ -69,7 +70,7 @@ public record FaultRule(
     }
   }
 
-  /** Which way a message goes. */
+  /** Whether the member sends or receives the message. */
   public enum Direction {
     SEND,
     RECEIVE;
@@ -126,17 +127,17 @@ public record FaultRule(
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** All messages of one direction to or from a peer are lost. */
+  /** Returns a rule that drops all messages to or from a peer, in one direction. */
   public static FaultRule drop(Direction direction, String peer) {
     return ofMessages(Kind.DROP, direction, peer, OptionalInt.empty());
   }
 
-  /** All messages of one direction to or from a peer come later. */
+  /** Returns a rule that delays all messages to or from a peer, in one direction. */
   public static FaultRule delay(Direction direction, String peer, int millis) {
     return ofMessages(Kind.DELAY, direction, peer, OptionalInt.of(millis));
   }
 
-  /** Every fsync takes longer. */
+  /** Returns a rule that slows down every fsync. */
   public static FaultRule slowFsync(int millis) {
     return new FaultRule(
         Kind.SLOW_FSYNC,
@@ -147,7 +148,7 @@ public record FaultRule(
         OptionalInt.of(millis));
   }
 
-  /** Every fsync fails: the next one stops the node. */
+  /** Returns a rule that fails every fsync, so the next fsync stops the member. */
   public static FaultRule failFsync() {
     return new FaultRule(
         Kind.FAIL_FSYNC,
@@ -159,9 +160,9 @@ public record FaultRule(
   }
 
   /**
-   * All messages of one direction to or from a peer.
+   * Returns a rule for all messages to or from a peer, in one direction.
    *
-   * @param millis present where the kind takes time
+   * @param millis the delay; present if {@link Kind#takesTime} is true
    */
   public static FaultRule ofMessages(
       Kind kind, Direction direction, String peer, OptionalInt millis) {
@@ -174,12 +175,12 @@ public record FaultRule(
         millis);
   }
 
-  /** The same for some kinds of messages only. */
+  /** Returns a copy of this rule that affects only the given kinds of messages. */
   public FaultRule only(MessageKind... kinds) {
     return new FaultRule(kind, direction, peer, Optional.of(List.of(kinds)), percent, millis);
   }
 
-  /** The same for a part of the messages or fsyncs, drawn at random. */
+  /** Returns a copy of this rule that affects a random percentage of the messages or fsyncs. */
   public FaultRule forPercent(int part) {
     return new FaultRule(kind, direction, peer, messages, OptionalInt.of(part), millis);
   }

@@ -3,7 +3,7 @@ package sys.storage.raft.client.admin;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 
 /**
- * Answer of {@code POST /admin/faults/probe-fsync}.
+ * The response to {@code POST /admin/faults/probe-fsync}.
  *
  * @param micros how long one fsync of the data directory took
  */

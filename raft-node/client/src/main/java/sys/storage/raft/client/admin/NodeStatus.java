@@ -10,32 +10,33 @@ import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 
 /**
- * Answer of {@code GET /admin/status}: what this node itself knows.
+ * The response to {@code GET /admin/status}: one member's own view of the cluster.
  *
- * @param member this node; its incarnation exists from the first start on, also while it is blank
+ * @param member this member. Its incarnation exists from the first start, even while it is blank
  * @param state {@code blank} (belongs to no cluster yet), {@code active}, {@code removed} or {@code
- *     copy} (of a member's data that are at home elsewhere: it takes part in nothing)
- * @param clusterId absent while blank
+ *     copy} (runs on a copy of the data of a member elsewhere, and stays inactive)
+ * @param clusterId absent while the member is blank
  * @param role {@code follower}, {@code pre-candidate}, {@code candidate}, {@code leader}, {@code
  *     learner}, {@code blank}, {@code removed} or {@code copy}
  * @param leader the leader of {@code term}, if known
  * @param configuration the effective configuration, which need not be committed
- * @param operatorEpoch highest operator epoch seen
- * @param durableIndex fsynced here up to this index
- * @param lastTerm term of the entry at {@code lastIndex}
- * @param revision number of the latest mutating transaction applied here
- * @param peers progress of each other member; empty unless this node leads
- * @param mode safety mode that the node was started with
- * @param violations what the unsafe modes broke
- * @param featureLevel absent in the status of a release that knows no levels
- * @param full why this node takes no new data, and what to do; absent while there is room
- * @param tls absent while the node speaks plain text alone
- * @param copy present in the state of that name
- * @param standby absent where it would be {@link StandbyStatus#ORDINARY}
+ * @param operatorEpoch the highest operator epoch that the member has seen
+ * @param durableIndex the index up to which the member has fsynced its log
+ * @param lastTerm the term of the entry at {@code lastIndex}
+ * @param revision the revision of the latest mutating transaction that the member has applied
+ * @param peers the progress of each other member; empty unless this member leads
+ * @param mode the safety mode that the member was started with
+ * @param violations the safety violations that the member has detected, such as those that the
+ *     unsafe modes cause
+ * @param featureLevel absent if the member's release predates feature levels
+ * @param full why the member accepts no new data, and what to do; absent while there is room
+ * @param tls absent if the member does not use TLS
+ * @param copy present if the state is {@code copy}
+ * @param standby absent if it would be {@link StandbyStatus#ORDINARY}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
-// isLeader() is no field: it would take the place of "leader".
+// Without this, Jackson would treat isLeader() as the getter of the field "leader".
 @JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE)
 public record NodeStatus(
     Member member,
@@ -62,7 +63,7 @@ public record NodeStatus(
     Optional<Copy> copy,
     Optional<StandbyStatus> standby) {
 
-  /** The status of a member whose cluster never was a standby and never had one. */
+  /** Creates the status of a member whose cluster has never been a standby or had one. */
   public NodeStatus(
       Member member,
       String state,
@@ -140,7 +141,7 @@ public record NodeStatus(
         Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY)));
   }
 
-  /** The status of a release that knows no feature levels. */
+  /** Creates the status of a member whose release predates feature levels. */
   public NodeStatus(
       Member member,
       String state,
@@ -192,12 +193,15 @@ public record NodeStatus(
   public static final String LEADER = "leader";
 
   /**
+   * The leader's view of another member.
+   *
    * @param replication {@code probe}, {@code replicate} or {@code snapshot}
-   * @param matchIndex durable at the peer up to here
-   * @param lag entries that the peer is behind the leader's last
-   * @param active heard from within the last election timeout
-   * @param caughtUp may become a voter: active, durable, and within the promotion lag
-   * @param millisSinceContact since its last message; -1 when there was none
+   * @param matchIndex the index up to which the peer has stored the log durably
+   * @param lag the number of entries by which the peer is behind the leader's last entry
+   * @param active whether the leader has heard from the peer within the last election timeout
+   * @param caughtUp whether the peer may become a voter: it is active, and its durable log is
+   *     within the promotion lag
+   * @param millisSinceContact the time since the peer's last message, or -1 if there was none
    */
   public record Peer(
       Member member,
@@ -209,28 +213,27 @@ public record NodeStatus(
       long millisSinceContact) {}
 
   /**
-   * Rules by which all members execute commands.
+   * The version of the rules by which all members execute commands.
    *
-   * @param present the level in force; 0 while blank
-   * @param highest the highest level that this node's release knows; the leader raises the level in
-   *     force when all members know a higher one
+   * @param present the active level; 0 while the member is blank
+   * @param highest the highest level that this member's release supports. The leader raises the
+   *     active level when all members support a higher one
    */
   public record FeatureLevel(int present, int highest) {}
 
   /**
-   * How the node speaks TLS.
+   * The member's TLS status.
    *
-   * @param mode {@code both}: it takes plain text as well; {@code required}
-   * @param notAfter when the certificate that it shows runs out, such as {@code
-   *     2027-03-01T12:00:00Z}
+   * @param mode {@code both} (also accepts plain text) or {@code required}
+   * @param notAfter when the member's certificate expires, such as {@code 2027-03-01T12:00:00Z}
    */
   public record Tls(String mode, String notAfter) {}
 
   /**
-   * Where the data of a copy are.
+   * The locations of copied data and of the original.
    *
-   * @param home namespace of the original
-   * @param here namespace of this node
+   * @param home the namespace of the original
+   * @param here the namespace in which this member runs
    */
   public record Copy(String home, String here) {}
 

@@ -10,11 +10,11 @@ import sys.storage.raft.client.Login;
 /**
  * How the members of a standby cluster reach the primary cluster.
  *
- * @param version chosen by the caller, and different for different contents. Members report it in
- *     their status, so it must not reveal the credentials
+ * @param version an identifier that the caller chooses, and changes whenever the contents change.
+ *     Members report it in their status, so it must not reveal the credentials
  * @param endpoints addresses of the primary's client port, such as {@code https://eu.example:8080}
  * @param login a user with the role root, if the primary has authentication enabled
- * @param authority the CA certificates to trust, as PEM; absent: those of the JVM
+ * @param authority the CA certificates to trust, as PEM; if absent, the JVM's defaults
  * @param certificate a client certificate as PEM, if the primary requires one
  * @param key the private key of that certificate, as PEM
  */
@@ -26,14 +26,17 @@ public record PrimaryAccess(
     Optional<String> authority,
     Optional<String> certificate,
     Optional<String> key) {
-  /** The largest number of endpoints. */
+  /** The maximum number of endpoints. */
   public static final int MAX_ENDPOINTS = 9;
 
-  /** The largest length of an endpoint. */
+  /** The maximum length of an endpoint, in characters. */
   public static final int MAX_ENDPOINT_LENGTH = 300;
 
   /**
-   * @throws IllegalArgumentException when an endpoint is no address, or a certificate lacks its key
+   * Validates the endpoints and the client certificate.
+   *
+   * @throws IllegalArgumentException if there are not 1 to {@link #MAX_ENDPOINTS} endpoints, an
+   *     endpoint is malformed, or only one of certificate and key is present
    */
   public PrimaryAccess {
     endpoints = List.copyOf(endpoints);
@@ -47,7 +50,7 @@ public record PrimaryAccess(
     }
   }
 
-  /** Access to a primary that needs no credentials. */
+  /** Returns the settings for a primary that requires no credentials. */
   public static PrimaryAccess of(String version, List<String> endpoints) {
     return new PrimaryAccess(
         version, endpoints, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -69,7 +72,7 @@ public record PrimaryAccess(
     }
   }
 
-  /** Shows no credentials. */
+  /** Omits the credentials. */
   @Override
   public String toString() {
     return "PrimaryAccess" + endpoints;

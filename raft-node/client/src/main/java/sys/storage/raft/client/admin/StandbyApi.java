@@ -7,7 +7,7 @@ import sys.storage.raft.client.Answer;
  * releases before feature level 7 answer with {@code not-found}.
  */
 public interface StandbyApi {
-  /** Stores or deletes the access to the primary. Call this on every voter. */
+  /** Stores or deletes the primary's endpoints and credentials. Call this on every voter. */
   Answer<AdminResult.Standby> setPrimaryAccess(AdminRequest.SetPrimaryAccess request);
 
   /** Makes the cluster a standby. Call this on the leader. */

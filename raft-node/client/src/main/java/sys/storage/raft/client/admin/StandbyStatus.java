@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param roleVersion increases with each change of the role; the compare-and-set token of {@code
  *     follow} and {@code promote}
  * @param epoch increases with each promotion; 0 until a standby has copied the data
- * @param accessVersion {@link PrimaryAccess#version} of the access that this member has stored
+ * @param accessVersion the {@link PrimaryAccess#version} that this member has stored
  * @param copying reported by the leader of a standby, also while the standby is being promoted
  * @param promotion how this cluster became the primary; present while the cluster has that role
  * @param diverged the latest writes that this cluster had to discard to follow its primary
@@ -38,7 +38,7 @@ public record StandbyStatus(
   /** A standby has taken over from this cluster. The cluster refuses writes, and copies nothing. */
   public static final String FENCED = "fenced";
 
-  /** The status of a cluster that never was a standby and never had one. */
+  /** The status of a cluster that has never been a standby or had one. */
   public static final StandbyStatus ORDINARY =
       new StandbyStatus(
           PRIMARY, 0, 0, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -47,7 +47,7 @@ public record StandbyStatus(
    * The progress of a standby.
    *
    * @param state {@link #FOLLOWING}, {@link #LOADING}, {@link #DISCONNECTED} or {@link #REFUSED}
-   * @param message the state in words, with the next step if one is needed
+   * @param message a description of the state, with the next step if one is needed
    * @param delayMillis the standby has every write that the primary acknowledged this long ago;
    *     absent before the first copy
    * @param delayRevisions how far the standby is behind the primary's last known revision
@@ -70,10 +70,12 @@ public record StandbyStatus(
   }
 
   /**
+   * The result of a promotion.
+   *
    * @param revision the cluster has every write of the former primary up to this revision
-   * @param lossless the former primary handed over, and had no later write
-   * @param formerFenced the former primary has confirmed that it accepts no more writes. Until
-   *     then, members need their {@link PrimaryAccess}
+   * @param lossless whether the former primary handed over, and had no later write
+   * @param formerFenced whether the former primary has confirmed that it accepts no more writes.
+   *     Until then, members need their {@link PrimaryAccess}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Promotion(long revision, boolean lossless, boolean formerFenced) {}

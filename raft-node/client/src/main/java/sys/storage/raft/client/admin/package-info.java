@@ -1,6 +1,6 @@
 /**
- * The admin API on port 9090: what an operator asks of a node. Records of the wire and the client
- * for them.
+ * The admin API on port 9090, which the operator calls on each member. This package contains the
+ * request and response records, and the HTTP client.
  */
 @NullMarked
 package sys.storage.raft.client.admin;

@@ -10,9 +10,10 @@ import java.util.function.Supplier;
 import sys.storage.raft.client.Consistency;
 
 /**
- * The operations of a {@link KvClient} as futures: one thread can keep thousands of them on their
- * way. They overtake each other; who needs an order waits for one before asking the next. Futures
- * end as the blocking calls do, within the deadline of the client's options. Any thread.
+ * Runs the operations of a {@link KvClient} asynchronously, so that one thread can keep thousands
+ * of them in flight. Concurrent operations may execute in any order. To order two operations, wait
+ * for the first before starting the second. Each future completes with the outcome of the blocking
+ * call, within the deadline in the client's options. Thread-safe.
  */
 public final class AsyncKvClient implements AutoCloseable {
 
@@ -22,8 +23,11 @@ public final class AsyncKvClient implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
   /**
-   * @param client carries the operations out, and stays open when this is closed
-   * @param limit how many may be on their way; who asks for more waits until one has ended
+   * Wraps a blocking client.
+   *
+   * @param client executes the operations, and stays open when this object is closed
+   * @param limit the maximum number of operations in flight. At the limit, a call blocks until
+   *     another operation has finished
    */
   public AsyncKvClient(KvClient client, int limit) {
     if (limit < 1) {
@@ -80,12 +84,12 @@ public final class AsyncKvClient implements AutoCloseable {
         threads);
   }
 
-  /** How many operations are on their way. */
+  /** Returns the number of operations in flight. */
   public int underWay() {
     return limit - places.availablePermits();
   }
 
-  /** Waits until all that was asked has ended. */
+  /** Waits until all operations in flight have finished. */
   @Override
   public void close() {
     threads.close();

@@ -23,41 +23,45 @@ import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamRequest;
 
 /**
- * Repeats a request until it has a final answer or its deadline passes: goes where a node says the
- * leader is, tries the other nodes when one does not answer, and remembers whether an attempt may
- * have taken effect. Any thread.
+ * Retries a request until it gets a final response or its deadline passes. Follows redirects to the
+ * leader, and tries the other endpoints when a member does not respond. Tracks whether any attempt
+ * may have taken effect. Thread-safe.
  */
 final class Attempts {
 
   private static final long FIRST_PAUSE_MILLIS = 20;
   private static final long LONGEST_PAUSE_MILLIS = 250;
 
-  /** One more attempt that has less time left would bring no answer, but doubt. */
+  /** A retry with less time left would probably time out, and make a write's outcome unknown. */
   private static final long SHORTEST_ATTEMPT_NANOS = 50_000_000;
 
-  /** An address that cannot be reached will hardly be reachable soon. */
+  /** How long redirects to an unreachable address are ignored. It is unlikely to recover soon. */
   private static final Duration OUT_OF_REACH = Duration.ofMinutes(1);
 
-  /** How long nodes forward before their leader is looked for among them again. */
+  /** How long the client lets members forward requests before it looks for the leader again. */
   private static final Duration FORWARDED = Duration.ofSeconds(10);
 
-  /** Escapes make a page of 4 MiB and one value longer by up to six times. */
+  /** A page holds up to 4 MiB plus one value. JSON escapes can make it six times as long. */
   private static final long MAX_ANSWER_BYTES = 32 << 20;
 
   private final HttpClient http;
   private final Streams streams;
   private final KvClientOptions options;
 
-  /** Where the leader is thought to be. Threads may overwrite each other: it is only a guess. */
+  /** The presumed leader. Races between threads are harmless, because this is only a hint. */
   private volatile URI preferred;
 
   /**
-   * Where leaders were said to be and could not be reached, with the moment: names that only the
-   * members know, say. One of the endpoints may be the same node under another address.
+   * Leader addresses that the client could not connect to, each with the time of the failure. An
+   * example is a host name that only members can resolve. One of the endpoints may be the same
+   * member under a different address.
    */
   private final Map<URI, Long> outOfReachNanos = new ConcurrentHashMap<>();
 
-  /** Until then no endpoint is expected to lead: each forwards to a leader out of reach. */
+  /**
+   * Until this time, requests allow forwarding, because no endpoint is expected to be the leader
+   * and the leader's own address is unreachable.
+   */
   private volatile long forwardUntilNanos = System.nanoTime();
 
   Attempts(HttpClient http, Streams streams, KvClientOptions options) {
@@ -67,26 +71,28 @@ final class Attempts {
     this.preferred = options.endpoints().getFirst();
   }
 
-  /** How an answer becomes a value. */
+  /** Converts a response to a value. */
   interface Reader<T> {
 
     /**
-     * @param body of a 200
-     * @throws IOException when it is not of this API
+     * Parses a response body.
+     *
+     * @param body the body of a response with status 200
+     * @throws IOException if the body is not valid for this API
      */
     T read(byte[] body) throws IOException;
 
-    /** The value that says that the key does not exist; empty where that is a refusal. */
+    /** Returns the value that stands for a missing key, or empty if not-found is a refusal. */
     default Optional<T> absent() {
       return Optional.empty();
     }
   }
 
   /**
-   * A request without its node.
+   * A request that can be sent to any member.
    *
-   * @param streamed the same as it goes by a stream, which is preferred; empty for what none
-   *     carries
+   * @param streamed the stream form of the request, which is preferred to HTTP; empty if streams do
+   *     not support the request
    */
   record Call<T>(
       String method,
@@ -98,9 +104,11 @@ final class Attempts {
       Optional<Streamed<T>> streamed) {}
 
   /**
-   * @param request of the id that the reply will carry
-   * @param value what the reply to an executed request says; throws an {@link
-   *     IllegalArgumentException} when it says nothing of the kind
+   * The stream form of a request.
+   *
+   * @param request builds the request from the ID that the reply will carry
+   * @param value extracts the result from the reply to an executed request; throws an {@link
+   *     IllegalArgumentException} if the reply is malformed
    */
   record Streamed<T>(LongFunction<StreamRequest> request, Function<StreamReply, T> value) {}
 
@@ -108,13 +116,13 @@ final class Attempts {
 
     record Done<T>(T value) implements Result<T> {}
 
-    /** A node says why not. */
+    /** The member responded with an error. */
     record Refused<T>(Problem problem) implements Result<T> {}
 
-    /** Nothing reached the node. */
+    /** The request did not reach the member. */
     record NotSent<T>(String reason) implements Result<T> {}
 
-    /** Whether the node has acted is not known: no answer, or one that no node gives. */
+    /** The response was missing or invalid, so the member may or may not have acted. */
     record Lost<T>(String reason) implements Result<T> {}
   }
 
@@ -123,9 +131,9 @@ final class Attempts {
   }
 
   /**
-   * Asks one node, whether or not it leads.
+   * Makes a single attempt on one member, which need not be the leader.
    *
-   * @return empty when it gave no final answer
+   * @return the outcome, or empty if the member gave no final response
    */
   <T> Optional<Outcome<T>> once(URI node, Call<T> call, Duration limit) {
     return switch (attempt(node, call, false, limit)) {
@@ -139,7 +147,9 @@ final class Attempts {
   }
 
   /**
-   * @param deadlineNanos when the outcome has to be there
+   * Retries a call until it has an outcome.
+   *
+   * @param deadlineNanos the deadline, as a value of {@link System#nanoTime}
    */
   <T> Outcome<T> run(Call<T> call, long deadlineNanos) {
     long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -153,7 +163,7 @@ final class Attempts {
     while (true) {
       long begunNanos = System.nanoTime();
       long leftNanos = deadlineNanos - begunNanos;
-      // On a busy machine a pause may take far longer than it was asked to.
+      // Check the time again, because a pause can last far longer than requested on a busy machine.
       if (leftNanos <= 0 || (lastProblem.isPresent() && leftNanos < neededNanos / 2)) {
         return ending(mayHaveTakenEffect, lastProblem, lastReason);
       }
@@ -217,7 +227,7 @@ final class Attempts {
   private <T> Result<T> attempt(URI node, Call<T> call, boolean forward, Duration left) {
     Duration limit = left.compareTo(options.attemptTimeout()) < 0 ? left : options.attemptTimeout();
     try {
-      // A stream is not forwarded.
+      // Members do not forward requests that arrive on a stream.
       if (call.streamed().isPresent() && !forward) {
         Streamed<T> streamed = call.streamed().get();
         Optional<StreamClient> stream = streams.to(node, limit);
@@ -294,13 +304,13 @@ final class Attempts {
           problem.type().equals(Problem.NOT_FOUND) ? reader.absent() : Optional.empty();
       return absent.<Result<T>>map(Result.Done::new).orElseGet(() -> new Result.Refused<>(problem));
     } catch (IOException e) {
-      // Not a node's answer, a proxy's perhaps: what became of the request is not known.
+      // The response is not from a member (perhaps from a proxy), so the outcome is unknown.
       return new Result.Lost<>(
           "%s answered HTTP %d with a body that is not valid for this API".formatted(node, status));
     }
   }
 
-  /** Where the problem says the leader is, if that can be an address. */
+  /** Returns the leader's address from the problem, if it is a valid URI with a host. */
   private static Optional<URI> leader(Problem problem) {
     try {
       return problem.leader().map(URI::create).filter(uri -> uri.getHost() != null);
@@ -310,8 +320,8 @@ final class Attempts {
   }
 
   /**
-   * Whether no endpoint is the leader, as far as one call has asked; the next calls need not ask
-   * then.
+   * Returns whether this call has been redirected at least once per endpoint, which suggests that
+   * no endpoint is the leader. If so, later calls allow forwarding from their first attempt.
    */
   private boolean mustForward(int followers) {
     boolean must = followers >= options.endpoints().size();
@@ -352,7 +362,7 @@ final class Attempts {
 
   private void leave(URI node, int turn) {
     if (!preferred.equals(node)) {
-      return; // Another thread has done so already.
+      return; // Another thread has already switched to another member.
     }
     List<URI> endpoints = options.endpoints();
     int at = endpoints.indexOf(node);

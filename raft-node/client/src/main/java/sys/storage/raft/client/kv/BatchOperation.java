@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One operation of an atomic batch: all conditions hold and all operations are executed as one
- * revision, or none is.
+ * One operation of an atomic batch. If all conditions hold, all operations are executed in one
+ * revision. Otherwise none is executed.
  *
- * @param action {@code put}, {@code delete}, or {@code check}, which has a condition alone
- * @param value text to put; or {@code valueBase64} for bytes
- * @param ifRevision the key must have been last modified by this revision
- * @param ifAbsent {@code true}: the key must not exist
+ * @param action {@code put}, {@code delete}, or {@code check}, which only tests a condition
+ * @param value the text to put; use {@code valueBase64} for binary data
+ * @param ifRevision the revision at which the key must have been last modified
+ * @param ifAbsent if {@code true}, the key must not exist
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record BatchOperation(

@@ -1,18 +1,18 @@
 package sys.storage.raft.client.kv;
 
-/** What must hold of a key for a write to take effect. */
+/** A condition on a key that must hold for a write to take effect. */
 public sealed interface Condition {
 
-  /** Write in any case. */
+  /** The write is unconditional. */
   record Always() implements Condition {}
 
   /** The key does not exist. */
   record Absent() implements Condition {}
 
   /**
-   * The key was last modified by this revision.
+   * The key was last modified at this revision.
    *
-   * @param revision from 1
+   * @param revision 1 or greater
    */
   record Revision(long revision) implements Condition {}
 }

@@ -19,12 +19,14 @@ import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamRequest;
 
 /**
- * Reads and writes the store. Finds the leader, repeats what got no answer, and never applies a
- * repeated write twice. Every method blocks until the outcome is known or the deadline of the
- * options has passed, and may be called by any thread: virtual threads suit it. One instance for
- * many threads is much cheaper than one for each: unconditional writes and reads of single keys of
- * all threads share one stream ({@code GET /stream}). The rest, and everything where a proxy lets
- * no stream through, goes by plain HTTP.
+ * A blocking client of the key-value store. The client finds the leader and retries requests that
+ * got no response. A retried write is never applied twice. Each operation blocks until its outcome
+ * is known or the deadline in the options has passed.
+ *
+ * <p>Thread-safe, and well suited to virtual threads. Sharing one instance is much cheaper than
+ * creating one per thread, because unconditional writes and single-key reads of all threads share
+ * one stream ({@code GET /stream}). Other operations use plain HTTP. If a proxy blocks the stream,
+ * all operations use plain HTTP.
  */
 public final class KvClient implements AutoCloseable {
 
@@ -43,7 +45,8 @@ public final class KvClient implements AutoCloseable {
   }
 
   /**
-   * For endpoints that begin with {@code https} and whose authority the JVM does not know.
+   * Creates a client for {@code https} endpoints whose certificate authority the JVM does not trust
+   * by default.
    *
    * @see sys.storage.raft.client.tls.Authorities
    */
@@ -65,7 +68,7 @@ public final class KvClient implements AutoCloseable {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
         .connectTimeout(shorter(options.attemptTimeout(), Duration.ofSeconds(1)))
-        // Nothing blocks in an exchange: its own thread may do all the work.
+        // No response handler blocks, so the HTTP client's own thread can run them all.
         .executor(Runnable::run);
   }
 
@@ -73,7 +76,7 @@ public final class KvClient implements AutoCloseable {
     return put(key, value, new Condition.Always());
   }
 
-  /** Refused with {@code precondition-failed} when the condition does not hold. */
+  /** Writes a key. The write is refused with {@code precondition-failed} if the condition fails. */
   public Outcome<KvReply.Written> put(String key, byte[] value, Condition condition) {
     Sessions.Session session = sessions.borrow();
     return write(
@@ -95,7 +98,7 @@ public final class KvClient implements AutoCloseable {
                 : Optional.empty()));
   }
 
-  /** The value; empty when the key does not exist. */
+  /** Reads a key. The result is empty if the key does not exist. */
   public Outcome<Optional<KvReply.Value>> get(String key, Consistency consistency) {
     return read(
         path(key) + "?consistency=" + consistency.wireName(),
@@ -161,7 +164,7 @@ public final class KvClient implements AutoCloseable {
                 : Optional.empty()));
   }
 
-  /** All of the operations or none; refused when a condition does not hold. */
+  /** Executes the operations atomically. The whole batch is refused if any condition fails. */
   public Outcome<KvReply.Committed> batch(List<BatchOperation> operations) {
     BodyPublisher body = json(new BatchOperation.Batch(operations));
     Sessions.Session session = sessions.borrow();
@@ -178,11 +181,11 @@ public final class KvClient implements AutoCloseable {
   }
 
   /**
-   * A page of the keys that begin with a prefix, in byte order.
+   * Reads one page of the keys that start with a prefix, in byte order.
    *
-   * @param after the page begins behind this key; empty: at the first
-   * @param limit 1 to 1000
-   * @param revision a kept revision to read at; empty: the latest
+   * @param after the page starts after this key; empty to start at the first key
+   * @param limit the maximum number of keys, 1 to 1000
+   * @param revision the revision to read at, which must not be compacted; empty for the latest
    */
   public Outcome<KvReply.Page> range(
       String prefix, Optional<String> after, int limit, Optional<Long> revision) {
@@ -217,7 +220,7 @@ public final class KvClient implements AutoCloseable {
     return outcome;
   }
 
-  /** Names and values in turn. */
+  /** Returns the headers of a write, as alternating names and values. */
   private static List<String> headers(
       Sessions.Session session, Condition condition, String... more) {
     var headers = new ArrayList<>(List.of(more));
@@ -232,7 +235,10 @@ public final class KvClient implements AutoCloseable {
     return headers;
   }
 
-  /** A stream has no conditions; what is too long is refused in better words by HTTP. */
+  /**
+   * Streams support no conditions. A key or value of invalid length also goes over HTTP, which
+   * gives a better error message.
+   */
   private static boolean isStreamable(String key, byte[] value, Condition condition) {
     int keyBytes = utf8(key).length;
     return condition instanceof Condition.Always
@@ -257,14 +263,14 @@ public final class KvClient implements AutoCloseable {
     return "/kv/" + encode(key);
   }
 
-  /** Percent-encoding of RFC 3986: in a path a plus sign is a plus sign. */
+  /** Percent-encodes text as in RFC 3986. A space becomes %20, since + is literal in a path. */
   private static String encode(String text) {
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
       throw new IllegalArgumentException(
           "the key is not valid Unicode: it contains an unpaired surrogate");
     }
     String encoded = URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-    // Unencoded, these two segments would lead to another path.
+    // Unless they are encoded, "." and ".." would resolve to a different path.
     return text.equals(".") || text.equals("..") ? encoded.replace(".", "%2E") : encoded;
   }
 

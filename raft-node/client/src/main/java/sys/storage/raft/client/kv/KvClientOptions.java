@@ -7,12 +7,15 @@ import java.util.Optional;
 import sys.storage.raft.client.Login;
 
 /**
- * @param endpoints {@code http://host:8080} of some nodes, at least one; the leader is found
- *     through them
- * @param deadline of one operation with all its attempts
- * @param attemptTimeout of one attempt; a node that hangs costs this much
- * @param login for a cluster that asks for users
- * @param reads which members answer reads
+ * The settings of a {@link KvClient}.
+ *
+ * @param endpoints the addresses ({@code http://host:8080}) of one or more members. The client
+ *     finds the leader through them
+ * @param deadline the time limit of one operation, including all its attempts
+ * @param attemptTimeout the time limit of one attempt. An unresponsive member delays an operation
+ *     by this much
+ * @param login the credentials for a cluster with authentication enabled
+ * @param reads which members serve reads
  */
 public record KvClientOptions(
     List<URI> endpoints,
@@ -22,8 +25,10 @@ public record KvClientOptions(
     ReadPreference reads) {
 
   /**
-   * @throws IllegalArgumentException when there is no endpoint, one is no address of a node, or a
-   *     time is not positive
+   * Validates the settings.
+   *
+   * @throws IllegalArgumentException if there is no endpoint, an endpoint is malformed, or a
+   *     duration is not positive
    */
   public KvClientOptions {
     endpoints = List.copyOf(endpoints);
@@ -37,24 +42,24 @@ public record KvClientOptions(
     }
   }
 
-  /** The leader answers reads. */
+  /** Creates options with which the leader serves all reads. */
   public KvClientOptions(
       List<URI> endpoints, Duration deadline, Duration attemptTimeout, Optional<Login> login) {
     this(endpoints, deadline, attemptTimeout, login, new ReadPreference.Leader());
   }
 
-  /** For a cluster that asks for no user. */
+  /** Creates options for a cluster without authentication. */
   public KvClientOptions(List<URI> endpoints, Duration deadline, Duration attemptTimeout) {
     this(endpoints, deadline, attemptTimeout, Optional.empty());
   }
 
-  /** The same with a user. */
+  /** Returns a copy of these options with the given credentials. */
   public KvClientOptions withLogin(String user, String password) {
     return new KvClientOptions(
         endpoints, deadline, attemptTimeout, Optional.of(new Login(user, password)), reads);
   }
 
-  /** The same with other members that answer reads. */
+  /** Returns a copy of these options with the given read preference. */
   public KvClientOptions withReads(ReadPreference others) {
     return new KvClientOptions(endpoints, deadline, attemptTimeout, login, others);
   }
@@ -72,7 +77,7 @@ public record KvClientOptions(
     }
   }
 
-  /** Ten seconds for an operation, two for an attempt. */
+  /** Returns options with a deadline of ten seconds and an attempt timeout of two seconds. */
   public static KvClientOptions of(List<URI> endpoints) {
     return new KvClientOptions(endpoints, Duration.ofSeconds(10), Duration.ofSeconds(2));
   }

@@ -6,19 +6,19 @@ public final class KvHeaders {
   /** Log index at which the operation was executed or the state was read. */
   public static final String INDEX = "X-Raft-Index";
 
-  /** Latest revision of the state that answered. */
+  /** The latest revision of the state from which the response was served. */
   public static final String REVISION = "X-Raft-Revision";
 
   /** UUID of the session of a write. */
   public static final String CLIENT_ID = "X-Raft-Client-Id";
 
-  /** Number of the write in its session, from 1; a repeated write has the same. */
+  /** The write's sequence number in its session, starting at 1. A retry has the same number. */
   public static final String SEQUENCE = "X-Raft-Sequence";
 
-  /** {@code true}: a node that does not lead answers 421 instead of forwarding. */
+  /** If {@code true}, a member that is not the leader responds with 421 instead of forwarding. */
   public static final String NO_FORWARD = "X-Raft-No-Forward";
 
-  /** Set by a node that forwards; such a request is never forwarded again. */
+  /** Set by a member that forwards a request. Such a request is never forwarded again. */
   public static final String FORWARDED = "X-Raft-Forwarded";
 
   private KvHeaders() {}

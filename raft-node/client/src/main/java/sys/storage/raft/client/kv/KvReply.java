@@ -11,34 +11,39 @@ import java.util.Optional;
 import sys.storage.raft.client.Consistency;
 
 /**
- * Answers of the key-value API. In each, {@code index} is the log index at which the operation was
- * executed or the state was read.
+ * The responses of the key-value API. In each, {@code index} is the log index at which the
+ * operation was executed or the state was read.
  */
 public sealed interface KvReply {
 
   long index();
 
   /**
-   * @param revision of the transaction that wrote the key
+   * The response to a put.
+   *
+   * @param revision the revision of the transaction that wrote the key
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Written(String key, long revision, long index) implements KvReply {}
 
   /**
-   * @param revision of the transaction that deleted the key, or the store's latest when there was
-   *     nothing to delete
+   * The response to a delete.
+   *
+   * @param revision the revision of the transaction that deleted the key, or the store's latest
+   *     revision if there was nothing to delete
    * @param deleted whether the key existed
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Deleted(String key, boolean deleted, long revision, long index) implements KvReply {}
 
   /**
-   * A key with its value: {@code value} when it is UTF-8 text, else {@code valueBase64}.
+   * A key and its value. The value is in {@code value} if it is valid UTF-8, and in {@code
+   * valueBase64} otherwise.
    *
-   * @param revision that last modified the key: for {@link Condition.Revision}
-   * @param createRevision that created it
-   * @param version number of writes since its creation, from 1
-   * @param stale whether a newer value may exist: the read was {@link Consistency#LOCAL}
+   * @param revision the revision that last modified the key, as used in {@link Condition.Revision}
+   * @param createRevision the revision that created the key
+   * @param version the number of writes since the key was created, starting at 1
+   * @param stale whether a newer value may exist, because the read was {@link Consistency#LOCAL}
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -53,7 +58,7 @@ public sealed interface KvReply {
       boolean stale)
       implements KvReply {
 
-    /** Makes a reply with the bytes as text where they are UTF-8, and in base64 otherwise. */
+    /** Creates a reply that holds the bytes as text if they are UTF-8, and as base64 otherwise. */
     static Value of(
         String key,
         byte[] bytes,
@@ -90,8 +95,8 @@ public sealed interface KvReply {
   /**
    * A page of keys in byte order.
    *
-   * @param revision of the state that was read: ask the next page with it
-   * @param more whether keys follow; the next page starts {@code after} the last key
+   * @param revision the revision at which the page was read. Request the next page at this revision
+   * @param more whether more keys follow. To get them, pass the last key as {@code after}
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Page(List<Value> items, boolean more, long revision, long index, boolean stale)
@@ -102,7 +107,9 @@ public sealed interface KvReply {
   }
 
   /**
-   * @param revision of the one transaction of all operations
+   * The response to a batch.
+   *
+   * @param revision the revision of the single transaction that executed all operations
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Committed(long revision, long index) implements KvReply {}

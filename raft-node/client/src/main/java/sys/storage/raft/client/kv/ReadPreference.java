@@ -4,30 +4,34 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * Which members answer the reads of a client. Each of them answers a linearizable read as the
- * leader does, after it has asked the leader how far it must have come. A member that does not
- * answer within half a second is left alone for a while, and another one is asked.
+ * Selects the members that serve a client's reads. Any member can serve a linearizable read: it
+ * gets a read index from the leader, and waits until it has applied the log up to that index. When
+ * reads are spread over members and one does not respond within half a second, the client asks
+ * another. The client then avoids the slow member for a while.
  */
 public sealed interface ReadPreference {
 
-  /** The leader answers all reads, as it executes all writes. */
+  /** The leader serves all reads, as well as all writes. */
   record Leader() implements ReadPreference {}
 
-  /** The endpoints answer in turn. */
+  /** The endpoints serve reads in round-robin order. */
   record Any() implements ReadPreference {}
 
-  /** That endpoint answers which has done so fastest of late. */
+  /** The endpoint with the lowest recent latency serves reads. */
   record Nearest() implements ReadPreference {}
 
   /**
-   * The read replicas answer in turn; the endpoints, when none of them does.
+   * The read replicas serve reads in round-robin order. If no replica responds, the client falls
+   * back to the endpoints.
    *
-   * @param replicas {@code http://host:8080} of each, or the Service that leads to them
+   * @param replicas the address ({@code http://host:8080}) of each replica, or of their Service
    */
   record ReplicasFirst(List<URI> replicas) implements ReadPreference {
 
     /**
-     * @throws IllegalArgumentException when there is none, or one is no address of a node
+     * Validates the addresses.
+     *
+     * @throws IllegalArgumentException if the list is empty or an address is malformed
      */
     public ReplicasFirst {
       replicas = List.copyOf(replicas);

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/** In which order members are asked for a read. Any thread. */
+/** Decides in which order the client tries the members for a read. Thread-safe. */
 final class Readers {
 
-  /** For so long a member that did not answer in time is asked last. */
+  /** How long a member is tried last after it failed to respond in time. */
   private static final long AVOIDED_NANOS = 5_000_000_000L;
 
-  /** A member may have come nearer since. */
+  /** How long a latency measurement is valid. A slow member may have become faster since. */
   private static final long REMEMBERED_NANOS = 10_000_000_000L;
 
-  /** One slow answer among many fast ones moves nobody. */
+  /** Smooths the average latency, so that one slow response rarely changes the order. */
   private static final int WEIGHT = 8;
 
   private final List<Reader> first = new ArrayList<>();
@@ -25,7 +25,7 @@ final class Readers {
   private final LongSupplier clock;
   private final AtomicInteger turn = new AtomicInteger();
 
-  /** What is known of one member. Threads may overwrite each other: it is only a guess. */
+  /** The statistics of one member. Races between threads are harmless, as these are only hints. */
   private static final class Reader {
 
     private final URI address;
@@ -43,14 +43,16 @@ final class Readers {
       return avoidedUntilNanos - now > 0;
     }
 
-    /** Zero, which comes first, when it is to be measured. */
+    /** Returns the average latency, or 0 (which sorts first) if a new measurement is due. */
     long distance(long now) {
       return now - measuredNanos >= REMEMBERED_NANOS ? 0 : usualNanos;
     }
   }
 
   /**
-   * @param clock nanoseconds since any moment
+   * Creates the order for a read preference.
+   *
+   * @param clock a monotonic clock, in nanoseconds
    */
   Readers(List<URI> endpoints, ReadPreference preference, LongSupplier clock) {
     this.clock = clock;
@@ -70,7 +72,7 @@ final class Readers {
     List<Reader> order = inTurn(first, start);
     if (nearest) {
       order.sort(Comparator.comparingLong(reader -> reader.distance(now)));
-      // One read measures it: the others that come meanwhile go where they went.
+      // One read is enough to measure a member. Concurrent reads rank it by its previous latency.
       order.getFirst().measuredNanos = now;
     }
     order.addAll(inTurn(others, start));

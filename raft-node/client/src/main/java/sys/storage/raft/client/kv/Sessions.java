@@ -4,18 +4,18 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * Sessions by which the cluster tells a repeated write from a new one (Raft dissertation, section
- * 6.3). A session carries one write at a time, so that its sequence numbers arrive in order;
- * parallel writes borrow parallel sessions. Any thread.
+ * A pool of client sessions, which let the cluster distinguish a retried write from a new one (Raft
+ * dissertation, section 6.3). A session carries one write at a time, so that its sequence numbers
+ * arrive in order. Concurrent writes borrow different sessions. Thread-safe.
  */
 final class Sessions {
 
   private final ConcurrentLinkedDeque<Session> idle = new ConcurrentLinkedDeque<>();
 
-  /** One write's identity: the same for each of its attempts. */
+  /** Identifies one write. All attempts of the write use the same identity. */
   record Session(UUID clientId, long sequence) {}
 
-  /** The last one returned is handed out first: few sessions stay in use, the others expire. */
+  /** Reuses the most recently returned session, so that few stay in use and the others expire. */
   Session borrow() {
     Session last = idle.pollFirst();
     return last == null
@@ -23,7 +23,7 @@ final class Sessions {
         : new Session(last.clientId(), last.sequence() + 1);
   }
 
-  /** Only after a known outcome; otherwise the session is given up with the write. */
+  /** Returns a session to the pool. After an unknown outcome, abandon the session instead. */
   void giveBack(Session session) {
     idle.offerFirst(session);
   }

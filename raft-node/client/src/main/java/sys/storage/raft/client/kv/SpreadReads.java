@@ -4,10 +4,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Reads that any member may answer. Any thread. */
+/** Spreads reads over the members that the read preference selects. Thread-safe. */
 final class SpreadReads {
 
-  /** Another member has answered long before. */
+  /** How long to wait for one member. Another member can normally respond much sooner. */
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
   private final Attempts attempts;
@@ -20,7 +20,10 @@ final class SpreadReads {
     this.readers = new Readers(options.endpoints(), options.reads(), System::nanoTime);
   }
 
-  /** Asks one member after the other; in the end the leader, with all its time. */
+  /**
+   * Tries the members in turn until half of the deadline has passed. Then falls back to the leader
+   * for the remaining time.
+   */
   <T> Outcome<T> run(Attempts.Call<T> call) {
     long begun = System.nanoTime();
     long deadline = begun + options.deadline().toNanos();

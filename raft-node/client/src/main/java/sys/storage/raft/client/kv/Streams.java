@@ -15,10 +15,13 @@ import java.util.function.LongSupplier;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.stream.StreamClient;
 
-/** One stream to each node that was asked. Any thread. */
+/** Keeps one stream to each member that the client has contacted. Thread-safe. */
 final class Streams implements AutoCloseable {
 
-  /** A proxy that knows no WebSockets, or swallows them, will not learn it soon. */
+  /**
+   * How long the client uses plain HTTP after a stream failed to open. A proxy that rejects or
+   * ignores WebSockets is unlikely to change soon.
+   */
   private static final Duration WITHOUT_STREAM = Duration.ofMinutes(1);
 
   private final HttpClient http;
@@ -29,7 +32,9 @@ final class Streams implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param clock nanoseconds since any moment
+   * Creates an empty set of streams.
+   *
+   * @param clock a monotonic clock, in nanoseconds
    */
   Streams(HttpClient http, Optional<Login> login, LongSupplier clock) {
     this.http = http;
@@ -38,11 +43,12 @@ final class Streams implements AutoCloseable {
   }
 
   /**
-   * The stream to a node, which is opened when there is none.
+   * Returns the stream to a member, and opens one if necessary.
    *
-   * @return empty when what answers there has no stream: ask by HTTP
-   * @throws ConnectException when none could be opened: nothing was asked
-   * @throws HttpConnectTimeoutException the same, after the limit
+   * @return empty if the address supports no streams, in which case the caller must use HTTP
+   * @throws ConnectException if no stream could be opened. No request was sent
+   * @throws HttpConnectTimeoutException if connecting took longer than the limit. No request was
+   *     sent
    */
   Optional<StreamClient> to(URI node, Duration limit)
       throws ConnectException, HttpConnectTimeoutException, InterruptedException {
@@ -62,7 +68,7 @@ final class Streams implements AutoCloseable {
       refusedNanos.put(node, clock.getAsLong());
       return Optional.empty();
     } catch (ConnectException | HttpConnectTimeoutException e) {
-      throw e; // The node is down: that says nothing of its streams.
+      throw e; // The member is down, but it may still support streams.
     } catch (IOException e) {
       refusedNanos.put(node, clock.getAsLong());
       var refusal = new ConnectException("no stream could be opened: " + e.getMessage());
@@ -71,7 +77,7 @@ final class Streams implements AutoCloseable {
     }
   }
 
-  /** Several threads may have opened one: the first stays. */
+  /** Registers a new stream. If several threads opened one concurrently, the first is kept. */
   private StreamClient shared(URI node, StreamClient fresh) {
     synchronized (open) {
       StreamClient first = open.get(node);

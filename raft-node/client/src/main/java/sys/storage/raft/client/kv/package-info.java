@@ -1,6 +1,6 @@
 /**
- * The key-value API on port 8080: what programs that store data call. {@link
- * sys.storage.raft.client.kv.KvClient} finds the leader and repeats calls without applying them
+ * The key-value API on port 8080, which applications use to store data. {@link
+ * sys.storage.raft.client.kv.KvClient} finds the leader, and retries calls without applying them
  * twice.
  */
 @NullMarked

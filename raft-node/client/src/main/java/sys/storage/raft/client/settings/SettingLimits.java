@@ -1,6 +1,6 @@
 package sys.storage.raft.client.settings;
 
-/** Ranges and choices of settings, all inclusive. */
+/** The allowed ranges and values of a member's settings. All bounds are inclusive. */
 public final class SettingLimits {
 
   public static final int SHORTEST_ELECTION_TIMEOUT_MILLIS = 100;
@@ -11,10 +11,10 @@ public final class SettingLimits {
 
   public static final int MOST_HISTORY_REVISIONS = 10_000_000;
 
-  /** Separated by commas, as a person is told them. */
+  /** The valid log levels, separated by commas as they appear in error messages. */
   public static final String LOG_LEVELS = "error, warn, info, debug";
 
-  /** Separated by commas, as a person is told them. */
+  /** The valid log formats, separated by commas as they appear in error messages. */
   public static final String LOG_FORMATS = "text, json";
 
   private SettingLimits() {}

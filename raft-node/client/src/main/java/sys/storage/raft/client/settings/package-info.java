@@ -1,6 +1,6 @@
 /**
- * Limits of a node's settings. The node checks them when it starts, and the definition of the
- * RaftCluster resource is generated from them: what the API server accepts, a node accepts.
+ * The limits of a member's settings. A member checks them at startup, and the RaftCluster CRD is
+ * generated from them. A member therefore accepts every value that the API server accepts.
  */
 @NullMarked
 package sys.storage.raft.client.settings;

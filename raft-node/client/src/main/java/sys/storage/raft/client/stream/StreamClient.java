@@ -27,12 +27,15 @@ import java.util.function.LongFunction;
 import sys.storage.raft.client.Login;
 
 /**
- * One connection to {@code GET /stream} of one node, shared by many threads: what they ask while a
- * frame is being sent goes together into the next one.
+ * A connection to {@code GET /stream} on one member, which many threads can share. Requests that
+ * are made while a frame is being sent are batched into the next frame.
  */
 public final class StreamClient implements AutoCloseable {
 
-  /** A request that waits that long without any frame from the node gives the connection up. */
+  /**
+   * The connection is closed if a request times out after at least this long, and no frame has
+   * arrived from the member in the meantime.
+   */
   static final Duration SILENCE = Duration.ofSeconds(1);
 
   private final Inbox inbox = new Inbox();
@@ -45,7 +48,7 @@ public final class StreamClient implements AutoCloseable {
   private volatile Optional<IOException> broken = Optional.empty();
   private volatile long lastFrameNanos = System.nanoTime();
 
-  /** The moment at which the first request was sent that has waited since the last frame. */
+  /** When the last frame arrived, or when a request was last sent with no other one pending. */
   private volatile long waitingSinceNanos = System.nanoTime();
 
   private record Queued(StreamRequest request, int bytes) {}
@@ -53,14 +56,14 @@ public final class StreamClient implements AutoCloseable {
   private StreamClient() {}
 
   /**
-   * Blocks until the connection stands.
+   * Opens a stream, and blocks until the connection is established.
    *
-   * @param node {@code http://host:8080}
-   * @throws WebSocketHandshakeException when something answers that has no stream
-   * @throws ConnectException when nothing answers
-   * @throws HttpConnectTimeoutException when nothing answers
-   * @throws HttpTimeoutException when something takes the connection and says nothing
-   * @throws IOException when the connection breaks meanwhile
+   * @param node the member's address, {@code http://host:8080}
+   * @throws WebSocketHandshakeException if the server responds, but does not support streams
+   * @throws ConnectException if the connection cannot be established
+   * @throws HttpConnectTimeoutException if connecting times out
+   * @throws HttpTimeoutException if the server accepts the connection, but does not respond
+   * @throws IOException if the connection breaks during the handshake
    */
   public static StreamClient connect(HttpClient http, URI node, Duration limit)
       throws IOException, InterruptedException {
@@ -68,7 +71,7 @@ public final class StreamClient implements AutoCloseable {
   }
 
   /**
-   * Does the same for a user.
+   * Opens a stream, and authenticates with the login if one is given.
    *
    * @see #connect(HttpClient, URI, Duration)
    */
@@ -96,33 +99,33 @@ public final class StreamClient implements AutoCloseable {
       throw new IOException("no stream could be opened to " + node, e.getCause());
     } finally {
       if (client.socket.isEmpty()) {
-        var unused = opening.thenAccept(WebSocket::abort); // Should it still come.
+        var unused = opening.thenAccept(WebSocket::abort); // In case it still opens later.
       }
     }
   }
 
-  /** Whether more may be asked. */
+  /** Returns whether the stream still accepts requests. */
   public boolean isOpen() {
     return broken.isEmpty();
   }
 
-  /** The time that requests have waited while the node said nothing; 0 when none waits. */
+  /** Returns how long requests have waited without a frame from the member, or 0 if none waits. */
   public long silentNanos() {
     return waiting.isEmpty() ? 0 : System.nanoTime() - waitingSinceNanos;
   }
 
-  /** Whether the node knows {@link StreamRequest.Read}. */
+  /** Returns whether the member supports {@link StreamRequest.Read}. */
   public boolean takesReads() {
     return socket.filter(it -> it.getSubprotocol().equals(StreamCodec.WITH_READS)).isPresent();
   }
 
   /**
-   * Blocks until the reply is there.
+   * Sends a request and blocks until the reply arrives.
    *
-   * @param request makes the request of the id that its reply will carry
-   * @throws IllegalArgumentException when the key is longer than a stream can carry
-   * @throws IOException when no reply came in time or the connection broke: whether the node acted
-   *     is not known
+   * @param request builds the request from the ID that its reply will carry
+   * @throws IllegalArgumentException if the key is too long for a stream
+   * @throws IOException if no reply arrived in time or the connection broke. The member may or may
+   *     not have executed the request
    */
   public StreamReply ask(LongFunction<StreamRequest> request, Duration limit)
       throws IOException, InterruptedException {
@@ -132,7 +135,7 @@ public final class StreamClient implements AutoCloseable {
       return reply.get(limit.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       if (limit.compareTo(SILENCE) >= 0 && lastFrameNanos - askedNanos < 0) {
-        // A host that is gone, or came back elsewhere, never closes what it had.
+        // A host that has disappeared or changed its address never closes its old connections.
         fail(new IOException("the member sent nothing for %d ms".formatted(limit.toMillis())));
       }
       throw new IOException("no reply within %d ms".formatted(limit.toMillis()), e);
@@ -144,12 +147,13 @@ public final class StreamClient implements AutoCloseable {
   }
 
   /**
-   * Asks without waiting.
+   * Sends a request without waiting for the reply.
    *
-   * @param request makes the request of the id that its reply will carry
-   * @return fails with an {@link IOException} when the connection breaks: whether the node acted is
-   *     not known. Who does not wait any more cancels it
-   * @throws IllegalArgumentException when the key is longer than a stream can carry
+   * @param request builds the request from the ID that its reply will carry
+   * @return the reply. The future fails with an {@link IOException} if the connection breaks, and
+   *     the member may or may not have executed the request. Cancel the future if you stop waiting
+   *     for it
+   * @throws IllegalArgumentException if the key is too long for a stream
    */
   public CompletableFuture<StreamReply> send(LongFunction<StreamRequest> request) {
     long id = nextId.getAndIncrement();
@@ -161,7 +165,7 @@ public final class StreamClient implements AutoCloseable {
     }
     waiting.put(id, reply);
     var unused = reply.whenComplete((_, _) -> waiting.remove(id));
-    // After the registration: what breaks the connection from now on ends this wait as well.
+    // Check only after registering the future, so that any later failure completes it too.
     broken.ifPresentOrElse(reply::completeExceptionally, () -> enqueue(numbered, bytes));
     return reply;
   }
@@ -177,7 +181,7 @@ public final class StreamClient implements AutoCloseable {
     sendWaiting();
   }
 
-  /** Returns whether the caller now has to send what waits. */
+  /** Makes new requests queue up. Returns whether the caller must then send the queue. */
   private boolean holdBack() {
     synchronized (lock) {
       boolean idle = !sending;
@@ -186,7 +190,7 @@ public final class StreamClient implements AutoCloseable {
     }
   }
 
-  /** Sends what waits, and what comes meanwhile. One thread at a time. */
+  /** Sends queued requests until the queue is empty. Only one thread runs this at a time. */
   private void sendWaiting() {
     while (true) {
       List<StreamRequest> batch = nextBatch();
@@ -207,7 +211,7 @@ public final class StreamClient implements AutoCloseable {
         reason -> fail(new IOException("cannot send", reason)), this::sendWaiting);
   }
 
-  /** Empty when nothing waits: then the next request starts the sending anew. */
+  /** Takes the requests for one frame. After an empty result, the next request restarts sending. */
   private List<StreamRequest> nextBatch() {
     synchronized (lock) {
       var batch = new ArrayList<StreamRequest>();
@@ -235,7 +239,7 @@ public final class StreamClient implements AutoCloseable {
     fail(new IOException("the stream was closed"));
   }
 
-  /** Takes the replies; called by one thread at a time. */
+  /** Receives the replies. Only one thread calls this listener at a time. */
   private final class Inbox implements WebSocket.Listener {
 
     private ByteBuffer frame = ByteBuffer.allocate(8 << 10);
@@ -269,7 +273,7 @@ public final class StreamClient implements AutoCloseable {
       frame.put(data);
     }
 
-    /** What is asked next by those who get their replies now goes together into one frame. */
+    /** Completes the futures, and batches the requests that they trigger into one frame. */
     private void deliver(List<StreamReply> replies) {
       boolean holds = holdBack();
       try {

@@ -8,31 +8,41 @@ import java.util.UUID;
 import sys.storage.raft.client.Consistency;
 
 /**
- * Frames of the stream: a version byte (1), then requests or replies to the end. Big endian.
+ * Encodes and decodes the frames of a stream. A frame is a version byte (value 1), followed by
+ * requests or replies up to the end of the frame. Numbers are big-endian. The sizes in parentheses
+ * below are in bytes.
  *
- * <p>A request is: operation (1: 1 put, 2 get, 3 delete, 4 read), id (8), client id (16) and
- * sequence (8) of a write or consistency of a read (1: 0 linearizable, 1 lease, 2 local), length of
- * the key (2), key, and for a put the length of the value (4) and the value. A reply is: id (8),
- * status (1, see {@link StreamReply.Status}), revision (8), index (8), length of the payload (4),
- * payload.
+ * <p>A request consists of:
  *
- * <p>The released nodes knew no read, and closed the stream when one came. A node that knows it
- * accepts the subprotocol {@link #WITH_READS}.
+ * <ul>
+ *   <li>the operation (1): 1 for put, 2 for get, 3 for delete, 4 for read;
+ *   <li>the ID (8);
+ *   <li>for a put or delete, the client ID (16) and the sequence number (8);
+ *   <li>for a get or read, the consistency (1): 0 for linearizable, 1 for lease, 2 for local;
+ *   <li>the key length (2) and the key;
+ *   <li>for a put, the value length (4) and the value.
+ * </ul>
+ *
+ * <p>A reply consists of the ID (8), the status (1, see {@link StreamReply.Status}), the revision
+ * (8), the index (8), the payload length (4) and the payload.
+ *
+ * <p>Members of earlier releases do not support the read operation, and close the stream when they
+ * receive one. A member that supports it accepts the subprotocol {@link #WITH_READS}.
  */
 public final class StreamCodec {
 
-  /** Offered first, because the released nodes accept whatever that is. */
+  /** The client offers this subprotocol first, because earlier releases accept the first offer. */
   public static final String WITHOUT_READS = "raft-kv.1";
 
   public static final String WITH_READS = "raft-kv.2";
 
-  /** Longest frame that either side takes. */
+  /** The maximum frame size that either side accepts. */
   public static final int MAX_FRAME_BYTES = 4 << 20;
 
-  /** Where a frame is closed; one more value of the greatest length still fits in. */
+  /** A frame is sent once it reaches this size. One more value of maximum length still fits. */
   public static final int FRAME_TARGET_BYTES = 1 << 20;
 
-  /** What the length of a key can say; a node takes less. */
+  /** The largest value of the key length field. A member's own limit is lower. */
   private static final int MAX_KEY_BYTES = 0xFFFF;
 
   private static final byte VERSION = 1;
@@ -46,9 +56,9 @@ public final class StreamCodec {
   private StreamCodec() {}
 
   /**
-   * What a request takes of a frame.
+   * Returns an upper bound on the number of bytes that a request occupies in a frame.
    *
-   * @throws IllegalArgumentException when its key is too long to be encoded
+   * @throws IllegalArgumentException if the key is too long to be encoded
    */
   public static int bytesOf(StreamRequest request) {
     int key = request.key().length;
@@ -61,13 +71,15 @@ public final class StreamCodec {
         + (request instanceof StreamRequest.Put put ? put.value().length : 0);
   }
 
-  /** What a reply takes of a frame. */
+  /** Returns the number of bytes that a reply occupies in a frame. */
   public static int bytesOf(StreamReply reply) {
     return REPLY_HEAD_BYTES + reply.payload().length;
   }
 
   /**
-   * @throws IllegalArgumentException when a key is too long to be encoded
+   * Encodes requests as one frame.
+   *
+   * @throws IllegalArgumentException if a key is too long to be encoded
    */
   public static ByteBuffer encodeRequests(List<StreamRequest> requests) {
     int size = 1;
@@ -96,7 +108,9 @@ public final class StreamCodec {
   }
 
   /**
-   * @throws IllegalArgumentException when the bytes are not exactly one frame of requests
+   * Decodes a frame of requests.
+   *
+   * @throws IllegalArgumentException if the bytes are not exactly one frame of requests
    */
   public static List<StreamRequest> decodeRequests(ByteBuffer frame) {
     ByteBuffer in = frame.slice();
@@ -144,7 +158,9 @@ public final class StreamCodec {
   }
 
   /**
-   * @throws IllegalArgumentException when the bytes are not exactly one frame of replies
+   * Decodes a frame of replies.
+   *
+   * @throws IllegalArgumentException if the bytes are not exactly one frame of replies
    */
   public static List<StreamReply> decodeReplies(ByteBuffer frame) {
     ByteBuffer in = frame.slice();

@@ -3,15 +3,15 @@ package sys.storage.raft.client.stream;
 import java.nio.ByteBuffer;
 
 /**
- * The payload of the reply to a {@link StreamRequest.Read}: the revision that created the key (8),
- * the number of writes since then (8), and the value.
+ * The payload of the reply to a {@link StreamRequest.Read}: the revision that created the key (8
+ * bytes), the number of writes since then (8 bytes), and the value.
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
+@SuppressWarnings("ArrayRecordComponent") // Never compared, and the array is not copied.
 public record StreamRecord(long createRevision, long version, byte[] value) {
 
   private static final int HEAD_BYTES = 16;
 
-  /** The payload, which is a new array. */
+  /** Encodes this record into a new array. */
   public byte[] encode() {
     return ByteBuffer.allocate(HEAD_BYTES + value.length)
         .putLong(createRevision)
@@ -21,7 +21,9 @@ public record StreamRecord(long createRevision, long version, byte[] value) {
   }
 
   /**
-   * @throws IllegalArgumentException when the payload is too short to be one
+   * Decodes a payload.
+   *
+   * @throws IllegalArgumentException if the payload is shorter than the 16-byte header
    */
   public static StreamRecord decode(byte[] payload) {
     if (payload.length < HEAD_BYTES) {

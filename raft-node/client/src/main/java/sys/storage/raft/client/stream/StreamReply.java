@@ -1,23 +1,23 @@
 package sys.storage.raft.client.stream;
 
 /**
- * The answer to one operation.
+ * The reply to one request on a stream.
  *
- * @param revision of the write; of the key that was read; 0 where there is none
- * @param index log index at which the operation was executed or the state was read; 0 where there
+ * @param revision the revision of the write, or of the key that was read; 0 if there is none
+ * @param index the log index at which the operation was executed or the state was read; 0 if there
  *     is none
- * @param payload the value that was read; the leader's address ({@code http://host:port}) with
- *     {@link Status#NOT_LEADER}; else a sentence in UTF-8 when the status is not {@link Status#OK}
+ * @param payload for {@link Status#OK}, the value that was read. For {@link Status#NOT_LEADER}, the
+ *     leader's address ({@code http://host:port}). Otherwise any error message, in UTF-8
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared; handed over, not copied.
+@SuppressWarnings("ArrayRecordComponent") // Never compared, and the array is not copied.
 public record StreamReply(long id, Status status, long revision, long index, byte[] payload) {
 
-  /** What came of the operation. Numbers are those of the wire. */
+  /** The result of the operation. The numbers are the codes on the wire. */
   public enum Status {
     OK(0),
-    /** The key does not exist: nothing was read, or nothing was there to delete. */
+    /** The key to read or delete does not exist. */
     NOT_FOUND(1),
-    /** Nothing has changed; ask the node in the payload. */
+    /** Nothing has changed. Send the request to the member that the payload names. */
     NOT_LEADER(2),
     /** Nothing has changed; retry later. */
     NO_LEADER(3),
@@ -28,7 +28,7 @@ public record StreamReply(long id, Status status, long revision, long index, byt
     BAD_REQUEST(6),
     DISK_FULL(7),
     INTERNAL(8),
-    /** The connection has shown no user who may do this; nothing has changed. */
+    /** The connection is not authenticated as a user who may do this. Nothing has changed. */
     FORBIDDEN(9);
 
     private static final Status[] ALL = values();

@@ -4,26 +4,30 @@ import java.util.UUID;
 import sys.storage.raft.client.Consistency;
 
 /**
- * One operation. Keys are UTF-8, 1 to 4096 bytes; values are at most 1 MiB. Arrays are handed over,
- * not copied.
+ * One request on a stream. A key is 1 to 4096 bytes of UTF-8. A value is at most 1 MiB. The request
+ * takes ownership of its arrays, and does not copy them.
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 public sealed interface StreamRequest {
 
-  /** Chosen by the client; the reply carries it. Replies come in any order. */
+  /** The ID that the client chose, which the reply repeats. Replies can arrive in any order. */
   long id();
 
   byte[] key();
 
   /**
-   * @param clientId of the session; any when there is none
-   * @param sequence number of the write in its session, from 1: a repeated write with the same
-   *     number is executed once; 0 for a write without a session
+   * Writes a key.
+   *
+   * @param clientId the session's ID; any value for a write without a session
+   * @param sequence the write's number in its session, starting at 1, or 0 for a write without a
+   *     session. A write that is retried with the same number is executed only once
    */
   record Put(long id, UUID clientId, long sequence, byte[] key, byte[] value)
       implements StreamRequest {}
 
   /**
+   * Deletes a key.
+   *
    * @param clientId as in {@link Put}
    * @param sequence as in {@link Put}
    */
@@ -32,8 +36,8 @@ public sealed interface StreamRequest {
   record Get(long id, Consistency consistency, byte[] key) implements StreamRequest {}
 
   /**
-   * A get whose reply also tells the key's creation and version: see {@link StreamRecord}. Only for
-   * nodes that {@linkplain StreamClient#takesReads take} it.
+   * A get whose reply also contains the key's create revision and version; see {@link
+   * StreamRecord}. Send it only to members that {@linkplain StreamClient#takesReads support} it.
    */
   record Read(long id, Consistency consistency, byte[] key) implements StreamRequest {}
 }

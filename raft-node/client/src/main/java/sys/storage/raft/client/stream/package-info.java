@@ -1,6 +1,6 @@
 /**
- * The binary form of {@code GET /stream}, a WebSocket by which one connection carries many
- * operations at once: for clients that want throughput.
+ * The binary protocol of {@code GET /stream}, for clients that need high throughput. One WebSocket
+ * connection carries many concurrent operations.
  */
 @NullMarked
 package sys.storage.raft.client.stream;

@@ -16,16 +16,17 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Lets a client trust a cluster's own authority, which the JVM does not know. */
+/** Lets a client trust a cluster's own certificate authority, which the JVM does not know. */
 public final class Authorities {
 
   private Authorities() {}
 
   /**
-   * For {@code HttpClient.Builder.sslContext} and {@code KvClient}.
+   * Returns a context that trusts the given CAs, for {@code HttpClient.Builder.sslContext} and
+   * {@code KvClient}.
    *
-   * @param file certificates in PEM form, such as the {@code ca.crt} of a cluster
-   * @throws IOException when the file cannot be read or holds no certificate
+   * @param file CA certificates in PEM format, such as a cluster's {@code ca.crt}
+   * @throws IOException if the file cannot be read or contains no certificate
    */
   public static SSLContext trust(Path file) throws IOException {
     try {
@@ -38,9 +39,10 @@ public final class Authorities {
   }
 
   /**
-   * For an {@link SSLContext} that shows a certificate as well.
+   * Returns trust managers for the CAs in a PEM file. Use them to build an {@link SSLContext} that
+   * also presents a certificate.
    *
-   * @throws IOException when the file cannot be read or holds no certificate
+   * @throws IOException if the file cannot be read or contains no certificate
    */
   public static TrustManager[] trustManagers(Path file) throws IOException {
     try (InputStream pem = Files.newInputStream(file)) {
@@ -51,9 +53,9 @@ public final class Authorities {
   }
 
   /**
-   * The same for certificates that are in no file.
+   * Returns trust managers for the CAs in a stream of PEM data.
    *
-   * @throws CertificateException when there is none
+   * @throws CertificateException if the stream contains no certificate
    */
   public static TrustManager[] trustManagers(InputStream pem)
       throws IOException, CertificateException {

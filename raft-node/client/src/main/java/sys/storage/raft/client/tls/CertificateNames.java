@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Names that a certificate is for. The JDK compares them only when a client looks at the server
- * that it has called by name; members look at each other in both directions, and are called by
+ * Matches host names against a certificate. The JDK does so only when a client verifies a server
+ * that it connected to by name. Members verify each other in both directions, and connect by
  * address.
  */
 public final class CertificateNames {
@@ -21,15 +21,15 @@ public final class CertificateNames {
   private CertificateNames() {}
 
   /**
-   * Whether a certificate is for a host: its alternative names hold the host's name, a wildcard in
-   * place of the first label, or the address itself.
+   * Returns whether a certificate is valid for a host. One of the subject alternative names must be
+   * the host's name, that name with a wildcard as its first label, or the host's IP address.
    */
   public static boolean cover(X509Certificate certificate, String host) {
     String wanted = normal(host);
     return of(certificate).anyMatch(name -> matches(normal(name), wanted));
   }
 
-  /** All names and addresses that a certificate is for. */
+  /** Returns the DNS names and IP addresses among a certificate's subject alternative names. */
   public static Stream<String> of(X509Certificate certificate) {
     try {
       return Optional.ofNullable(certificate.getSubjectAlternativeNames())
@@ -63,7 +63,7 @@ public final class CertificateNames {
     return bare.toLowerCase(Locale.ROOT);
   }
 
-  /** An address of IPv6 can be written in many ways; in a URI it has brackets. */
+  /** Normalizes an IPv6 address, which has many spellings and is bracketed in a URI. */
   private static String normalAddress(String host) {
     String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     try {

@@ -1,28 +1,28 @@
 package sys.storage.raft.client.tls;
 
 /**
- * Names of the files in a node's directory for TLS, which are the keys of the Secret that is
- * mounted there. The first three are those of every Secret for TLS in Kubernetes.
+ * The names of the files in a member's TLS directory. They are also the keys of the Secret that is
+ * mounted there. The first three are the conventional keys of a Kubernetes TLS Secret.
  */
 public final class TlsFiles {
 
-  /** The node's certificate, and those between it and the authority. */
+  /** The member's certificate, followed by any intermediate certificates. */
   public static final String CERTIFICATE = "tls.crt";
 
   public static final String KEY = "tls.key";
 
-  /** Certificates of the authorities that members and clients are trusted by. */
+  /** The CA certificates against which members and clients are verified. */
   public static final String AUTHORITY = "ca.crt";
 
-  /** Holds a {@link TlsMode}; {@link TlsMode#REQUIRED} when there is no such file. */
+  /** Contains a {@link TlsMode}. Without this file, the mode is {@link TlsMode#REQUIRED}. */
   public static final String MODE = "mode";
 
-  /** Whether clients, too, must show a certificate: {@link #REQUIRED}, or {@link #OPTIONAL}. */
+  /** Whether clients must also present a certificate: {@link #REQUIRED} or {@link #OPTIONAL}. */
   public static final String CLIENT_CERTIFICATES = "client-certificates";
 
   public static final String REQUIRED = "required";
 
-  /** The same as no such file. */
+  /** Client certificates are optional. This is the default if the file does not exist. */
   public static final String OPTIONAL = "optional";
 
   private TlsFiles() {}

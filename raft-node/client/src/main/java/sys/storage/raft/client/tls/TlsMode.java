@@ -1,15 +1,15 @@
 package sys.storage.raft.client.tls;
 
-/** What the ports of a node that has a certificate speak. */
+/** The protocols that a member with a certificate accepts on its ports. */
 public enum TlsMode {
 
   /**
-   * TLS, and plain text as well: while a cluster moves from one to the other, its members and
-   * clients may speak either. A member calls others by TLS first.
+   * Both TLS and plain text. While a cluster migrates from one to the other, its members and
+   * clients may use either. A member tries TLS first when it connects to another member.
    */
   BOTH("both"),
 
-  /** TLS alone. */
+  /** Only TLS. */
   REQUIRED("required");
 
   private final String wireName;
@@ -18,13 +18,15 @@ public enum TlsMode {
     this.wireName = wireName;
   }
 
-  /** The text in files and answers. */
+  /** Returns the name of this mode in files and API responses. */
   public String wireName() {
     return wireName;
   }
 
   /**
-   * @throws IllegalArgumentException when the text names no mode
+   * Parses the name of a mode.
+   *
+   * @throws IllegalArgumentException if the text is not the name of a mode
    */
   public static TlsMode of(String text) {
     for (TlsMode mode : values()) {

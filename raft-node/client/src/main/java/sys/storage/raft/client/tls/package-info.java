@@ -1,4 +1,4 @@
-/** What the operator, nodes and clients must agree on to speak TLS with each other. */
+/** The TLS conventions that the operator, the members and the clients share. */
 @NullMarked
 package sys.storage.raft.client.tls;
 

@@ -4,16 +4,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Durable data is not what was written. The node must not start from it: it may have acknowledged
- * what is damaged. The way out is a new member in its place.
+ * Thrown when data on disk differs from what was written. The member must not start from this data,
+ * because it may have acknowledged the damaged part. The remedy is to replace the member.
  */
 public final class CorruptionException extends IOException {
 
   private static final long serialVersionUID = 1;
 
   /**
-   * @param offset where in the file, in bytes
-   * @param finding what is wrong there
+   * Creates an exception whose message tells the user how to recover.
+   *
+   * @param offset the position of the damage in the file, in bytes
+   * @param finding what is wrong at that position
    */
   public CorruptionException(Path file, long offset, String finding) {
     super(

@@ -6,19 +6,20 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The file system as far as durability needs it. {@link LocalDisk} is the real one; tests run the
- * log and the snapshots on one that stops, tears, loses and refuses.
+ * The file system operations that durable storage needs. {@link LocalDisk} is the real
+ * implementation. Tests run the log and the snapshots on an implementation that simulates crashes,
+ * torn writes, lost writes and I/O errors.
  *
- * <p>What a crash leaves: the content of a file as of its last {@link DiskFile#sync}, any part of
- * what was written since, in 512-byte sectors; and names as of the last {@link #syncDirectory}, or
- * later ones.
+ * <p>After a crash, a file has its contents as of its last {@link DiskFile#sync}, plus any subset
+ * of the 512-byte sectors written since. A directory has its entries as of the last {@link
+ * #syncDirectory}, or later ones.
  */
 public interface Disk {
 
-  /** Creates the directory and its parents where they are not there; it is durable afterwards. */
+  /** Creates the directory and any missing parents. The directory is durable on return. */
   void createDirectories(Path directory) throws IOException;
 
-  /** Names of the files in a directory, in order. */
+  /** Returns the sorted names of the files in a directory. */
   List<String> list(Path directory) throws IOException;
 
   boolean exists(Path file) throws IOException;
@@ -26,21 +27,21 @@ public interface Disk {
   /**
    * Creates an empty file, open for reading and writing.
    *
-   * @throws java.nio.file.FileAlreadyExistsException when it is there
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   DiskFile create(Path file) throws IOException;
 
   /**
    * Opens a file for reading and writing.
    *
-   * @throws java.nio.file.NoSuchFileException when it is not there
+   * @throws java.nio.file.NoSuchFileException if the file does not exist
    */
   DiskFile open(Path file) throws IOException;
 
   /** Renames within one directory, replacing {@code to}; durable after {@link #syncDirectory}. */
   void rename(Path from, Path to) throws IOException;
 
-  /** Deletes a file; nothing when it is not there. Durable after {@link #syncDirectory}. */
+  /** Deletes a file if it exists. The deletion is durable after {@link #syncDirectory}. */
   void delete(Path file) throws IOException;
 
   /** Makes creations, renames and deletions in the directory durable. */
@@ -50,10 +51,10 @@ public interface Disk {
   long usableBytes(Path directory) throws IOException;
 
   /**
-   * Takes the exclusive lock that the file stands for, for this process alone. Released by closing
-   * and by the end of the process.
+   * Takes an exclusive lock on a file. The lock is released when the result is closed or the
+   * process exits.
    *
-   * @throws IOException when another process, or this one, holds it
+   * @throws IOException if this process or another one already holds the lock
    */
   Closeable lock(Path file) throws IOException;
 }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * An open file. One thread may write while others read. A thread that uses it must not be
- * interrupted: the JDK then closes the file under all others.
+ * An open file. One thread may write while others read. Do not interrupt a thread that is using the
+ * file, because the JDK then closes the file for all threads.
  */
 public interface DiskFile extends Closeable {
 
@@ -16,17 +16,18 @@ public interface DiskFile extends Closeable {
   /**
    * Reads until the buffer is full or the file ends.
    *
-   * @param position where to read, in bytes; the file has no position of its own
-   * @return number of bytes read, from 0
+   * @param position the byte offset to read from; the file keeps no current position
+   * @return the number of bytes read, which is never negative
    */
   int read(ByteBuffer target, long position) throws IOException;
 
-  /** Writes all that the buffer holds at the position; durable after {@link #sync}. */
+  /** Writes all remaining bytes of the buffer at the position. Durable after {@link #sync}. */
   void write(ByteBuffer source, long position) throws IOException;
 
   /**
-   * Makes written data durable (fdatasync). After a failure nothing is known of what was written
-   * since the last success, and a second call may lie (the fsyncgate of 2018): never retry.
+   * Makes written data durable (fdatasync). Never retry after a failure. The state of all data
+   * written since the last successful call is then unknown, and a second call may falsely report
+   * success ("fsyncgate", 2018).
    */
   void sync() throws IOException;
 }

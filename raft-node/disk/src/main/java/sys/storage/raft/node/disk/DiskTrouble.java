@@ -8,12 +8,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** Says what was wrong with a file. Many exceptions of the JDK have its name for a message. */
+/** Describes I/O errors. The message of many JDK exceptions is only the name of the file. */
 public final class DiskTrouble {
 
   private DiskTrouble() {}
 
-  /** The file, if it is known, and what was wrong, as a shell says it. */
+  /** Returns the file, if known, and the reason for the failure, in the style of a shell error. */
   public static String of(IOException failure) {
     return switch (failure) {
       case FileSystemException file when file.getReason() == null && file.getFile() != null ->

@@ -17,16 +17,16 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The file system of this machine, through {@link FileChannel}. Any thread may use it. */
+/** The local file system, accessed through {@link FileChannel}. Thread-safe. */
 public final class LocalDisk implements Disk {
 
-  /** Makes the names in a directory durable. */
+  /** Makes the entries of a directory durable. */
   @FunctionalInterface
   interface DirectorySync {
     void sync(Path directory) throws IOException;
   }
 
-  /** The JDK copies heap buffers through a direct one that it keeps for each thread: bound it. */
+  /** Limits the per-thread direct buffer through which the JDK copies heap buffers. */
   private static final int MAX_TRANSFER_BYTES = 256 << 10;
 
   private final DirectorySync directorySync;
@@ -51,8 +51,8 @@ public final class LocalDisk implements Disk {
       Files.createDirectory(absolute);
       syncDirectory(parent);
     } else if (Files.isReadable(parent)) {
-      // The process that created it may have been killed before this; where the parent cannot be
-      // read, another process did.
+      // The process that created the directory may have been killed before it synced the parent. If
+      // the parent is unreadable, some other program created the directory.
       syncDirectory(parent);
     }
   }
@@ -102,14 +102,14 @@ public final class LocalDisk implements Disk {
 
   @Override
   public long usableBytes(Path directory) throws IOException {
-    // A FileStore reads the whole mount table, but only a FileStore tells an error from a full
-    // disk.
+    // Looking up a FileStore reads the whole mount table. Do so only for a result of 0, because
+    // only a FileStore distinguishes an error from a full disk.
     long bytes = directory.toFile().getUsableSpace();
     return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
   }
 
   @Override
-  @SuppressWarnings("try") // The lock lives as long as its channel, which is what is returned.
+  @SuppressWarnings("try") // The returned channel holds the lock until it is closed.
   public Closeable lock(Path file) throws IOException {
     FileChannel channel = FileChannel.open(file, CREATE, WRITE);
     try {
@@ -128,7 +128,7 @@ public final class LocalDisk implements Disk {
     throw new IOException(file + " is locked by another process: stop that member first");
   }
 
-  /** Names the file in each failure: the system says no more than {@code Input/output error}. */
+  /** Adds the file's path to each error, as the OS reports only {@code Input/output error}. */
   private record ChannelFile(Path path, FileChannel channel) implements DiskFile {
 
     private IOException failed(String deed, IOException cause) {

@@ -1,6 +1,7 @@
 /**
- * The few file operations that durability rests on, behind an interface, so that tests can lose,
- * tear and refuse them. Knows nothing of logs or snapshots.
+ * The few file operations that durability depends on. They are behind an interface, so that tests
+ * can simulate lost writes, torn writes and I/O errors. This package knows nothing about logs or
+ * snapshots.
  */
 @NullMarked
 package sys.storage.raft.node.disk;

@@ -8,7 +8,7 @@ import sys.storage.harness.linearizability.CheckerOptions;
 import sys.storage.harness.linearizability.format.DataType;
 import sys.storage.harness.linearizability.format.FailedCas;
 
-/** What the command line says. */
+/** The parsed command line of {@link CheckCommand}. */
 final class CheckArguments {
 
   static final String USAGE =
@@ -53,7 +53,9 @@ final class CheckArguments {
   String model = "";
 
   /**
-   * @throws IllegalArgumentException when they are wrong
+   * Parses the command line.
+   *
+   * @throws IllegalArgumentException if the arguments are invalid
    */
   CheckArguments(List<String> arguments) {
     parse(arguments);
@@ -162,7 +164,7 @@ final class CheckArguments {
         return number;
       }
     } catch (NumberFormatException e) {
-      // Said below, together with the range.
+      // Reported below, together with the valid range.
     }
     throw new IllegalArgumentException(
         "%s %s is not a whole number in 1..%d".formatted(arguments.get(at - 1), text, most));

@@ -30,9 +30,9 @@ import sys.storage.harness.linearizability.picture.HistoryPage;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
 /**
- * {@code check --model MODEL --format FORMAT [--html OUT] FILE…}: a line {@code FILE verdict} each.
- * Exit code 0 when all are linearizable, 1 when one is a violation, else 2: one is unknown, or
- * cannot be read.
+ * The command {@code check --model MODEL --format FORMAT [--html OUT] FILE…}. Prints one line
+ * {@code FILE verdict} per file. The exit code is 0 if all histories are linearizable, and 1 if any
+ * has a violation. Otherwise it is 2: a verdict is unknown, or a file cannot be read.
  */
 public final class CheckCommand {
 
@@ -56,7 +56,7 @@ public final class CheckCommand {
     System.exit(run(List.of(arguments), System.out, System.err));
   }
 
-  /** Runs the command and gives its exit code. */
+  /** Runs the command and returns its exit code. */
   public static int run(List<String> arguments, PrintStream out, PrintStream errors) {
     CheckArguments parsed;
     try {
@@ -90,11 +90,11 @@ public final class CheckCommand {
                 "it needs more memory than the %d MB that Java may use"
                     .formatted(Runtime.getRuntime().maxMemory() >> 20));
       } catch (RuntimeException e) {
-        // Java would end with 1, which is the code of a violation.
+        // An uncaught exception would exit with code 1, which means a violation.
         code = unread(file, "this is a bug in the checker, please report it");
         e.printStackTrace(errors);
       }
-      // A violation weighs more than what is not known.
+      // A violation takes precedence over an unknown verdict.
       worst = worst == VIOLATED || code == VIOLATED ? VIOLATED : Math.max(worst, code);
     }
     return worst;
@@ -104,7 +104,7 @@ public final class CheckCommand {
     out.println(Printable.text(file) + " " + verdict);
   }
 
-  /** Nobody looks at the counterexample where only verdicts are wanted. */
+  /** Returns the checker's options. Skips minimizing if no counterexample will be shown. */
   private CheckerOptions options() {
     boolean shown = !arguments.quiet || arguments.html.isPresent() || arguments.svg.isPresent();
     return shown ? arguments.options : arguments.options.withMinimizeMillis(0);
@@ -235,7 +235,7 @@ public final class CheckCommand {
     return drawn || code == VIOLATED ? code : UNDECIDED;
   }
 
-  /** Whether the picture is there, or none was asked for. */
+  /** Writes the picture if a file was requested. Returns false only if writing fails. */
   private boolean written(Optional<Path> file, Supplier<String> picture) {
     if (file.isEmpty()) {
       return true;

@@ -3,7 +3,7 @@ package sys.storage.harness.linearizability.command;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Says which {@code --format} a file was meant for that could not be read in another one. */
+/** Guesses the right {@code --format} for a file that could not be parsed in the given one. */
 final class FormatGuess {
 
   private static final Pattern JSON = Pattern.compile("\\{\\s*\"");

@@ -11,12 +11,12 @@ import sys.storage.harness.linearizability.model.Footprint;
 import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
-/** Options that may explain a violation better than a fault of the store does. */
+/** Suggests options for cases where a wrong setting, not the store, may explain a violation. */
 final class Hints {
 
   private Hints() {}
 
-  /** Sentences for people, none where the counterexample gives no reason for one. */
+  /** Returns hints for the user, or an empty list if the counterexample suggests none. */
   static <I, O> List<String> of(
       Model<?, I, O> model,
       History<I, O> history,

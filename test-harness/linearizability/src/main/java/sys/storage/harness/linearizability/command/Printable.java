@@ -1,13 +1,13 @@
 package sys.storage.harness.linearizability.command;
 
-/** Text of a history or a file name, as a terminal may show it. */
+/** Makes text from a history or a file name safe to print on a terminal. */
 final class Printable {
 
   private Printable() {}
 
   /**
-   * The text with control characters, line breaks and marks of the direction of writing as escapes:
-   * a terminal would obey them, and a line break could forge a verdict.
+   * Escapes control characters, line breaks and bidirectional formatting characters. A terminal
+   * would interpret them, and a line break could forge a verdict line.
    */
   static String text(Object value) {
     var text = new StringBuilder();

@@ -7,14 +7,14 @@ import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.verdict.Explanation;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
-/** A violation in words. */
+/** Describes a violation as plain text. */
 public final class Story {
 
   private static final int MOST = 30;
 
   private Story() {}
 
-  /** Several lines, each ended by a line break. */
+  /** Returns the description as several lines, each ending in a line break. */
   public static <I, O> String of(Model<?, I, O> model, Verdict.Violation<I, O> violation) {
     var text = new StringBuilder();
     var counterexample = violation.counterexample();

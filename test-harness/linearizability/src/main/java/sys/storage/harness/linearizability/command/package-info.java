@@ -1,4 +1,4 @@
-/** The command line: files in, a verdict a line and an exit code out. */
+/** The command-line tool. It reads history files, and prints one verdict per line. */
 @NullMarked
 package sys.storage.harness.linearizability.command;
 

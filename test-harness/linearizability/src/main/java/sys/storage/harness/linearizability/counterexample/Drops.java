@@ -12,28 +12,29 @@ import sys.storage.harness.linearizability.model.Footprint;
 import sys.storage.harness.linearizability.model.Model;
 
 /**
- * Which operations of a part may be dropped, and what has to go with each of them. Operations and
- * values are numbers here: comparing the operations themselves took most of the time.
+ * Tracks which operations the minimizer may drop, and which others must be dropped with them.
+ * Operations and values are represented by numbers, because comparing the operations themselves
+ * dominated the running time.
  *
- * <p>Dropping is sound: if a part is linearizable, it still is after a drop. So an operation that
- * could not be dropped once can never be dropped later, and {@link #keep} remembers it.
+ * <p>Dropping is sound: a linearizable history stays linearizable after a drop. An operation that
+ * could not be dropped once can therefore never be dropped later, which {@link #keep} records.
  */
 final class Drops {
 
   private final List<Footprint> footprints = new ArrayList<>();
   private final Map<Object, Integer> numbers = new HashMap<>();
 
-  /** By value: the operations that saw the value. */
+  /** For each value, the operations that read it. */
   private final List<List<Integer>> readers = new ArrayList<>();
 
-  /** By element of a queue: all that enqueues and dequeues it. */
+  /** For each queue element, the operations that enqueue or dequeue it. */
   private final Map<Object, BitSet> passing = new HashMap<>();
 
   private final BitSet observers = new BitSet();
   private final BitSet left = new BitSet();
   private final BitSet kept = new BitSet();
 
-  /** Values whose readers cannot go: no operation that writes one of them can go either. */
+  /** The values whose readers cannot be dropped. Their writers cannot be dropped either. */
   private final BitSet keptValues = new BitSet();
 
   private boolean opaque;
@@ -56,7 +57,7 @@ final class Drops {
     left.set(0, operations.size());
   }
 
-  /** The operations that are left. */
+  /** Returns the operations that have not been dropped. */
   BitSet left() {
     return left;
   }
@@ -65,7 +66,7 @@ final class Drops {
     left.andNot(operations);
   }
 
-  /** The operations between two indexes that may still turn out to be dispensable. */
+  /** Returns the operations in the index range [from, to) that may still be droppable. */
   List<Integer> candidates(int from, int to) {
     List<Integer> candidates = new ArrayList<>();
     for (int i = left.nextSetBit(from); i >= 0 && i < to; i = left.nextSetBit(i + 1)) {
@@ -91,7 +92,7 @@ final class Drops {
     };
   }
 
-  /** Whether known dequeues take out all that is put in. */
+  /** Returns whether dequeues with a known outcome remove every enqueued element. */
   private boolean allIsTakenOut() {
     return passing.values().stream().allMatch(this::isTakenOut);
   }
@@ -106,7 +107,7 @@ final class Drops {
     return more <= 0;
   }
 
-  /** These operations and all that has to go with them. */
+  /** Returns these operations, plus all operations that must be dropped with them. */
   BitSet withAllThatDepends(List<Integer> operations) {
     BitSet group = new BitSet();
     BitSet values = new BitSet();
@@ -128,7 +129,7 @@ final class Drops {
     return group;
   }
 
-  /** All that saw what this operation wrote, but not the operation itself. */
+  /** Returns the operations that depend on the value that this operation wrote. */
   BitSet readersOf(int operation) {
     BitSet group = new BitSet();
     written(operation).ifPresent(value -> addReaders(value, new BitSet(), group));
@@ -136,9 +137,9 @@ final class Drops {
     return group;
   }
 
-  /** Those that saw the value, those that saw what they wrote, and so on. */
+  /** Adds the readers of a value and, transitively, the readers of the values they wrote. */
   private void addReaders(int value, BitSet seen, BitSet group) {
-    // What observes saw perhaps this value.
+    // An observer may have seen any value, including this one.
     group.or(observers);
     var open = new ArrayDeque<Integer>();
     open.add(value);
@@ -159,14 +160,14 @@ final class Drops {
     }
   }
 
-  /** The operation cannot be dropped, now or later. */
+  /** Records that the operation cannot be dropped, now or later. */
   void keep(int operation) {
     kept.set(operation);
   }
 
   /**
-   * The readers of what this operation wrote cannot be dropped. Then neither can any other
-   * operation that writes this value, nor one whose value led to it.
+   * Records that the readers of the value this operation wrote cannot be dropped. No writer of that
+   * value can then be dropped, nor any writer of a value from which updates lead to it.
    */
   void keepReadersOf(int operation) {
     var open = new ArrayDeque<Integer>();
@@ -181,7 +182,7 @@ final class Drops {
     }
   }
 
-  /** By value: from which values an update led to it. */
+  /** Maps each value to the values that an update replaced with it. */
   private Map<Integer, List<Integer>> origins() {
     Map<Integer, List<Integer>> origins = new HashMap<>();
     for (int i = left.nextSetBit(0); i >= 0; i = left.nextSetBit(i + 1)) {

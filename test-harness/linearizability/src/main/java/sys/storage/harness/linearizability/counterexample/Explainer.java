@@ -16,10 +16,10 @@ import sys.storage.harness.linearizability.search.SearchResult;
 import sys.storage.harness.linearizability.verdict.Explanation;
 import sys.storage.harness.linearizability.verdict.Explanation.Candidate;
 
-/** Says of a counterexample how far an order goes, and why it does not go further. */
+/** Explains a counterexample: finds the longest legal order, and why it cannot be extended. */
 public final class Explainer {
 
-  /** Without looking ahead and without hiding writes, so that the order is as long as can be. */
+  /** Disables look-ahead and hidden writes, so that the search finds the longest legal order. */
   private static final Set<Reduction> PLAIN =
       EnumSet.complementOf(EnumSet.of(Reduction.LOST_STATES, Reduction.LATE_WRITES));
 
@@ -28,7 +28,9 @@ public final class Explainer {
   private Explainer() {}
 
   /**
-   * @param operations a counterexample, sorted by call
+   * Explains why the operations have no linearization.
+   *
+   * @param operations a counterexample, sorted by call time
    */
   public static <S, I, O> Explanation<I, O> explain(
       Model<S, I, O> model, List<Operation<I, O>> operations, Limits limits) {

@@ -15,27 +15,30 @@ import sys.storage.harness.linearizability.search.SearchResult;
 import sys.storage.harness.linearizability.verdict.Counterexample;
 
 /**
- * Makes a part that is not linearizable small. Every step is sound: were the whole linearizable,
- * the rest would be, so that a rest that is not proves that the whole is not.
+ * Shrinks a non-linearizable partition to a small counterexample. Every step is sound: if the
+ * original operations were linearizable, the remaining ones would be too. A violation in the
+ * remaining operations therefore proves a violation in the original. The steps are:
  *
  * <ul>
- *   <li>The end is cut off. What returns after the cut becomes unknown, what is called after it
- *       goes. The shortest prefix is found from how far the search came, and then by doubling and
- *       halving.
- *   <li>The beginning is cut off at a write, which leaves the same state whatever was before. What
- *       was open at that write may have come before it or after: reads go, and whether an update
- *       took effect becomes unknown. The write itself stays: it says what the rest begins with.
- *   <li>What never changes the state may go: any order of the whole without it is one of the rest.
- *   <li>An operation that writes a value may go together with everything that saw this value, and
- *       what those wrote, and so on. In any order of the whole, all that then stands between such a
- *       write and the next is gone too. Where something looks at the state in a way that its
- *       footprint does not tell, no write goes.
- *   <li>An element of a queue may go with all that puts it in and takes it out: the others pass as
- *       before. A dequeue of unknown outcome may go once known ones take out all that is put in: it
- *       finds nothing then.
+ *   <li>Cut off the end. Operations that return after the cut get an unknown outcome, and those
+ *       called after it are dropped. The shortest violating prefix is found by doubling and then
+ *       bisecting, starting from the point that the search reached.
+ *   <li>Cut off the beginning at a write whose result does not depend on the previous state. The
+ *       write itself stays, because it defines the starting state. Operations concurrent with the
+ *       write may have come before or after it. Such reads are therefore dropped, and such updates
+ *       get an unknown outcome.
+ *   <li>Drop an operation that never changes the state. Any valid order stays valid without it.
+ *   <li>Drop a write together with all operations that read its value and, transitively, the
+ *       readers of what those wrote. In any valid order, this removes everything between that write
+ *       and the next one. No write is dropped if some operation uses the state in a way that its
+ *       footprint does not describe.
+ *   <li>Drop a queue element together with all its enqueues and dequeues. The other elements pass
+ *       through the queue as before. A dequeue with an unknown outcome can be dropped once known
+ *       dequeues remove every enqueued element, because it then finds the queue empty.
  * </ul>
  *
- * The result is 1-minimal: none of these steps can be made once more.
+ * <p>Unless a limit is reached first, the result is 1-minimal: none of these steps can be applied
+ * again.
  */
 public final class Minimizer<S, I, O> {
 
@@ -45,7 +48,9 @@ public final class Minimizer<S, I, O> {
   private boolean complete = true;
 
   /**
-   * @param limits of each single search; {@code limits.millis()} is also that of all together
+   * Creates a minimizer. Its time limit starts now.
+   *
+   * @param limits the limits of each search; {@code limits.millis()} also limits the total time
    */
   public Minimizer(Model<S, I, O> model, Limits limits) {
     this.model = model;
@@ -54,10 +59,12 @@ public final class Minimizer<S, I, O> {
   }
 
   /**
-   * @param operations of one partition, sorted by call, not linearizable
-   * @param returned how many returns are known to be linearizable: {@link
+   * Returns a small counterexample.
+   *
+   * @param operations non-linearizable operations of one partition, sorted by call time
+   * @param returned how many returns are known to be linearizable; see {@link
    *     SearchResult.Progress#returned}
-   * @param of how many operations the partition has
+   * @param of the number of operations in the partition
    */
   public Counterexample<I, O> minimize(List<Operation<I, O>> operations, int returned, int of) {
     List<Operation<I, O>> rest = shortestPrefix(operations, returned);
@@ -96,7 +103,7 @@ public final class Minimizer<S, I, O> {
     return prefix(operations, returns, illegal);
   }
 
-  /** The history up to the time of that many returns. */
+  /** Returns the history up to the time of the {@code count}-th return. */
   private List<Operation<I, O>> prefix(
       List<Operation<I, O>> operations, long[] returns, int count) {
     if (count == returns.length) {
@@ -116,7 +123,8 @@ public final class Minimizer<S, I, O> {
   }
 
   /**
-   * The violation shows from an earlier write on if it shows from a later one: halving finds it.
+   * Finds the latest write at which the history can start and still be a violation. Bisection works
+   * because a violation that is visible from a later write is also visible from an earlier one.
    */
   private Optional<Operation<I, O>> latestStart(List<Operation<I, O>> operations) {
     List<Operation<I, O>> writes =
@@ -155,8 +163,8 @@ public final class Minimizer<S, I, O> {
   }
 
   /**
-   * Drops what may go, in pieces as large as possible. The number of searches grows with what has
-   * to stay, and with the logarithm of the rest.
+   * Drops all droppable operations, in chunks that are as large as possible. The number of searches
+   * grows with the number of operations that must stay, and with the logarithm of the others.
    */
   private List<Operation<I, O>> dropAllThatMayGo(
       List<Operation<I, O>> operations, Optional<Operation<I, O>> start) {
@@ -166,7 +174,7 @@ public final class Minimizer<S, I, O> {
     do {
       before = drops.left().cardinality();
       drop(operations, drops, 0, operations.size());
-      // What has gone may be what kept a dequeue of unknown outcome.
+      // A drop may have made a dequeue with an unknown outcome droppable, so repeat.
     } while (drops.left().cardinality() < before && isInTime());
     return picked(operations, drops.left());
   }
@@ -183,13 +191,16 @@ public final class Minimizer<S, I, O> {
       dropReadersOrKeep(operations, drops, candidates.getFirst());
       return;
     }
-    // Later calls first: most of them have nothing to do with what went wrong before.
+    // Try the later calls first, because most of them are unrelated to an earlier violation.
     int middle = candidates.get(candidates.size() / 2);
     drop(operations, drops, middle, to);
     drop(operations, drops, from, middle);
   }
 
-  /** Without its readers a write may go that could not go together with them. */
+  /**
+   * Tries to drop only the readers of a write, and then the write again. Keeps the operation if it
+   * has no readers or they cannot be dropped.
+   */
   private void dropReadersOrKeep(List<Operation<I, O>> operations, Drops drops, int operation) {
     BitSet readers = drops.readersOf(operation);
     if (readers.isEmpty()) {
@@ -202,7 +213,7 @@ public final class Minimizer<S, I, O> {
     }
   }
 
-  /** Drops the operations if the rest is a violation all the same. */
+  /** Drops the operations if the rest is still a violation. Returns whether it dropped them. */
   private boolean isDropped(List<Operation<I, O>> operations, Drops drops, BitSet dropped) {
     BitSet rest = (BitSet) drops.left().clone();
     rest.andNot(dropped);
@@ -244,7 +255,7 @@ public final class Minimizer<S, I, O> {
     };
   }
 
-  /** Sorted as searches want it. */
+  /** Returns the operations sorted by call time and then by ID, as the search requires. */
   public static <I, O> List<Operation<I, O>> byCall(List<Operation<I, O>> operations) {
     return operations.stream()
         .sorted(

@@ -1,4 +1,4 @@
-/** From a part that is not linearizable to the few operations that show it, and why. */
+/** Shrinks a non-linearizable partition to a few operations, and explains the violation. */
 @NullMarked
 package sys.storage.harness.linearizability.counterexample;
 

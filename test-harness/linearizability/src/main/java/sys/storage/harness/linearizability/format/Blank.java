@@ -1,6 +1,6 @@
 package sys.storage.harness.linearizability.format;
 
-/** What separates words and shows nothing, also where text was pasted from a page or a chat. */
+/** Recognizes whitespace, including the invisible characters in text pasted from the web. */
 final class Blank {
 
   private Blank() {}
@@ -13,7 +13,7 @@ final class Blank {
         || c == '\ufeff';
   }
 
-  /** The text without blanks at both ends. */
+  /** Returns the text without leading and trailing whitespace. */
   static String strip(String text) {
     int from = 0;
     int to = text.length();

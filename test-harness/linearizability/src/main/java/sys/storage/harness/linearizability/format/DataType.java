@@ -12,7 +12,7 @@ import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.model.Register;
 
 /**
- * A data type of which JSON lines can hold a history, docs/history-format.md.
+ * A data type whose histories can be stored as JSON lines; see docs/history-format.md.
  *
  * @param <S> type of the states
  * @param <I> type of the inputs
@@ -43,7 +43,10 @@ public final class DataType<S, I, O> {
     return ALL.stream().filter(type -> type.name.equals(name)).findFirst();
   }
 
-  /** The type in which each key or register holds a value at first; empty where none does. */
+  /**
+   * Returns the named type with an initial value for each key or register. Returns empty for types
+   * other than {@code kv} and {@code register}.
+   */
   public static Optional<DataType<?, ?, ?>> startingWith(String name, String value) {
     return switch (name) {
       case "kv" -> Optional.of(new DataType<>(name, KeyValue.startingWith(value), JsonLines.WORDS));
@@ -55,20 +58,20 @@ public final class DataType<S, I, O> {
     };
   }
 
-  /** The names of all, in the order in which people are told of them. */
+  /** Returns the names of all data types, in the order in which they are shown to users. */
   public static List<String> names() {
     return ALL.stream().map(type -> type.name).toList();
   }
 
-  /** What its operations do. */
+  /** Returns the sequential model of this data type. */
   public Model<S, I, O> model() {
     return model;
   }
 
   /**
-   * Reads a file of JSON lines.
+   * Parses the contents of a JSON lines file.
    *
-   * @throws FormatException when a line is no event, or makes no sense where it is
+   * @throws FormatException if a line is not a valid event, or is inconsistent with other events
    */
   public Recording<I, O> read(String file) {
     return EventLines.read(file, vocabulary);

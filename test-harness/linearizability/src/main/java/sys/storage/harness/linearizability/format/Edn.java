@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The part of EDN that histories use: maps, vectors, lists, sets, strings, keywords, symbols,
- * numbers, {@code nil}, booleans, tagged values (the tag is dropped, but for {@link Tuple}),
- * comments. Keywords are read as strings with their colon, numbers and symbols as their text,
- * {@code nil} as {@link #NIL}.
+ * Parses the subset of EDN that histories use: maps, vectors, lists, sets, strings, keywords,
+ * symbols, numbers, {@code nil}, booleans, tagged values and comments. Tags are dropped, except
+ * those of a {@link Tuple}. A keyword is parsed as a string that includes the colon. Numbers and
+ * symbols are parsed as their text, and {@code nil} as {@link #NIL}.
  */
 final class Edn {
 
-  /** What {@code nil} is read as. */
+  /** The parsed form of {@code nil}. */
   static final Object NIL =
       new Object() {
         @Override
@@ -23,10 +23,10 @@ final class Edn {
         }
       };
 
-  /** A pair that is tagged as a tuple or as an entry of a map: Jepsen's key and value. */
+  /** A pair tagged as a tuple or a map entry. Jepsen uses it for a key and a value. */
   record Tuple(Object key, Object value) {}
 
-  /** What is done with each event of a file, and the number of the line on which it begins. */
+  /** Receives each event of a file, with the number of the line on which the event starts. */
   interface Events {
     void event(int line, Map<?, ?> event);
   }
@@ -41,13 +41,13 @@ final class Edn {
     this.text = text;
   }
 
-  /** A value, and the text behind it. */
+  /** A parsed value, and the text that follows it. */
   record Head(Object value, String rest) {}
 
   /**
-   * The first value of a text.
+   * Parses the first value in a text.
    *
-   * @throws IllegalArgumentException when it begins with no EDN
+   * @throws IllegalArgumentException if the text does not start with valid EDN
    */
   static Head head(String text) {
     var reader = new Edn(text);
@@ -56,11 +56,12 @@ final class Edn {
   }
 
   /**
-   * The maps of a file, one after the other or all in a vector or list. The last line, when it has
-   * no line break and its event no end, is left out: the writer died there.
+   * Passes each map in a file to {@code events}. The maps may be at the top level, or inside a
+   * vector or list. An incomplete event on a last line without a line break is ignored, because the
+   * writer may have crashed there.
    *
-   * @throws FormatException when there is anything but maps, or {@code events} refuses one; names
-   *     the line
+   * @throws FormatException if a value is not a map, or {@code events} rejects one. The message
+   *     gives the line number
    */
   static void each(String file, Events events) {
     new Edn(file).each(events);

@@ -13,8 +13,8 @@ import sys.storage.harness.linearizability.history.Operation;
 import sys.storage.harness.linearizability.picture.Annotation;
 
 /**
- * The lines of docs/history-format.md: flat JSON objects, two for an operation, joined by {@code
- * op}. A vocabulary says what the operations are.
+ * Parses the format of docs/history-format.md. Each line is a flat JSON object. An operation has
+ * two lines, which share the field {@code op}. A {@link Vocabulary} defines the operations.
  */
 final class EventLines<I, O> {
 
@@ -36,7 +36,9 @@ final class EventLines<I, O> {
   }
 
   /**
-   * @throws FormatException when a line is no event, or makes no sense where it is
+   * Parses the contents of a file.
+   *
+   * @throws FormatException if a line is not a valid event, or is inconsistent with other events
    */
   static <I, O> Recording<I, O> read(String file, Vocabulary<I, O> vocabulary) {
     var reader = new EventLines<>(vocabulary);

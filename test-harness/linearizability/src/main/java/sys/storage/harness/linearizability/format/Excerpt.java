@@ -1,6 +1,6 @@
 package sys.storage.harness.linearizability.format;
 
-/** The beginning of a text, as far as a message has room for it. */
+/** Truncates text to a length that fits in an error message. */
 final class Excerpt {
 
   private static final int MOST = 60;

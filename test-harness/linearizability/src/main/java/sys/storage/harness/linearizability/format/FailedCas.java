@@ -1,9 +1,9 @@
 package sys.storage.harness.linearizability.format;
 
-/** What {@code :fail} says of a compare-and-set in a history of Jepsen. */
+/** The meaning of {@code :fail} for a compare-and-set in a Jepsen history. */
 public enum FailedCas {
-  /** The values differed: an answer that the checker holds against the other operations. */
+  /** The values differed. The checker verifies this result against the other operations. */
   UNEQUAL,
-  /** Nothing happened, for whatever reason; Jepsen's own meaning. */
+  /** The operation had no effect, for any reason. This is Jepsen's own meaning. */
   NO_EFFECT
 }

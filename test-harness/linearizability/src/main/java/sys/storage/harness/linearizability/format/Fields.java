@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The fields of one line, each of the type that is asked for.
+ * Gives type-checked access to the fields of one line.
  *
- * @param byName as {@link Json} reads them
+ * @param byName the fields as parsed by {@link Json}
  */
 record Fields(Map<String, Object> byName) {
 
@@ -42,7 +42,7 @@ record Fields(Map<String, Object> byName) {
     return Optional.ofNullable(value).map(type::cast);
   }
 
-  /** A list of strings; none when the field is absent. */
+  /** Returns a list of strings, which is empty if the field is absent. */
   List<String> texts(String name) {
     Object value = byName.get(name);
     if (value == null) {

@@ -3,7 +3,7 @@ package sys.storage.harness.linearizability.format;
 import sys.storage.harness.linearizability.history.History;
 import sys.storage.harness.linearizability.history.HistoryBuilder;
 
-/** A file is not what its format says; the message names the line. */
+/** Thrown when a file does not conform to its format. The message gives the line, if known. */
 public final class FormatException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
@@ -24,7 +24,7 @@ public final class FormatException extends RuntimeException {
     return new FormatException("line %d: %s".formatted(line, problem.getMessage()), problem);
   }
 
-  /** The history of all events, refused like a line when the events do not fit together. */
+  /** Builds the history, and throws a {@code FormatException} if the events are inconsistent. */
   static <I, O> History<I, O> built(HistoryBuilder<I, O> events) {
     try {
       return events.build();

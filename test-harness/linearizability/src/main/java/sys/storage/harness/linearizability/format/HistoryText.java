@@ -10,36 +10,42 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Bytes of a history as text, whatever its format: UTF-8, or UTF-16 as Windows saves it, with or
- * without a byte-order mark, and with line breaks of any system. What comes out has no mark, and
- * {@code \n} alone ends its lines.
+ * Decodes the bytes of a history file, in any history format. Accepts UTF-8, and UTF-16 as Windows
+ * saves it, with or without a byte-order mark. Accepts the line endings of any operating system.
+ * The result has no byte-order mark, and its lines end in {@code \n}.
  */
 public final class HistoryText {
 
-  /** What {@link String} puts in the place of malformed bytes; a text may also hold it itself. */
+  /** What {@link String} substitutes for malformed bytes. Valid text may contain it too. */
   private static final char REPLACED = '\ufffd';
 
   private HistoryText() {}
 
   /**
-   * @throws FormatException when it is no text, with the position of the first wrong byte
-   * @throws IOException when it cannot be read at all
+   * Reads and decodes a file.
+   *
+   * @throws FormatException if the encoding is invalid. The message locates the first invalid byte
+   * @throws IOException if the file cannot be read
    */
   public static String read(Path file) throws IOException {
     return decode(Files.readAllBytes(file));
   }
 
   /**
-   * @param in read to its end, and left open
-   * @throws FormatException when it is no text, with the position of the first wrong byte
-   * @throws IOException when it cannot be read at all
+   * Reads and decodes a stream.
+   *
+   * @param in the stream, which is read to its end and left open
+   * @throws FormatException if the encoding is invalid. The message locates the first invalid byte
+   * @throws IOException if the stream cannot be read
    */
   public static String read(InputStream in) throws IOException {
     return decode(in.readAllBytes());
   }
 
   /**
-   * @throws FormatException when it is no text, with the position of the first wrong byte
+   * Decodes the bytes of a history.
+   *
+   * @throws FormatException if the encoding is invalid. The message locates the first invalid byte
    */
   public static String decode(byte[] bytes) {
     Charset charset = charset(bytes);
@@ -53,7 +59,10 @@ public final class HistoryText {
     return text.indexOf('\r') < 0 ? text : text.replace("\r\n", "\n").replace('\r', '\n');
   }
 
-  /** All formats begin with a character of ASCII, so that a zero byte beside it tells UTF-16. */
+  /**
+   * Detects the encoding. Every format starts with an ASCII character, so a zero byte next to that
+   * character indicates UTF-16 even without a byte-order mark.
+   */
   private static Charset charset(byte[] bytes) {
     if (bytes.length >= 2) {
       int first = bytes[0] & 0xff;
@@ -72,7 +81,7 @@ public final class HistoryText {
     var decoder = charset.newDecoder();
     var in = ByteBuffer.wrap(bytes);
     var out = CharBuffer.allocate(bytes.length);
-    // Not told that this is the end: a character that the writer's death cut off is no fault.
+    // With endOfInput = false, a last character that a crashed writer cut off is not an error.
     if (!decoder.decode(in, out, false).isError()) {
       return;
     }

@@ -1,6 +1,6 @@
 package sys.storage.harness.linearizability.format;
 
-/** A text ends before what it began does: its writer may have died there. */
+/** Thrown when the text ends in the middle of a value, perhaps because its writer crashed. */
 final class IncompleteException extends IllegalArgumentException {
 
   private static final long serialVersionUID = 1;

@@ -8,30 +8,30 @@ import sys.storage.harness.linearizability.model.Register.Input;
 import sys.storage.harness.linearizability.model.Register.Output;
 
 /**
- * Jepsen's {@code history.edn}: operations as maps, {@code {:process 0, :type :invoke, :f :cas,
- * :value [1 2], :time 17, :index 3}}, one after the other or all in one vector. Where the test has
- * independent keys, the value is a pair, {@code [KEY [1 2]]}.
+ * Parses Jepsen's {@code history.edn}. Each event is a map, such as {@code {:process 0, :type
+ * :invoke, :f :cas, :value [1 2], :time 17, :index 3}}. The maps may be at the top level or inside
+ * one vector. In a test with independent keys, the value is a pair, such as {@code [KEY [1 2]]}.
  *
- * <p>When an event has no {@code :time}, all are in the order of the file. {@code :fail} says that
- * nothing happened, whatever the operation.
+ * <p>If any event lacks {@code :time}, all events are ordered as in the file. {@code :fail} means
+ * that the operation had no effect, unless {@link FailedCas#UNEQUAL} applies to it.
  */
 public final class JepsenEdn {
 
   private JepsenEdn() {}
 
   /**
-   * The history of one register.
+   * Parses the history of a single register.
    *
-   * @throws FormatException when a value is no event, or makes no sense where it is, or names a key
+   * @throws FormatException if an event is invalid, is inconsistent with other events, or has a key
    */
   public static History<Input, Output> read(String file) {
     return registers(file, FailedCas.NO_EFFECT).one();
   }
 
   /**
-   * The history of one register, or of many.
+   * Parses the history of one or more registers.
    *
-   * @throws FormatException when a value is no event, or makes no sense where it is
+   * @throws FormatException if an event is invalid, or is inconsistent with other events
    */
   public static JepsenRegisters registers(String file, FailedCas failedCas) {
     var events = new JepsenEvents();

@@ -12,16 +12,19 @@ import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 
 /**
- * Events of Jepsen's register tests, collected from a file of either kind. Only the whole file
- * tells whether {@code [0 1]} is a key and a value.
+ * Collects the events of a Jepsen register test, from a text log or an EDN file. The events are
+ * interpreted only at the end, because it takes the whole file to tell whether {@code [0 1]} is a
+ * key and a value.
  */
 final class JepsenEvents {
 
   /**
-   * @param time as the file gives it; all events are in the order of the file when one has none
-   * @param value as {@link Edn} reads it
-   * @param reason of a failure or an unknown outcome; blank when none is given
-   * @param failedCas what {@code :fail} says when no reason is given
+   * One event of the file.
+   *
+   * @param time the time in the file. If any event lacks one, all events are ordered as in the file
+   * @param value the value as parsed by {@link Edn}
+   * @param reason the reason for a failure or an unknown outcome; empty if none is given
+   * @param failedCas the meaning of {@code :fail} if no reason is given
    */
   record Event(
       int line,
@@ -37,16 +40,18 @@ final class JepsenEvents {
 
   private final List<Event> events = new ArrayList<>();
 
-  /** Adds an event, unless it is of a nemesis. */
+  /** Adds an event, unless it comes from a nemesis. */
   void add(Event event) {
-    // Clients have numbers, other processes names.
+    // Clients have numbers. Other processes have keywords as names.
     if (!event.process().startsWith(":")) {
       events.add(event);
     }
   }
 
   /**
-   * @throws FormatException when an event makes no sense where it is; names the line
+   * Builds the history from the collected events.
+   *
+   * @throws FormatException if an event is invalid, or is inconsistent with other events
    */
   JepsenRegisters registers() {
     boolean independent = independent();
@@ -145,7 +150,7 @@ final class JepsenEvents {
     };
   }
 
-  /** Whether the calls name keys: a read asks for [KEY nil], a cas for [KEY [OLD NEW]]. */
+  /** Returns whether the calls have keys, as in [KEY nil] (read) or [KEY [OLD NEW]] (cas). */
   private boolean independent() {
     Optional<Event> with = Optional.empty();
     Optional<Event> without = Optional.empty();
@@ -165,7 +170,10 @@ final class JepsenEvents {
     return with.isPresent();
   }
 
-  /** Empty when it may be either: a write of [0 1] may write 1 to the key 0, or a pair. */
+  /**
+   * Returns whether a call has a key, or empty if that is ambiguous. For example, a write of [0 1]
+   * may write 1 to key 0, or may write the pair itself.
+   */
   private static Optional<Boolean> namesKey(Event event) {
     Optional<Edn.Tuple> pair = pair(event.value());
     if (event.value() instanceof Edn.Tuple) {

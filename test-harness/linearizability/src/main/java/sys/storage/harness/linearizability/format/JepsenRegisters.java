@@ -8,18 +8,21 @@ import sys.storage.harness.linearizability.model.KeyValue;
 import sys.storage.harness.linearizability.model.Register;
 
 /**
- * A history of Jepsen's register tests: of one register, or of many with a key each, which Jepsen
- * calls independent.
+ * The history of a Jepsen register test. The test has either one register, or many registers with
+ * one key each, which Jepsen calls independent.
  *
- * @param byKey reads are gets, writes are puts, and a write of {@code nil} is a delete; a single
- *     register has the key {@value #ONE}
- * @param independent whether the operations name keys
+ * @param byKey the history as key-value operations. Reads are gets, writes are puts, and a write of
+ *     {@code nil} is a delete. A single register has the key {@value #ONE}
+ * @param independent whether the operations have keys
  */
 public record JepsenRegisters(History<KeyValue.Input, KeyValue.Output> byKey, boolean independent) {
 
   static final String ONE = "register";
 
-  /** Whether {@link #one} can tell it: no keys, and {@code nil} is never written. */
+  /**
+   * Returns whether {@link #one} can represent this history. That requires that there are no keys,
+   * and that {@code nil} is never written or expected by a compare-and-set.
+   */
   public boolean isOne() {
     return !independent
         && byKey.operations().stream()
@@ -36,7 +39,7 @@ public record JepsenRegisters(History<KeyValue.Input, KeyValue.Output> byKey, bo
                     });
   }
 
-  /** Without the reads that found {@code nil}: to Jepsen they fit every state. */
+  /** Returns a copy without the reads of {@code nil}, which Jepsen accepts in every state. */
   public JepsenRegisters withoutReadsOfNil() {
     return new JepsenRegisters(
         History.of(
@@ -52,9 +55,9 @@ public record JepsenRegisters(History<KeyValue.Input, KeyValue.Output> byKey, bo
   }
 
   /**
-   * The history of the one register.
+   * Returns the history of the single register.
    *
-   * @throws FormatException when it is none
+   * @throws FormatException if {@link #isOne} is false
    */
   public History<Register.Input, Register.Output> one() {
     if (!isOne()) {

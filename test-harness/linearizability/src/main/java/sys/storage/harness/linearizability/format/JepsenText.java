@@ -10,13 +10,17 @@ import sys.storage.harness.linearizability.model.Register.Input;
 import sys.storage.harness.linearizability.model.Register.Output;
 
 /**
- * The log of Jepsen's register tests, whatever stands before the logger's name: {@code INFO
- * jepsen.util - 0 :invoke :write 3} as in the public logs of etcd, or {@code … INFO [jepsen worker
- * 0] jepsen.util: 0 :invoke :write [KEY 3]} as today; and {@code history.txt}, which holds the
- * events alone. The time of an event is the number of its line.
+ * Parses the text output of Jepsen's register tests, in one of these forms:
  *
- * <p>{@code :info} is an unknown outcome, and so is a {@code :fail} with {@code :timed-out} for its
- * value. Lines of other loggers are passed over, and so are events of a nemesis.
+ * <ul>
+ *   <li>{@code INFO jepsen.util - 0 :invoke :write 3}, as in the public etcd logs;
+ *   <li>{@code … INFO [jepsen worker 0] jepsen.util: 0 :invoke :write [KEY 3]}, as in current logs;
+ *   <li>{@code history.txt}, which contains only the events.
+ * </ul>
+ *
+ * <p>The time of an event is its line number. {@code :info} is an unknown outcome, and so is a
+ * {@code :fail} with the value {@code :timed-out}. The parser ignores the text before the logger's
+ * name, the lines of other loggers, and nemesis events.
  */
 public final class JepsenText {
 
@@ -27,7 +31,7 @@ public final class JepsenText {
   private static final Pattern EVENT =
       pattern("(?<process>[^_]+)_+(?<type>:[^_]+)_+(?<f>:[^_]+)(?:_+(?<value>.*))?");
 
-  /** What begins like an event has to be one. */
+  /** A log message that starts like an event must parse as one. */
   private static final Pattern BEGINS = pattern("(?:\\d+|[^_]+_+:(?:invoke|ok|fail|info))(?:_.*)?");
 
   private record Message(Numbered line, String text, FailedCas failedCas) {}
@@ -35,20 +39,21 @@ public final class JepsenText {
   private JepsenText() {}
 
   /**
-   * The history of one register.
+   * Parses the history of a single register.
    *
-   * @throws FormatException when an event makes no sense where it is, or names a key
+   * @throws FormatException if an event is invalid, is inconsistent with other events, or has a key
    */
   public static History<Input, Output> read(String file) {
     return registers(file, Optional.empty()).one();
   }
 
   /**
-   * The history of one register, or of many.
+   * Parses the history of one or more registers.
    *
-   * @param failedCas when left out, as the logs mean it: {@link FailedCas#UNEQUAL} in those of
-   *     etcd, which have a dash behind the logger's name, {@link FailedCas#NO_EFFECT} in all others
-   * @throws FormatException when an event makes no sense where it is
+   * @param failedCas the meaning of a failed compare-and-set. If empty, it is {@link
+   *     FailedCas#UNEQUAL} for the etcd logs, which have a dash after the logger's name, and {@link
+   *     FailedCas#NO_EFFECT} for all others
+   * @throws FormatException if an event is invalid, or is inconsistent with other events
    */
   public static JepsenRegisters registers(String file, Optional<FailedCas> failedCas) {
     var events = new JepsenEvents();
@@ -60,7 +65,7 @@ public final class JepsenText {
                 .map(line -> new Message(line, line.text(), FailedCas.NO_EFFECT))
                 .toList()
             : logged) {
-      // Of the logger's messages some are for people: "Waiting for port 2379".
+      // Some of the logger's messages are not events, such as "Waiting for port 2379".
       if (logged.isEmpty() || BEGINS.matcher(message.text()).matches()) {
         event(message, failedCas.orElse(message.failedCas())).ifPresent(events::add);
       }
@@ -116,7 +121,7 @@ public final class JepsenText {
             failedCas));
   }
 
-  /** {@code _} stands for a blank. */
+  /** Compiles a regular expression in which {@code _} stands for a whitespace character. */
   private static Pattern pattern(String text) {
     return Pattern.compile(
         text.replace("[^_]", BLANK.replace("[", "[^")).replace("_", BLANK),

@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A flat JSON object: strings, lists of strings, whole numbers, booleans, null. That is all that a
- * history line holds; anything else is refused.
+ * Parses a flat JSON object whose values are strings, lists of strings, integers, booleans or null.
+ * A history line needs nothing else, so other values are rejected.
  */
 final class Json {
 
   private static final Pattern WHOLE = Pattern.compile("-?\\d{1,18}");
 
-  /** Beginnings of the words that a value may be. */
+  /** What can remain of true, false, null or a negative number when a line is truncated. */
   private static final Set<String> CUT_OFF =
       Set.of("", "t", "tr", "tru", "f", "fa", "fal", "fals", "n", "nu", "nul", "-");
 
@@ -28,10 +28,10 @@ final class Json {
   }
 
   /**
-   * The members by name: {@link String}, {@link Long}, {@link Boolean} or a list of strings; those
-   * that are null are left out.
+   * Parses an object into its fields. Each value is a {@link String}, a {@link Long}, a {@link
+   * Boolean} or a list of strings. Null fields are omitted.
    *
-   * @throws IllegalArgumentException when it is no such object
+   * @throws IllegalArgumentException if the text is not such an object
    */
   static Map<String, Object> object(String text) {
     return new Json(text).object();
@@ -88,7 +88,7 @@ final class Json {
       return Long.valueOf(number);
     }
     try {
-      // Tools that know only fractions write 17 as 17.0 or 1.7E1.
+      // Tools that have only floating-point numbers write 17 as 17.0 or 1.7E1.
       return new BigDecimal(number).longValueExact();
     } catch (ArithmeticException | NumberFormatException e) {
       at = from;

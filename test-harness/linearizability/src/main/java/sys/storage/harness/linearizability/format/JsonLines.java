@@ -14,8 +14,8 @@ import sys.storage.harness.linearizability.picture.Annotation;
 import sys.storage.harness.linearizability.picture.JsonText;
 
 /**
- * Key-value operations in the project's own format, docs/history-format.md. {@link DataType} reads
- * those of other data types.
+ * Reads and writes key-value histories in the project's own format; see docs/history-format.md. Use
+ * {@link DataType} to read histories of other data types.
  */
 public final class JsonLines {
 
@@ -26,14 +26,16 @@ public final class JsonLines {
   private JsonLines() {}
 
   /**
-   * @throws FormatException when a line is no event, or makes no sense where it is
+   * Parses the contents of a file.
+   *
+   * @throws FormatException if a line is not a valid event, or is inconsistent with other events
    */
   public static History<Input, Output> read(String file) {
     return EventLines.read(file, WORDS).history();
   }
 
   /**
-   * What happened beside the operations: the lines {@code begin} and {@code end}.
+   * Returns the annotations, such as faults, that the {@code begin} and {@code end} lines record.
    *
    * @throws FormatException as {@link #read} does
    */
@@ -42,7 +44,7 @@ public final class JsonLines {
   }
 
   /**
-   * The notes of a file that have no line {@code end}.
+   * Returns the notes that have a {@code begin} line but no {@code end} line.
    *
    * @throws FormatException as {@link #read} does
    */
@@ -60,9 +62,9 @@ public final class JsonLines {
   }
 
   /**
-   * The line {@code invoke} of an operation, without its line break.
+   * Formats the {@code invoke} line of an operation, without a line break.
    *
-   * @param op number of the operation
+   * @param op the operation's ID
    */
   public static String invoke(long time, int client, long op, Input input) {
     Map<String, Object> line = line(time, client, op, "invoke", input);
@@ -75,10 +77,10 @@ public final class JsonLines {
   }
 
   /**
-   * The second line of an operation, {@code ok}, {@code fail} or {@code info}, without its line
+   * Formats the {@code ok}, {@code fail} or {@code info} line of an operation, without a line
    * break.
    *
-   * @param client as on the first line
+   * @param client the same client as in the operation's {@code invoke} line
    */
   public static String answer(int client, Operation<Input, Output> operation) {
     String type =
@@ -119,7 +121,7 @@ public final class JsonLines {
     return line;
   }
 
-  /** The field {@code f} of an operation, such as {@code put-if}. */
+  /** Returns the value of the field {@code f} for an operation, such as {@code put-if}. */
   public static String name(Input input) {
     return switch (input) {
       case Input.Get _ -> "get";
@@ -131,7 +133,7 @@ public final class JsonLines {
     };
   }
 
-  /** The line {@code begin} of a note, without its line break. */
+  /** Formats the {@code begin} line of a note, without a line break. */
   public static String begin(Note note) {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("time", note.time());
@@ -142,7 +144,7 @@ public final class JsonLines {
     return JsonText.of(line);
   }
 
-  /** The line {@code end} of a note, without its line break. */
+  /** Formats the {@code end} line of a note, without a line break. */
   public static String end(long time, Note note) {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("time", time);

@@ -1,6 +1,6 @@
 package sys.storage.harness.linearizability.format;
 
-/** The numbers of lines, for positions that only grow. */
+/** Converts positions in a text to line numbers. The positions must not decrease. */
 final class LineCounter {
 
   private final String text;

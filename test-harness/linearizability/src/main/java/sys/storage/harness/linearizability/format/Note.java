@@ -1,10 +1,10 @@
 package sys.storage.harness.linearizability.format;
 
 /**
- * Something beside the operations that has begun, such as a fault: the line {@code begin}.
+ * A {@code begin} line: the start of something that is not an operation, such as a fault.
  *
- * @param number the same on the line {@code end}
- * @param time on the clock of the history
- * @param lane the row in which it is drawn
+ * @param number the note's ID, which the matching {@code end} line repeats
+ * @param time the start time, on the history's clock
+ * @param lane the row in which the note is drawn
  */
 public record Note(long number, long time, String lane, String text) {}

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import sys.storage.harness.linearizability.picture.Annotation;
 
-/** The lines of a history that are about no operation: {@code begin} and {@code end} of a note. */
+/** Parses the {@code begin} and {@code end} lines of notes, which are not operations. */
 final class NoteLines {
 
   private final Map<Long, Note> open = new LinkedHashMap<>();
@@ -53,7 +53,9 @@ final class NoteLines {
   }
 
   /**
-   * @param end of the history: what has not ended before lasts to it
+   * Returns all notes as annotations.
+   *
+   * @param end the end time of the history. A note without an end lasts at least until then
    */
   List<Annotation> annotations(long end) {
     var all = new ArrayList<>(ended);

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lines with something on them, and their numbers. A last line without a line break may have been
- * torn off by the death of its writer.
+ * A non-blank line with its line number. A last line without a line break is marked as torn,
+ * because its writer may have crashed in the middle of it.
  */
 record Numbered(int number, String text, boolean torn) {
 
@@ -31,9 +31,9 @@ record Numbered(int number, String text, boolean torn) {
   }
 
   /**
-   * Reads all lines; a torn last line that is not complete is left out.
+   * Passes each line to the reader. Ignores a torn last line if the reader finds it incomplete.
    *
-   * @throws FormatException when the reader refuses a line; names it
+   * @throws FormatException if the reader rejects a line. The message gives the line number
    */
   static void each(String file, Reader reader) {
     for (Numbered line : of(file)) {

@@ -9,16 +9,19 @@ import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 
 /**
- * Key-value histories as EDN maps, one a line: {@code {:process 9, :type :invoke, :f :append, :key
- * "0", :value "x"}}, {@code :f} being {@code get}, {@code put}, {@code append} or {@code delete}. A
- * key holds the empty string at first. The time of an event is the number of its line.
+ * Parses Porcupine's key-value histories, which have one EDN map per line, such as {@code {:process
+ * 9, :type :invoke, :f :append, :key "0", :value "x"}}. {@code :f} is {@code get}, {@code put},
+ * {@code append} or {@code delete}. Each key initially holds the empty string. The time of an event
+ * is its line number.
  */
 public final class PorcupineKv {
 
   private PorcupineKv() {}
 
   /**
-   * @throws FormatException when a line is no event, or makes no sense where it is
+   * Parses the contents of a file.
+   *
+   * @throws FormatException if a line is not a valid event, or is inconsistent with other events
    */
   public static History<Input, Output> read(String file) {
     HistoryBuilder<Input, Output> history = History.builder();

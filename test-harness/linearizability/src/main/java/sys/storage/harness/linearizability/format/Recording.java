@@ -5,9 +5,9 @@ import sys.storage.harness.linearizability.history.History;
 import sys.storage.harness.linearizability.picture.Annotation;
 
 /**
- * What a file of JSON lines holds.
+ * The contents of a JSON lines file.
  *
- * @param annotations what happened beside the operations
+ * @param annotations the events that are not operations, such as faults
  */
 public record Recording<I, O>(History<I, O> history, List<Annotation> annotations) {
 

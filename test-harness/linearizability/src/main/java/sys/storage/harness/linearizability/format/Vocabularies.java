@@ -10,7 +10,7 @@ import sys.storage.harness.linearizability.model.Lock;
 import sys.storage.harness.linearizability.model.MemberSet;
 import sys.storage.harness.linearizability.model.Register;
 
-/** The operations of the data types other than key-value stores. A key is optional in them. */
+/** The vocabularies of all data types except the key-value store. In these, keys are optional. */
 final class Vocabularies {
 
   private static final String VALUE = "value";
@@ -64,7 +64,7 @@ final class Vocabularies {
                   ? new MemberSet.Output.Elements(Set.copyOf(line.texts(VALUES)))
                   : new MemberSet.Output.Done());
 
-  /** A lock belongs to the client that acquires it, unless a value names another owner. */
+  /** The lock's owner is the calling client, unless the field {@code value} names another owner. */
   static final Vocabulary<Keyed.Input<Lock.Input>, Boolean> LOCK =
       keyed(
           Set.of(VALUE, APPLIED),

@@ -1,4 +1,4 @@
-/** Files of histories: how each format is read. Nothing here judges a history. */
+/** Parsers for the history file formats. This package does not check linearizability. */
 @NullMarked
 package sys.storage.harness.linearizability.format;
 

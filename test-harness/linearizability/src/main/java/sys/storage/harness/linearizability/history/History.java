@@ -9,18 +9,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Operations of concurrent clients, in the order of their calls. It may end at any point: what was
- * open then is {@link Outcome.Info}.
+ * The operations of concurrent clients, in call order. A history may end at any point. Operations
+ * that are still open at that point have the outcome {@link Outcome.Info}.
  *
  * @param <I> type of the inputs
  * @param <O> type of the outputs
- * @param operations sorted by call time; those that were called at the same time by their ids
+ * @param operations the operations, sorted by call time and then by ID
  */
 public record History<I, O>(List<Operation<I, O>> operations) {
 
   /**
-   * @throws IllegalArgumentException when an id occurs twice, or a client has two operations open
-   *     at once, or goes on under its name after an operation whose outcome it does not know
+   * Sorts and validates the operations.
+   *
+   * @throws IllegalArgumentException if an ID occurs twice, a client has two operations open at
+   *     once, or a client name is used again after an operation with an unknown outcome
    */
   public History {
     var sorted = new ArrayList<>(operations);
@@ -35,7 +37,7 @@ public record History<I, O>(List<Operation<I, O>> operations) {
     return new History<>(operations);
   }
 
-  /** Collects calls and answers as they come. */
+  /** Returns a builder that collects calls and responses as they happen. */
   public static <I, O> HistoryBuilder<I, O> builder() {
     return new HistoryBuilder<>();
   }

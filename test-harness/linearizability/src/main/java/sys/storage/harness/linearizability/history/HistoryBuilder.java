@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Builds a history of events: calls, and the answers to them. A client that does not learn the
- * outcome of an operation may go on; the builder then files it under a new name (4, 4/2, 4/3 …), as
- * the old operation stays open for ever. Not thread safe.
+ * Builds a history from calls and responses. A client may continue after an operation with an
+ * unknown outcome. Because that operation stays open forever, the builder records the client's
+ * later operations under a new name (4, 4/2, 4/3 …). Not thread-safe.
  *
  * @param <I> type of the inputs
  * @param <O> type of the outputs
@@ -27,10 +27,10 @@ public final class HistoryBuilder<I, O> {
   private long lastTime = Long.MIN_VALUE;
 
   /**
-   * The client asks.
+   * Records that a client calls an operation.
    *
-   * @return the operation's id: 1, 2, 3 … in the order of the calls
-   * @throws IllegalArgumentException when the client has an operation open
+   * @return the operation's ID: 1, 2, 3 … in call order
+   * @throws IllegalArgumentException if the client already has an open operation
    */
   public long invoke(String client, I input, long time) {
     Call<I> before = open.get(client);
@@ -45,33 +45,33 @@ public final class HistoryBuilder<I, O> {
     return lastId;
   }
 
-  /** The client is answered. */
+  /** Records the response to the client's open operation. */
   public void ok(String client, O output, long time) {
     end(client, new Outcome.Ok<>(output), time, OptionalLong.empty());
   }
 
-  /** The client is answered by a system that tells the place of the operation in its order. */
+  /** Records a response, with the operation's position in the order that the system reports. */
   public void ok(String client, O output, long time, OptionalLong revision) {
     end(client, new Outcome.Ok<>(output), time, revision);
   }
 
-  /** The operation certainly had no effect. */
+  /** Records that the client's open operation failed, and definitely had no effect. */
   public void fail(String client, String reason, long time) {
     end(client, new Outcome.Fail<>(reason), time, OptionalLong.empty());
   }
 
-  /** The client gives up without knowing. */
+  /** Records that the client stopped waiting, so the outcome of its open operation is unknown. */
   public void info(String client, String reason, long time) {
     end(client, new Outcome.Info<>(reason), time, OptionalLong.empty());
     lives.merge(client, 2, (life, _) -> life + 1);
   }
 
-  /** A view of the operations that have ended, in the order of their ends. */
+  /** Returns a view of the operations that have ended, in the order in which they ended. */
   public List<Operation<I, O>> ended() {
     return Collections.unmodifiableList(finished);
   }
 
-  /** Everything so far; what is open is open for ever. */
+  /** Returns the history so far. Operations that are still open get an unknown outcome. */
   public History<I, O> build() {
     var all = new ArrayList<>(finished);
     for (Call<I> call : open.values()) {

@@ -6,21 +6,21 @@ import java.util.OptionalLong;
 /**
  * One operation of one client.
  *
- * <p>Times are of one monotonic clock, in any unit. An interval is closed: operations that share
- * only an end point are concurrent.
+ * <p>All times must come from one monotonic clock, in any unit. Intervals are closed, so operations
+ * that share only an end point are concurrent.
  *
  * @param <I> type of the inputs
  * @param <O> type of the outputs
- * @param id unique in its history
- * @param client who asked; a client has at most one operation open at a time
- * @param input what was asked for
- * @param outcome what the client learnt
- * @param callTime before the request left
- * @param returnTime after the answer came; of an {@link Outcome.Info} when the client gave up,
- *     which bounds nothing
- * @param revision place in the order that the system itself reports, such as a log index or a
- *     revision: of a write its own, of a read that of the value it saw; see the witness in {@code
- *     order}
+ * @param id an ID that is unique within the history
+ * @param client the caller. A client has at most one operation open at a time
+ * @param input the request
+ * @param outcome the result, as far as the client knows it
+ * @param callTime a time before the request was sent
+ * @param returnTime a time after the response arrived. For an {@link Outcome.Info}, this is when
+ *     the client stopped waiting, and the operation may still take effect later
+ * @param revision the position in the order that the system under test reports, such as a log index
+ *     or a revision. A write has its own position, and a read has that of the value it saw. See
+ *     {@code Witness} in the package {@code order}
  */
 public record Operation<I, O>(
     long id,
@@ -44,7 +44,7 @@ public record Operation<I, O>(
     this(id, client, input, outcome, callTime, returnTime, OptionalLong.empty());
   }
 
-  /** What the client was answered; empty when the outcome is not known or a failure. */
+  /** Returns the response, or empty if the operation failed or its outcome is unknown. */
   public Optional<O> output() {
     return outcome instanceof Outcome.Ok<O>(O output) ? Optional.of(output) : Optional.empty();
   }
@@ -57,7 +57,7 @@ public record Operation<I, O>(
     return outcome instanceof Outcome.Info<O>;
   }
 
-  /** The same call, with an outcome that nobody learnt. */
+  /** Returns a copy of this operation with an unknown outcome and no revision. */
   public Operation<I, O> forgotten(String reason) {
     return new Operation<>(
         id, client, input, new Outcome.Info<>(reason), callTime, returnTime, OptionalLong.empty());

@@ -1,4 +1,4 @@
-/** What clients did and saw: operations with their times and outcomes. No opinion of it. */
+/** Histories of client operations, with their times and outcomes. Contains no checking logic. */
 @NullMarked
 package sys.storage.harness.linearizability.history;
 

@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A queue, first in first out, that answers nothing when it is empty. */
+/** A FIFO queue. A dequeue from an empty queue returns no element. */
 public record FifoQueue() implements Model<List<String>, FifoQueue.Input, FifoQueue.Output> {
 
-  /** What is asked of a queue. */
+  /** A request to a queue. */
   public sealed interface Input {
     record Enqueue(String element) implements Input {}
 
     record Dequeue() implements Input {}
   }
 
-  /** What it answers. */
+  /** A response from a queue. */
   public sealed interface Output {
     record Enqueued() implements Output {}
 
-    /** What was at the head; empty when the queue was. */
+    /** The dequeued element, or empty if the queue was empty. */
     record Head(Optional<String> element) implements Output {}
   }
 

@@ -1,51 +1,52 @@
 package sys.storage.harness.linearizability.model;
 
 /**
- * What a model promises of an operation with a given input and output, in whatever state it runs.
- * The search, the fast paths and the minimizer take short cuts by these promises, so a wrong one
- * gives wrong verdicts; {@link #anything()} promises nothing and is always right. "The value" is
- * what the whole state of a partition amounts to.
+ * What a model guarantees about an operation with a given input and output, in every state. The
+ * search, the shortcuts and the minimizer rely on these guarantees, so a wrong footprint causes
+ * wrong verdicts. {@link #anything()} guarantees nothing and is always correct.
+ *
+ * <p>In these comments, "the value" represents the whole state of a partition.
  */
 public sealed interface Footprint {
 
   /** Legal exactly when the value is {@code value}; never changes the state. */
   record Reads(Object value) implements Footprint {}
 
-  /** Legal in every state; the state afterwards depends on {@code value} alone. */
+  /** Legal in every state. The resulting state depends only on {@code value}. */
   record Writes(Object value) implements Footprint {}
 
-  /** When it changes the state, the value was {@code read} and becomes {@code written}. */
+  /** If the operation changes the state, the value changes from {@code read} to {@code written}. */
   record Updates(Object read, Object written) implements Footprint {}
 
   /** Never changes the state; legal in some states. */
   record Observes() implements Footprint {}
 
   /**
-   * What operations of a queue promise: the value is the list of the elements, empty at first, and
-   * nothing else touches it.
+   * The footprints of queue operations. The value is the list of elements, which is initially
+   * empty. No other kind of operation may access it.
    */
   sealed interface OfQueue extends Footprint {}
 
   /** Legal in every state; adds the element at the tail. */
   record Enqueues(Object element) implements OfQueue {}
 
-  /** Legal exactly when the element is at the head; takes it away. */
+  /** Legal exactly when the element is at the head; removes it. */
   record Dequeues(Object element) implements OfQueue {}
 
-  /** Legal in every state; takes the head away if there is one. */
+  /** Legal in every state; removes the head if there is one. */
   record DequeuesSomething() implements OfQueue {}
 
   /** Legal exactly when there are no elements; never changes the state. */
   record FindsNothing() implements OfQueue {}
 
-  /** No promise. */
+  /** Guarantees nothing. */
   record Anything() implements Footprint {}
 
   static Footprint anything() {
     return new Anything();
   }
 
-  /** Whether the state is never changed. */
+  /** Returns whether the operation never changes the state. */
   default boolean readOnly() {
     return switch (this) {
       case Reads _, Observes _, FindsNothing _ -> true;
@@ -53,7 +54,7 @@ public sealed interface Footprint {
     };
   }
 
-  /** Whether this is legal always and what was before is forgotten. */
+  /** Returns whether the operation is always legal and replaces the whole state. */
   default boolean overwrites() {
     return this instanceof Writes;
   }

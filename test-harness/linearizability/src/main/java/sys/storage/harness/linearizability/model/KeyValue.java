@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A map of keys to values; each key is a partition. Conditions compare values: a client that sends
- * a revision as its condition (If-Match) records the value it saw with that revision, which is the
- * same thing where values are distinct.
+ * A map from keys to values, in which each key is a partition. Conditions compare values. A client
+ * that sends a revision as its condition (If-Match) records the value that it saw at that revision.
+ * The two conditions are equivalent if all written values are distinct.
  *
- * @param unwritten what a key holds that was never written
- * @param restarts by key, where that is known and they are few: the values that replace another
- *     one; all else is appended
+ * @param unwritten the value of a key that was never written
+ * @param restarts for each key, the values that a put or delete can set. Any other value results
+ *     from appends. A key is missing from the map if these values are unknown or too many
  */
 public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> restarts)
     implements Model<Map<String, Optional<String>>, KeyValue.Input, KeyValue.Output> {
@@ -24,19 +24,19 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
     restarts = Map.copyOf(restarts);
   }
 
-  /** A map without keys at first. */
+  /** Creates a map that is initially empty. */
   public KeyValue() {
     this(Optional.empty(), Map.of());
   }
 
-  /** A map in which every key holds {@code value} at first. */
+  /** Returns a map in which every key initially holds {@code value}. */
   public static KeyValue startingWith(String value) {
     return new KeyValue(Optional.of(value), Map.of());
   }
 
   private static final int MOST_RESTARTS = 16;
 
-  /** What is asked of a key. */
+  /** A request for one key. */
   public sealed interface Input {
     String key();
 
@@ -44,28 +44,30 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
 
     record Put(String key, String value) implements Input {}
 
-    /** Adds to the end of the value; to that of an absent key as if it were empty. */
+    /** Appends to the value. An absent key is treated as the empty string. */
     record Append(String key, String value) implements Input {}
 
     record Delete(String key) implements Input {}
 
     /**
-     * @param expected the value that must be there; empty: the key must be absent
+     * A conditional put.
+     *
+     * @param expected the value that the key must have, or empty if the key must be absent
      */
     record PutIf(String key, Optional<String> expected, String value) implements Input {}
 
     record DeleteIf(String key, String expected) implements Input {}
   }
 
-  /** What it answers. */
+  /** A response from the map. */
   public sealed interface Output {
-    /** To a get. */
+    /** The response to a get. */
     record Value(Optional<String> value) implements Output {}
 
-    /** Done; of a delete this does not tell whether the key was there. */
+    /** The operation succeeded. For a delete, this does not tell whether the key existed. */
     record Done() implements Output {}
 
-    /** To a condition: whether it held; to a delete: whether the key was there. */
+    /** Whether the condition held or, for an unconditional delete, whether the key existed. */
     record Applied(boolean applied) implements Output {}
   }
 
@@ -133,7 +135,10 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
     return new KeyValue(unwritten, starts);
   }
 
-  /** What neither begins with the value of now nor with one that may replace it never comes. */
+  /**
+   * A get can only return a value that starts with the current value, or with a value in {@code
+   * restarts}.
+   */
   @Override
   public boolean lost(Map<String, Optional<String>> state, Input input, Output output) {
     Set<String> starts = restarts.get(input.key());
@@ -212,7 +217,7 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
 
   private Step<Map<String, Optional<String>>> with(
       Map<String, Optional<String>> state, String key, Optional<String> value) {
-    // Canonical: a key that holds what it held at first is not listed.
+    // Keep the state canonical: omit a key that holds its initial value.
     if (state.size() <= 1 && (state.isEmpty() || state.containsKey(key))) {
       return Step.next(value.equals(unwritten) ? Map.of() : Map.of(key, value));
     }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Many objects of one type, each under a key of its own; each is a partition.
+ * A collection of objects of one type, identified by keys. Each object is a partition.
  *
  * @param <S> type of the states of one object
  * @param <I> type of the inputs of one object
  * @param <O> type of the outputs
- * @param each what one object does
+ * @param each the model of one object
  */
 public record Keyed<S, I, O>(Model<S, I, O> each)
     implements Model<Map<String, S>, Keyed.Input<I>, O> {
@@ -19,12 +19,12 @@ public record Keyed<S, I, O>(Model<S, I, O> each)
   /**
    * An operation on one of the objects.
    *
-   * @param key names the object; empty where there is only one
-   * @param input what is asked of it
+   * @param key the object's key, or the empty string if there is only one object
+   * @param input the request to that object
    */
   public record Input<I>(String key, I input) {}
 
-  /** Objects that are as they were at first are not in it. */
+  /** Returns an empty map, because the map omits objects that are in their initial state. */
   @Override
   public Map<String, S> initial() {
     return Map.of();
@@ -96,7 +96,7 @@ public record Keyed<S, I, O>(Model<S, I, O> each)
     return found == null ? each.initial() : found;
   }
 
-  /** Equal states are equal maps, so that the search knows them again. */
+  /** Omits objects in their initial state, so that the search can recognize equal states. */
   private Map<String, S> with(Map<String, S> state, String key, S value) {
     var all = new HashMap<>(state);
     if (value.equals(each.initial())) {

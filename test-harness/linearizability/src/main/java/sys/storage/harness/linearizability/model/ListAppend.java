@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists by key, appended to and read whole; each key is a partition. Elements may repeat. */
+/**
+ * One list per key, which clients append to and read as a whole. Each key is a partition. Elements
+ * may repeat.
+ */
 public record ListAppend() implements Model<List<String>, ListAppend.Input, ListAppend.Output> {
 
-  /** What is asked of a list. */
+  /** A request to a list. */
   public sealed interface Input {
     String key();
 
@@ -16,7 +19,7 @@ public record ListAppend() implements Model<List<String>, ListAppend.Input, List
     record Append(String key, String element) implements Input {}
   }
 
-  /** What it answers. */
+  /** A response from a list. */
   public sealed interface Output {
     record Elements(List<String> elements) implements Output {}
 
@@ -62,7 +65,7 @@ public record ListAppend() implements Model<List<String>, ListAppend.Input, List
     };
   }
 
-  /** A list only grows, so that what is no beginning of the answer never becomes it. */
+  /** A list only grows, so a state that is not a prefix of the response can never match it. */
   @Override
   public boolean lost(List<String> state, Input input, Output output) {
     return output instanceof Output.Elements(var elements)

@@ -2,10 +2,10 @@ package sys.storage.harness.linearizability.model;
 
 import java.util.Optional;
 
-/** A lock that one owner holds at a time, not reentrant. */
+/** A non-reentrant lock that one owner holds at a time. */
 public record Lock() implements Model<Optional<String>, Lock.Input, Boolean> {
 
-  /** What is asked of a lock; it answers whether that was granted. */
+  /** A request to a lock. The response is whether the request was granted. */
   public sealed interface Input {
     String owner();
 

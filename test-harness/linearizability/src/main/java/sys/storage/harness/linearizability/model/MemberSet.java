@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A set that elements are added to and removed from, and that is read whole.
+ * A set whose elements clients add and remove, and which they read as a whole.
  *
- * @param growing whether nothing is ever removed
+ * @param growing whether elements are never removed
  */
 public record MemberSet(boolean growing)
     implements Model<Set<String>, MemberSet.Input, MemberSet.Output> {
 
-  /** A set that may also shrink. */
+  /** Creates a set that allows removals. */
   public MemberSet() {
     this(false);
   }
 
-  /** What is asked of a set. */
+  /** A request to a set. */
   public sealed interface Input {
     record Read() implements Input {}
 
@@ -27,7 +27,7 @@ public record MemberSet(boolean growing)
     record Remove(String element) implements Input {}
   }
 
-  /** What it answers. */
+  /** A response from a set. */
   public sealed interface Output {
     record Elements(Set<String> elements) implements Output {}
 

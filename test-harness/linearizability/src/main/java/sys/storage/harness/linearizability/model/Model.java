@@ -4,8 +4,9 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * A data type as a sequential machine. Immutable states with {@code equals} and {@code hashCode};
- * all methods are pure and may be called by several threads.
+ * The sequential specification of a data type, as a state machine. States must be immutable, and
+ * must implement {@code equals} and {@code hashCode}. All methods must be pure, and may be called
+ * from several threads.
  *
  * @param <S> type of the states
  * @param <I> type of the inputs
@@ -13,69 +14,69 @@ import java.util.Optional;
  */
 public interface Model<S, I, O> {
 
-  /** The one partition of a model that has no parts. */
+  /** The only partition of a model that is not partitioned. */
   Object WHOLE = "whole";
 
   S initial();
 
   /**
-   * Runs an operation alone.
+   * Applies one operation to a state.
    *
-   * @param output what was answered; empty when that is not known. What an unknown answer leaves is
-   *     what each known answer leaves that is legal in that state
+   * @param output the response, or empty if it is unknown. An unknown response must lead to the
+   *     same state as every known response that is legal in the given state
    */
   Step<S> step(S state, I input, Optional<O> output);
 
   /**
-   * The part of the state that an input touches, such as its key. Operations on different parts
-   * must not influence each other: a history is then linearizable exactly when the history of each
-   * part is (Herlihy and Wing, "Linearizability", theorem 1).
+   * Returns the partition of the state that an input accesses, such as its key. Operations on
+   * different partitions must not affect each other. A history is then linearizable exactly when
+   * the history of each partition is (Herlihy and Wing, "Linearizability", theorem 1).
    */
   default Object partition(I input) {
     return WHOLE;
   }
 
   /**
-   * The same model for a history in which only these inputs occur, so that it can promise more: a
-   * value that is only appended to, for instance, is never shortened.
+   * Returns this model, specialized for a history that contains only these inputs. The result can
+   * give stronger guarantees. For example, a value that is only appended to never gets shorter.
    */
   default Model<S, I, O> narrowedTo(Collection<I> inputs) {
     return this;
   }
 
-  /** What is promised of such an operation within its partition. */
+  /** Returns what the model guarantees about this operation within its partition. */
   default Footprint footprint(I input, Optional<O> output) {
     return Footprint.anything();
   }
 
   /**
-   * Whether an operation is illegal in this state and in every state that any operations lead to
-   * from here. A search that sees such an operation ahead turns back at once; a state that only
-   * grows, such as a log that is appended to, can often tell. False is always right.
+   * Returns whether an operation is illegal in this state and in every state reachable from it. The
+   * search backtracks as soon as it sees such an operation ahead. A model whose state only grows,
+   * such as an append-only log, can often detect this. Returning false is always correct.
    */
   default boolean lost(S state, I input, O output) {
     return false;
   }
 
   /**
-   * The one state in which an operation that never changes it is legal; empty when there may be
-   * others. Together with {@link #lost} this tells which of two reads came first.
+   * Returns the only state in which a read-only operation is legal, or empty if there may be
+   * several. The checker combines this with {@link #lost} to tell which of two reads came first.
    */
   default Optional<S> seenBy(I input, O output) {
     return Optional.empty();
   }
 
-  /** About how many bytes of the heap a state takes; for the bound on memory. */
+  /** Estimates the heap size of a state in bytes, for the search's memory limit. */
   default long bytes(S state) {
     return 64;
   }
 
-  /** The state for people, such as {@code k=1}. */
+  /** Describes a state for reports, such as {@code k=1}. */
   default String describe(S state) {
     return String.valueOf(state);
   }
 
-  /** One short line for people, such as {@code put k=1} or {@code get k -> 1}. */
+  /** Describes an operation in one short line, such as {@code put k=1} or {@code get k -> 1}. */
   default String describe(I input, Optional<O> output) {
     return input + output.map(answer -> " -> " + answer).orElse(" -> ?");
   }

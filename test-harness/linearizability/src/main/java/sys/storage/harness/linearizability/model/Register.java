@@ -3,20 +3,20 @@ package sys.storage.harness.linearizability.model;
 import java.util.Optional;
 
 /**
- * One value that is read, written, and compared and set. Empty is a value too: what was never
- * written.
+ * A single value that supports read, write and compare-and-set. An empty value means that the
+ * register was never written.
  *
  * @param initial the value before the first write
  */
 public record Register(Optional<String> initial)
     implements Model<Optional<String>, Register.Input, Register.Output> {
 
-  /** A register that holds nothing at first. */
+  /** Creates a register that is initially empty. */
   public Register() {
     this(Optional.empty());
   }
 
-  /** What is asked of a register. */
+  /** A request to a register. */
   public sealed interface Input {
     record Read() implements Input {}
 
@@ -25,7 +25,7 @@ public record Register(Optional<String> initial)
     record CompareAndSet(String expected, String value) implements Input {}
   }
 
-  /** What it answers. */
+  /** A response from a register. */
   public sealed interface Output {
     record Value(Optional<String> value) implements Output {}
 

@@ -3,19 +3,19 @@ package sys.storage.harness.linearizability.model;
 import java.util.function.Supplier;
 
 /**
- * What an operation does to a state.
+ * The result of applying an operation to a state.
  *
  * @param <S> type of the states
  */
 public sealed interface Step<S> {
 
-  /** The operation is legal and leaves this state, which may be the same. */
+  /** The operation is legal and results in this state, which may be unchanged. */
   record Next<S>(S state) implements Step<S> {}
 
   /**
-   * The operation cannot have answered so in this state.
+   * The operation cannot have returned its output in this state.
    *
-   * @param reason why, for a person; made only when somebody reads it
+   * @param reason a human-readable explanation, which is computed only on demand
    */
   record Refused<S>(Supplier<String> reason) implements Step<S> {}
 

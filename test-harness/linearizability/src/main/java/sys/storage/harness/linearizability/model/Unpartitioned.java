@@ -4,8 +4,9 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * A model taken whole, although it has parts. What was promised of the value of a part does not
- * hold of the whole, except that what only looks changes nothing.
+ * Treats a partitioned model as a single partition. A footprint describes the value of one
+ * partition, so it does not hold for the whole state. The only guarantee that remains is that
+ * read-only operations change nothing.
  *
  * @param <S> type of the states
  * @param <I> type of the inputs

@@ -1,6 +1,4 @@
-/**
- * What the data type under test does when it is asked one thing at a time, and the types that ship.
- */
+/** The interface that specifies a data type's sequential behavior, and the built-in models. */
 @NullMarked
 package sys.storage.harness.linearizability.model;
 

@@ -15,30 +15,35 @@ import sys.storage.harness.linearizability.model.Footprint;
 import sys.storage.harness.linearizability.model.Model;
 
 /**
- * Decides queues into which each element is put once, in O(n log n): Henzinger, Sezgin, Vafeiadis,
- * "Aspect-oriented linearizability proofs" (2013), with unknown operations and with a construction
- * of the order, so that a verdict need not be believed.
+ * Decides histories of a queue in which each element is enqueued only once, in O(n log n) time. The
+ * method is from Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs" (2013).
+ * This class adds operations with unknown outcomes. It also constructs the order, so that the
+ * verdict can be verified.
  *
- * <p>Operations on some of the elements, taken alone, are legal in the order that explains all. So
- * two elements, or a few, that cannot be put in order refute the whole.
+ * <p>A linearization stays legal when it is restricted to the operations on some of the elements. A
+ * few elements that cannot be ordered therefore refute the whole history. The violations are:
  *
  * <ul>
- *   <li>An element is taken out twice, or before it was put in, or was never put in.
- *   <li>Two elements overtake each other: see {@link QueueOrder}.
- *   <li>A dequeue finds nothing, and at each moment between its call and its return some element is
- *       surely there: put in before, taken out after. Where there is such a moment for each of
- *       these dequeues, they come then, and each element belongs before or behind it whole; no two
- *       elements overtake each other, so that those in between the moments can be put in order
- *       alone.
+ *   <li>An element is dequeued twice, before it was enqueued, or without being enqueued.
+ *   <li>One element overtakes another; see {@link QueueOrder}.
+ *   <li>A dequeue finds the queue empty, although at every moment between its call and its return
+ *       some element is certainly present (enqueued before that moment and dequeued after it).
  * </ul>
  *
- * <p>Unknown enqueues of what nobody took out are left out: everything stays legal without the
- * element. Unknown dequeues (each may come at any time after its call, or never) take the elements
- * that no known dequeue has: the one called first that whose enqueue returned first, and so on. No
- * other choice explains more. Take two elements, a's enqueue returned first, and a choice that
- * gives a the later called dequeue, or none; exchange them. What b's enqueue precedes, a's does,
- * and it was no obstacle that a leaves late. The moments at which a or b is surely there, from the
- * return of the enqueue to the call of the dequeue, become fewer.
+ * <p>Without these violations, each empty dequeue is placed at a moment when no element is
+ * certainly present. Every element then belongs entirely before or entirely after that moment. No
+ * element overtakes another, so the elements between two such moments can be ordered separately.
+ *
+ * <p>An unknown enqueue is omitted if its element was never dequeued, because everything stays
+ * legal without that element. An unknown dequeue may take effect at any time after its call, or
+ * never. Unknown dequeues are matched with the elements that no known dequeue returned: the dequeue
+ * called first gets the element whose enqueue returned first, and so on.
+ *
+ * <p>No other matching explains more histories. Take elements a and b, where a's enqueue returned
+ * first, and a matching that gives a the later-called dequeue, or none. Swap their dequeues. a's
+ * enqueue precedes everything that b's enqueue precedes, and a's late dequeue caused no conflict,
+ * so b's causes none. The set of moments at which a or b is certainly present (from the return of
+ * its enqueue to the call of its dequeue) does not grow.
  */
 public final class DistinctElements<S, I, O> {
 
@@ -46,7 +51,7 @@ public final class DistinctElements<S, I, O> {
   private final List<Operation<I, O>> operations;
   private final Timeline timeline;
 
-  /** Operations as their numbers in {@link #operations}. */
+  /** This field and the next three identify operations by their index in {@link #operations}. */
   private final Map<Object, Integer> enqueues = new LinkedHashMap<>();
 
   private final Map<Object, List<Integer>> dequeues = new LinkedHashMap<>();
@@ -62,7 +67,9 @@ public final class DistinctElements<S, I, O> {
   }
 
   /**
-   * @param operations of one partition, sorted by call
+   * Decides a partition, if this method applies to it.
+   *
+   * @param operations the operations of one partition, sorted by call time
    */
   public static <S, I, O> Proposal<I, O> propose(
       Model<S, I, O> model, List<Operation<I, O>> operations) {
@@ -105,7 +112,10 @@ public final class DistinctElements<S, I, O> {
     return true;
   }
 
-  /** Fills {@link #elements}. */
+  /**
+   * Fills {@link #elements}. Returns a conflict if an element is dequeued twice, too early, or
+   * without an enqueue.
+   */
   private Optional<Proposal<I, O>> takenOutWrongly() {
     for (var entry : dequeues.entrySet()) {
       List<Integer> takers = entry.getValue();
@@ -156,7 +166,10 @@ public final class DistinctElements<S, I, O> {
         : Optional.empty();
   }
 
-  /** Each dequeue that finds nothing at a moment of its own, and the elements in between. */
+  /**
+   * Places each empty dequeue at a moment when the queue can be empty, and orders the elements
+   * between those moments.
+   */
   private Proposal<I, O> betweenEmpties() {
     int[] quiet = quietMoments();
     TreeMap<Integer, List<Operation<I, O>>> findNothing = new TreeMap<>();
@@ -184,13 +197,13 @@ public final class DistinctElements<S, I, O> {
           }
           order.addAll(findNothing.getOrDefault(moment, List.of()));
         });
-    // Cannot fail; if it did, the search would decide.
+    // This check should never fail. If it does, the search decides the partition.
     return OrderCheck.fault(model, operations, order)
         .<Proposal<I, O>>map(Proposal.Refuted::new)
         .orElseGet(() -> new Proposal.Order<>(order));
   }
 
-  /** By place: the first place from there on behind which no element is surely in the queue. */
+  /** For each position, finds the first one at or after it where the queue can be empty. */
   private int[] quietMoments() {
     int[] change = new int[timeline.length() + 1];
     for (QueueElement<I, O> element : elements) {
@@ -211,7 +224,10 @@ public final class DistinctElements<S, I, O> {
     return quiet;
   }
 
-  /** As few elements as can be, of which one is surely there from one place to another. */
+  /**
+   * Returns the fewest elements such that, at each position in the range, one of them is certainly
+   * in the queue.
+   */
   private List<QueueElement<I, O>> surelyThere(int from, int to) {
     List<QueueElement<I, O>> chain = new ArrayList<>();
     int at = from;
@@ -234,8 +250,9 @@ public final class DistinctElements<S, I, O> {
   }
 
   /**
-   * These operations, and where an element may be what an unknown dequeue took, all such dequeues,
-   * and the elements that have a claim on them before it.
+   * Builds a conflict from these elements and operations. If an unknown dequeue may have removed
+   * one of the elements, the conflict also includes all unknown dequeues, and the elements that are
+   * matched with them first.
    */
   private Proposal<I, O> conflict(
       List<QueueElement<I, O>> few, List<Operation<I, O>> moreOperations) {

@@ -13,19 +13,21 @@ import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.model.Step;
 
 /**
- * Decides registers whose writes are all distinct, in O(n log n): Gibbons and Korach, "Testing
- * shared memories" (1997), with unknown writes.
+ * Decides histories of a register whose writes are all distinct, in O(n log n) time. The method is
+ * from Gibbons and Korach, "Testing shared memories" (1997), extended to unknown writes.
  *
- * <p>A cluster is a write with the reads of its value; in a linearization it is contiguous. Let f
- * be the least return and s the greatest call in the cluster. Cluster a cannot precede cluster b
- * exactly when some operation of b returns before some of a is called: f(b) &lt; s(a). So two
- * clusters conflict when f(a) &lt; s(b) and f(b) &lt; s(a); if none do, and no read returns before
- * its write is called, sorting by min(f, s) gives a linearization. An unknown write never returns,
- * so that it does not count for f; one that nobody read is left out. Reads of what was there at
- * first form a cluster whose write returned before all time.
+ * <p>A cluster is a write together with the reads of its value. Each cluster is contiguous in a
+ * linearization. Let f be the earliest return and s the latest call in a cluster. Cluster a cannot
+ * precede cluster b exactly when an operation of b returns before one of a is called, that is, f(b)
+ * &lt; s(a). Two clusters therefore conflict when f(a) &lt; s(b) and f(b) &lt; s(a). If no clusters
+ * conflict, and no read returns before its write is called, sorting by min(f, s) gives a
+ * linearization.
  *
- * <p>Applies when all operations are {@link Footprint.Reads} or {@link Footprint.Writes}, each
- * value is written once, and none is that of the beginning.
+ * <p>An unknown write never returns, so it does not count towards f. It is omitted if no read saw
+ * it. The reads of the initial value form a cluster whose write returned before the history began.
+ *
+ * <p>The method applies if all operations are {@link Footprint.Reads} or {@link Footprint.Writes},
+ * each value is written once, and no write repeats the initial value.
  */
 public final class DistinctValues {
 
@@ -50,7 +52,7 @@ public final class DistinctValues {
       return Math.min(leastReturn, greatestCall);
     }
 
-    /** Whether it may be treated as a point: all its operations are open at one time. */
+    /** Returns whether all operations overlap at some instant, so the cluster acts as a point. */
     boolean isBackward() {
       return greatestCall <= leastReturn;
     }
@@ -63,7 +65,9 @@ public final class DistinctValues {
   private DistinctValues() {}
 
   /**
-   * @param operations of one partition, sorted by call
+   * Decides a partition, if this method applies to it.
+   *
+   * @param operations the operations of one partition, sorted by call time
    */
   public static <S, I, O> Proposal<I, O> propose(
       Model<S, I, O> model, List<Operation<I, O>> operations) {
@@ -77,14 +81,14 @@ public final class DistinctValues {
         return new Proposal.Conflict<>(List.copyOf(cluster.operations));
       }
     }
-    // A point at the start of another zone comes first: after that zone it may not fit.
+    // A point at the start of another zone sorts first, because it may not fit after that zone.
     sorted.sort(
         Comparator.comparingLong((Cluster<I, O> cluster) -> cluster.start())
             .thenComparing(cluster -> !cluster.isBackward()));
     Cluster<I, O> reaching = null;
     for (Cluster<I, O> cluster : sorted) {
-      // Of the zones that began before, only a forward one conflicts: the one that reaches
-      // furthest.
+      // Among the zones that started earlier, only a forward zone can conflict. It is enough to
+      // check the one that extends furthest.
       if (reaching != null && reaching.conflictsWith(cluster)) {
         var both = new ArrayList<>(reaching.operations);
         both.addAll(cluster.operations);
@@ -100,7 +104,7 @@ public final class DistinctValues {
     for (Cluster<I, O> cluster : sorted) {
       order.addAll(cluster.operations);
     }
-    // Cannot fail; if it did, the search would decide.
+    // This check should never fail. If it does, the search decides the partition.
     return OrderCheck.fault(model, operations, order)
         .<Proposal<I, O>>map(Proposal.Refuted::new)
         .orElseGet(() -> new Proposal.Order<>(order));
@@ -119,7 +123,7 @@ public final class DistinctValues {
           if (cluster.written) {
             return Optional.empty();
           }
-          // The write leads its cluster, although a read may have been called before it.
+          // The write comes first in its cluster, even if a read was called before it.
           cluster.written = true;
           cluster.operations.addFirst(operation);
           if (operation.isOk()) {
@@ -158,7 +162,7 @@ public final class DistinctValues {
         }
       } else {
         long call = cluster.operations.getFirst().callTime();
-        // Its own return is no earlier, so that only a read can have this.
+        // A write cannot return before its own call, so only a read can make this true.
         cluster.orphan = cluster.leastReturn < call;
       }
       if (cluster.read || cluster.operations.getFirst().isOk()) {

@@ -7,14 +7,17 @@ import sys.storage.harness.linearizability.history.Operation;
 import sys.storage.harness.linearizability.model.Model;
 
 /**
- * Finds two reads of which neither can come before the other, where states are never reached again,
- * such as those of a text that is appended to. A search would have to look at every order of all
- * that happened before to know this.
+ * Finds two reads that cannot be ordered either way, in models whose states never recur, such as a
+ * string that is only appended to. A search would have to try every order of all earlier operations
+ * to find such a violation.
  *
- * <p>In any order one of two reads a and b comes first, say a. The state is then the one that a
- * sees, and b must be legal in a later one. So a and b are a violation when b is lost from what a
- * sees, and a from what b sees, or returned before b was called. What is found is checked on the
- * two alone; how they are found, by insertion into a chain, costs O(n log n) questions.
+ * <p>In any order, one of two reads a and b comes first, say a. The state at that point is the one
+ * that a saw, and b must be legal in a later state. So a cannot come first if b is {@linkplain
+ * Model#lost lost} from the state that a saw, or if b returned before a was called. The two reads
+ * are a violation if neither can come first.
+ *
+ * <p>Candidate pairs are found by inserting the reads into a sorted chain, which takes O(n log n)
+ * calls to the model. Each reported pair is checked directly, independently of the chain.
  */
 final class DivergedReads<S, I, O> {
 
@@ -28,7 +31,9 @@ final class DivergedReads<S, I, O> {
   }
 
   /**
-   * @param operations of one partition, sorted by call
+   * Looks for two reads that conflict.
+   *
+   * @param operations the operations of one partition, sorted by call time
    */
   static <S, I, O> Proposal<I, O> propose(Model<S, I, O> model, List<Operation<I, O>> operations) {
     var reads =
@@ -49,7 +54,10 @@ final class DivergedReads<S, I, O> {
         .orElseGet(Proposal.NotApplicable::new);
   }
 
-  /** Puts a read behind all that can come before it; gives one that can come on neither side. */
+  /**
+   * Inserts a read into the chain, after all reads that can precede it. If the binary search meets
+   * a read that can neither precede nor follow it, returns that read instead.
+   */
   private Optional<Operation<I, O>> insert(Read<S, I, O> read) {
     int low = 0;
     int high = chain.size();
@@ -68,9 +76,11 @@ final class DivergedReads<S, I, O> {
     return Optional.empty();
   }
 
-  /** A read, and one that was called after the first had returned and can only come before it. */
+  /**
+   * Finds two reads where the second was called after the first returned, but saw an older state.
+   */
   private Optional<List<Operation<I, O>>> outdated() {
-    // Of the reads of all later states, and of those of the same: the one that returned first.
+    // Track the read that returned first, among the reads of later states and of the same state.
     Optional<Read<S, I, O>> later = Optional.empty();
     Optional<Read<S, I, O>> same = Optional.empty();
     for (Read<S, I, O> read : chain.reversed()) {
@@ -98,7 +108,7 @@ final class DivergedReads<S, I, O> {
     return !model.lost(earlier.state(), later.operation().input(), later.output());
   }
 
-  /** The two, and all that may change the state. */
+  /** Returns a conflict of the two reads and all operations that may change the state. */
   private static <S, I, O> Proposal<I, O> conflict(
       Model<S, I, O> model,
       List<Operation<I, O>> operations,

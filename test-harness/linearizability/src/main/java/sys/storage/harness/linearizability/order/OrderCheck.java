@@ -9,16 +9,18 @@ import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.model.Step;
 
 /**
- * Whether an order is a linearization of the operations of one partition. It is the definition and
- * nothing else: whoever doubts a verdict reads these lines and runs them.
+ * Verifies that an order is a linearization of one partition. This class implements only the
+ * definition of linearizability, so that anyone who doubts a verdict can review it and run it.
  */
 public final class OrderCheck {
 
   private OrderCheck() {}
 
   /**
-   * @param operations all of the partition, in any order
-   * @return what is wrong with the order; empty when it is a linearization
+   * Checks an order against the model and against real time.
+   *
+   * @param operations all operations of the partition, in any order
+   * @return what is wrong with the order, or empty if it is a linearization
    */
   public static <S, I, O> Optional<String> fault(
       Model<S, I, O> model, List<Operation<I, O>> operations, List<Operation<I, O>> order) {
@@ -31,7 +33,7 @@ public final class OrderCheck {
     S state = model.initial();
     long lastCall = Long.MIN_VALUE;
     for (Operation<I, O> operation : order) {
-      // An operation that returned before one was called that stands in front of it.
+      // An operation must not follow one that was called after it returned.
       if (operation.isOk() && operation.returnTime() < lastCall) {
         return Optional.of(
             "%s returned at %d and stands behind one that was called at %d"
@@ -53,7 +55,7 @@ public final class OrderCheck {
     return operations.stream().filter(which).mapToLong(Operation::id).sorted().toArray();
   }
 
-  /** Whether each number of the first, once, is in the second; both sorted. */
+  /** Returns whether {@code part} is a sub-multiset of {@code whole}. Both must be sorted. */
   private static boolean isPart(long[] part, long[] whole) {
     int at = 0;
     for (long number : part) {

@@ -4,10 +4,11 @@ import java.util.Optional;
 import sys.storage.harness.linearizability.history.Operation;
 
 /**
- * An element of a queue with what put it in and what took it out; places as in {@link Timeline}.
+ * A queue element with its enqueue and dequeue. Calls and returns are {@link Timeline} positions.
  *
- * @param dequeue empty when it stays; it is then taken out after all time
- * @param answered whether the dequeue is known to be this element's
+ * @param dequeue empty if the element stays in the queue. Its dequeue positions are then {@link
+ *     Timeline#NEVER}
+ * @param answered whether the dequeue is known to have returned this element
  */
 record QueueElement<I, O>(
     Operation<I, O> enqueue,
@@ -35,12 +36,12 @@ record QueueElement<I, O>(
         enqueue, enqueueCall, enqueueReturn, Optional.of(by), call, end, by.isOk());
   }
 
-  /** Whether it was taken out before it was put in. */
+  /** Returns whether the dequeue returned before the enqueue was called. */
   boolean isTooEarly() {
     return dequeueReturn < enqueueCall;
   }
 
-  /** The first place behind which both operations may stand. */
+  /** Returns the earliest position after which both operations can have taken effect. */
   int lastCall() {
     return Math.max(enqueueCall, dequeueCall);
   }

@@ -9,29 +9,32 @@ import java.util.function.ToIntFunction;
 import sys.storage.harness.linearizability.history.Operation;
 
 /**
- * The order in which elements pass a queue, when none of them is taken out before it is put in.
+ * Computes the order in which elements pass through a queue. Requires that no element is dequeued
+ * before it is enqueued.
  *
- * <p>Element b must precede a when b is put in before a is, or taken out before a is, or taken out
- * before a is put in. So a may be next exactly when a's enqueue is called before the first of the
- * other returns, and a's dequeue before the first return of another dequeue. Each is then given the
- * earliest points that its calls and the elements before it allow.
+ * <p>Element b must precede element a if b's enqueue precedes a's enqueue, or if b's dequeue
+ * precedes a's dequeue or a's enqueue. So a may be next exactly when two conditions hold. Its
+ * enqueue is called before any operation on another remaining element returns. Its dequeue is
+ * called before any other remaining dequeue returns. Each element then gets the earliest
+ * linearization points that its calls and the preceding elements allow.
  *
- * <p>If none may be next, let a be the one whose enqueue returns first, and b the one whose dequeue
- * returns first. The call of b's dequeue is no obstacle, so that the call of its enqueue is one: it
- * comes after a's enqueue has returned. Nothing stands in the way of a's enqueue, so that a's
- * dequeue is called after b's has returned. Put in before b, taken out after it: these two alone
- * are a violation (Henzinger, Sezgin, Vafeiadis, "Aspect-oriented linearizability proofs", 2013,
- * which shows that a queue without empty answers has no others).
+ * <p>If no element may be next, let a be the element whose enqueue returns first, and b the one
+ * whose dequeue returns first. b meets the condition on its dequeue, so it must fail the condition
+ * on its enqueue: b's enqueue is called after a's has returned. a meets the condition on its
+ * enqueue, so a's dequeue is called after b's has returned. Thus a is enqueued before b and
+ * dequeued after b, and these two elements alone are a violation. A queue without empty dequeues
+ * has no other violations (Henzinger, Sezgin, Vafeiadis, "Aspect-oriented linearizability proofs",
+ * 2013).
  */
 final class QueueOrder<I, O> {
 
-  /** What comes of it. */
+  /** Either a valid order, or two elements that violate FIFO order. */
   sealed interface Result<I, O> {
 
-    /** All enqueues and dequeues. */
+    /** All enqueues and dequeues, in a valid order. */
     record Order<I, O>(List<Operation<I, O>> order) implements Result<I, O> {}
 
-    /** {@code first} is put in before {@code second} and taken out after it. */
+    /** {@code first} is enqueued before {@code second}, but dequeued after it. */
     record Overtaken<I, O>(QueueElement<I, O> first, QueueElement<I, O> second)
         implements Result<I, O> {}
   }
@@ -43,7 +46,7 @@ final class QueueOrder<I, O> {
   private final Ascending dequeueReturns;
   private final boolean[] passed;
 
-  /** By element: how many of its two calls stand in nobody's way. */
+  /** For each element, how many of its two calls meet the condition for being next. */
   private final byte[] free;
 
   private QueueOrder(List<QueueElement<I, O>> elements) {
@@ -57,7 +60,9 @@ final class QueueOrder<I, O> {
   }
 
   /**
-   * @param elements none of them {@link QueueElement#isTooEarly}
+   * Orders the elements, or finds two that violate FIFO order.
+   *
+   * @param elements elements for which {@link QueueElement#isTooEarly} is false
    */
   static <I, O> Result<I, O> of(List<QueueElement<I, O>> elements) {
     return new QueueOrder<>(elements).result();
@@ -85,7 +90,10 @@ final class QueueOrder<I, O> {
     return new Result.Order<>(points(sequence));
   }
 
-  /** At the earliest points; at one point in the order of the elements, each put in first. */
+  /**
+   * Orders the operations by their earliest possible linearization points. Ties follow the order of
+   * the elements, with each enqueue before its dequeue.
+   */
   private static <I, O> List<Operation<I, O>> points(List<QueueElement<I, O>> sequence) {
     int count = sequence.size();
     long[] points = new long[2 * count];
@@ -111,7 +119,7 @@ final class QueueOrder<I, O> {
     return order;
   }
 
-  /** The elements by one of their places, and how far these have been taken. */
+  /** A cursor over the elements, sorted by one of their four timeline positions. */
   private final class Ascending {
     private final ToIntFunction<QueueElement<I, O>> place;
     private final int[] sorted;
@@ -125,7 +133,7 @@ final class QueueOrder<I, O> {
       sorted = Arrays.stream(order).mapToInt(Integer::intValue).toArray();
     }
 
-    /** The first that has not passed; one is left. */
+    /** Returns the first element that is not yet ordered. At least one must remain. */
     int first() {
       while (passed[sorted[at]]) {
         at++;
@@ -133,7 +141,10 @@ final class QueueOrder<I, O> {
       return sorted[at];
     }
 
-    /** Frees this call of all that have it up to there; who has both free may be next. */
+    /**
+     * Releases this call of each element that has it at or before {@code upTo}. Adds an element to
+     * {@code next} once both of its calls are released.
+     */
     void release(int upTo, ArrayDeque<Integer> next) {
       while (at < sorted.length && place.applyAsInt(elements.get(sorted[at])) <= upTo) {
         int element = sorted[at++];

@@ -14,22 +14,26 @@ import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.model.Step;
 
 /**
- * Finds reads of a value that nobody can have left, in O(n log n). A search would have to look at
- * every order of all that happened before to know this.
+ * Finds reads of a value that no write can explain, in O(n log n) time. A search would have to try
+ * every order of all earlier operations to find such a violation.
  *
- * <p>A read of v needs a write of v that is called before the read returns, and that is not dead: a
- * write is dead for the read when it returned before another value's write was called, which
- * returned before the read was called. Were all writes of v dead or too late, the last of them
- * before the read would be followed by that other write, and nothing would bring v back before the
- * read. An unknown write is never dead. What was there at first counts as a write that returned
- * before all time.
+ * <p>A read of v needs a write of v that is called before the read returns, and that is not dead. A
+ * write is dead for the read if it returned before a write of another value was called, and that
+ * other write returned before the read was called. Suppose that all writes of v are dead or too
+ * late. Then the other write follows the last write of v before the read, and nothing restores v in
+ * time.
+ *
+ * <p>An unknown write is never dead. The initial value counts as a write that returned before the
+ * history began.
  */
 public final class StaleReads {
 
   private StaleReads() {}
 
   /**
-   * @param operations of one partition, sorted by call
+   * Looks for a stale read.
+   *
+   * @param operations the operations of one partition, sorted by call time
    */
   public static <S, I, O> Proposal<I, O> propose(
       Model<S, I, O> model, List<Operation<I, O>> operations) {
@@ -80,7 +84,10 @@ public final class StaleReads {
     return new Proposal.NotApplicable<>();
   }
 
-  /** The read, the writes of its value, and what overwrote them; all, where one is conditional. */
+  /**
+   * Returns a conflict of the read, the writes of its value, and the write that overwrote them. If
+   * one of the writes is conditional, the conflict contains all operations.
+   */
   private static <S, I, O> Proposal<I, O> conflict(
       Model<S, I, O> model,
       List<Operation<I, O>> operations,
@@ -115,7 +122,7 @@ public final class StaleReads {
     return low;
   }
 
-  /** By position: the last return of the operations up to there; an unknown one never returns. */
+  /** Returns the running maximum of the return times. An unknown operation never returns. */
   private static <I, O> long[] lastReturns(List<Operation<I, O>> operations) {
     long[] last = new long[operations.size()];
     long latest = Long.MIN_VALUE;
@@ -129,11 +136,17 @@ public final class StaleReads {
 
   private record Overwrite<I, O>(Operation<I, O> operation, Object value) {}
 
-  /** Of the overwrites that returned before a time: the one that was called last, by value. */
+  /**
+   * Finds the last-called overwrite that returned before a given time, and that wrote something
+   * other than a given value.
+   */
   private static final class LastOverwrites<I, O> {
     private final List<Overwrite<I, O>> byReturn;
 
-    /** By position in {@link #byReturn}: the last called up to there, and that of another value. */
+    /**
+     * For each prefix of {@link #byReturn}, {@code best} is the last-called overwrite, and {@code
+     * second} is the last-called one with a different value.
+     */
     private final int[] best;
 
     private final int[] second;

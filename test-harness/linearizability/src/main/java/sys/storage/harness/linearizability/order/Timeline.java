@@ -6,13 +6,13 @@ import java.util.List;
 import sys.storage.harness.linearizability.history.Operation;
 
 /**
- * The calls and returns of a history as places 0, 1, 2 … in one sequence, no two alike. At equal
- * times calls stand before returns, as intervals are closed: one operation precedes another exactly
- * when its return has the smaller place than the other's call.
+ * Numbers the calls and returns of a history with distinct positions 0, 1, 2 … in time order.
+ * Intervals are closed, so calls come before returns at equal times. One operation therefore
+ * precedes another exactly when its return has a smaller position than the other's call.
  */
 final class Timeline {
 
-  /** The return of an operation that has none. */
+  /** The return position of an operation that never returns. */
   static final int NEVER = Integer.MAX_VALUE;
 
   private final int[] calls;
@@ -22,7 +22,7 @@ final class Timeline {
     int count = operations.size();
     calls = new int[count];
     returns = new int[count];
-    // An event is an operation's number, doubled, and one more for its return.
+    // Event 2i is the call of operation i, and event 2i + 1 is its return.
     var events = new Integer[2 * count];
     Arrays.setAll(events, event -> event);
     Arrays.sort(
@@ -47,7 +47,7 @@ final class Timeline {
     return returns[operation];
   }
 
-  /** How many places there are. */
+  /** Returns the number of positions. */
   int length() {
     return 2 * calls.length;
   }

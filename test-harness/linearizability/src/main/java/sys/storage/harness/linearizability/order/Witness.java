@@ -17,15 +17,16 @@ import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.model.Step;
 
 /**
- * Takes the order of the writes from the system itself: its log index or revision, which operations
- * carry. Reads are fitted in. When the result is a linearization, that is proved, in O(n log n) and
- * however concurrent the history was; a wrong witness proves nothing, so that the system under test
- * need not be trusted.
+ * Builds a linearization from the log indexes or revisions that the system under test reported. The
+ * writes are sorted by revision, and the reads are inserted between them. A valid result proves
+ * linearizability in O(n log n) time, at any level of concurrency. The result is verified, so the
+ * system under test need not be trusted: wrong revisions cannot cause a wrong verdict.
  *
- * <p>Reads go, in the order of their calls, each to the first place that real time leaves and where
- * it is legal, not before the write that it names. That is optimal for the given order of writes:
- * an earlier place of one read never takes a place from another. An unknown write is taken to have
- * happened when a read names a revision that no answered write has, and its value.
+ * <p>The reads are inserted in call order. Each read goes to the first position where real time
+ * allows it and it is legal, but not before the write whose revision it reports. This is optimal
+ * for the given order of writes, because placing one read earlier never rules out a position for
+ * another. An unknown write is assumed to have taken effect if a read returns its value with a
+ * revision that no acknowledged write has.
  */
 public final class Witness<S, I, O> {
 
@@ -43,7 +44,9 @@ public final class Witness<S, I, O> {
   }
 
   /**
-   * @param operations of one partition, sorted by call
+   * Tries to order a partition by its revisions.
+   *
+   * @param operations the operations of one partition, sorted by call time
    */
   public static <S, I, O> Proposal<I, O> propose(
       Model<S, I, O> model, List<Operation<I, O>> operations) {
@@ -52,8 +55,8 @@ public final class Witness<S, I, O> {
 
   private Proposal<I, O> propose() {
     var proposal = proposeOrder();
-    // An unknown write that nobody named may be what does not fit: then nothing is known to be
-    // wrong.
+    // The mismatch may be due to an unknown write that could not be placed. In that case, the
+    // revisions are not known to be wrong.
     return proposal instanceof Proposal.Refuted<I, O> && unplaced
         ? new Proposal.NotApplicable<>()
         : proposal;
@@ -126,7 +129,7 @@ public final class Witness<S, I, O> {
     Map<Long, Operation<I, O>> known = new HashMap<>();
     writes.forEach(write -> known.put(write.revision(), write.operation()));
     for (Operation<I, O> read : reads) {
-      // What was there before the first write was written by none.
+      // Revision 0 stands for the initial value, which no operation wrote.
       if (read.revision().orElse(0) > 0
           && !known.containsKey(read.revision().getAsLong())
           && model.footprint(read.input(), read.output()) instanceof Footprint.Reads(var value)) {
@@ -142,7 +145,9 @@ public final class Witness<S, I, O> {
     unplaced = placed < unknowns;
   }
 
-  /** Finds for each read how many writes come before it; what does not fit is the result. */
+  /**
+   * Computes how many writes precede each read. Returns an error message if a read fits nowhere.
+   */
   private Optional<String> fitReads(List<S> states, int[] places) {
     int count = writes.size();
     long[] revisions = writes.stream().mapToLong(Write::revision).toArray();
@@ -226,7 +231,7 @@ public final class Witness<S, I, O> {
     return operation.isOk() ? operation.returnTime() : Long.MAX_VALUE;
   }
 
-  /** How many of the sorted numbers are at most the limit. */
+  /** Returns how many of the sorted numbers are at most the limit. */
   private static int after(long[] sorted, long limit) {
     int low = 0;
     int high = sorted.length;

@@ -1,6 +1,6 @@
 /**
- * Orders of operations: whether a given one is a linearization, and two ways to find one without a
- * search.
+ * Verifies that an order of operations is a linearization, and contains the shortcuts that decide a
+ * partition without a search.
  */
 @NullMarked
 package sys.storage.harness.linearizability.order;

@@ -1,11 +1,12 @@
 package sys.storage.harness.linearizability.picture;
 
 /**
- * Something that happened beside the operations: who led, a term, a configuration, a fault.
+ * An interval to draw next to the operations, such as a leadership, a term, a configuration or a
+ * fault.
  *
- * @param lane the row in which it is drawn
- * @param start on the clock of the history
- * @param end not before the start
+ * @param lane the row in which the annotation is drawn
+ * @param start the start time, on the history's clock
+ * @param end the end time, which must not be before the start
  */
 public record Annotation(String lane, long start, long end, String text) {
 

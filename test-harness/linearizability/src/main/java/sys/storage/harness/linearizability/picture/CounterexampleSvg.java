@@ -10,8 +10,8 @@ import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
 /**
- * A violation as a drawing for a document: a lane for each client, the operations as bars. Times
- * keep their order and not their distances, so that every text fits.
+ * Draws a violation as an SVG image for use in documents. Each client has a lane, and each
+ * operation is a bar. The time axis preserves order but not scale, so that every label fits.
  */
 public final class CounterexampleSvg {
 
@@ -22,7 +22,7 @@ public final class CounterexampleSvg {
 
   private CounterexampleSvg() {}
 
-  /** An SVG document. */
+  /** Returns the SVG document. */
   public static <I, O> String of(Model<?, I, O> model, Verdict.Violation<I, O> violation) {
     List<Operation<I, O>> operations = violation.counterexample().operations();
     List<String> clients = new ArrayList<>();

@@ -18,8 +18,8 @@ import sys.storage.harness.linearizability.verdict.Explanation;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
 /**
- * A history as one HTML page that loads nothing: a lane for each client and for each kind of
- * annotation, the counterexample in front.
+ * Renders a history as a self-contained HTML page. The page has a lane for each client and for each
+ * kind of annotation. The counterexample is drawn in the foreground.
  */
 public final class HistoryPage {
 
@@ -30,11 +30,11 @@ public final class HistoryPage {
   private HistoryPage() {}
 
   /**
-   * The page.
+   * Returns the HTML of the page.
    *
-   * @param title such as the name of the file
-   * @param model that the history was checked against
-   * @param annotations drawn in lanes of their own, above the clients
+   * @param title the page's title, such as the name of the file
+   * @param model the model that the history was checked against
+   * @param annotations intervals to draw in their own lanes, above the clients
    */
   public static <S, I, O> String of(
       String title,
@@ -46,9 +46,9 @@ public final class HistoryPage {
   }
 
   /**
-   * The page with more in it.
+   * Returns the HTML of the page, with additional sections.
    *
-   * @param sections HTML to stand between the verdict and the counterexample
+   * @param sections HTML to insert between the verdict and the counterexample
    */
   public static <S, I, O> String of(
       String title,
@@ -58,7 +58,7 @@ public final class HistoryPage {
       List<Annotation> annotations,
       String sections) {
     String data = new HistoryPage().json(title, model, history, verdict, annotations);
-    // The data stand in a script element: without angle brackets no text in them can end it.
+    // The data is embedded in a script element. Escape angle brackets, so that no text closes it.
     String harmless = data.replace("<", "\\u003c").replace(">", "\\u003e");
     return Resources.read("page.html")
         .replace("@PALETTE@", Resources.PALETTE)

@@ -10,7 +10,7 @@ public final class JsonText {
   private JsonText() {}
 
   /**
-   * A value as JSON.
+   * Serializes a value as JSON.
    *
    * @param value a string, a number, a boolean, a map of names to values, or a stream of values
    */

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 /** The files that pictures and pages are built from. */
 final class Resources {
 
-  /** The colours of every picture and report, as CSS variables for light and for dark screens. */
+  /** The colours of all pictures and reports, as CSS variables for light and dark themes. */
   static final String PALETTE = read("palette.css");
 
   private Resources() {}

@@ -3,14 +3,15 @@ package sys.storage.harness.linearizability.picture;
 import java.util.Locale;
 
 /**
- * Writes an SVG document, one element after the other. A style is the names of classes, apart by
- * spaces. Every document defines the colours of {@code palette.css}, such as {@code var(--good)}.
+ * Writes an SVG document, element by element. A {@code style} parameter is a space-separated list
+ * of CSS class names. Every document defines the colours of {@code palette.css}, such as {@code
+ * var(--good)}.
  */
 public final class Svg {
 
   private final StringBuilder out = new StringBuilder();
 
-  /** A document that needs nothing beside itself. */
+  /** Starts a self-contained document with a title and a style sheet. */
   public Svg(double width, double height, String title, String css) {
     this(width, height, "");
     raw("<title>" + escaped(title) + "</title>");
@@ -18,7 +19,9 @@ public final class Svg {
   }
 
   /**
-   * @param more further attributes of the document
+   * Starts a document.
+   *
+   * @param more additional attributes of the root element, with a leading space
    */
   public Svg(double width, double height, String more) {
     raw(
@@ -27,7 +30,7 @@ public final class Svg {
     raw("<style>\n" + Resources.PALETTE + "</style>");
   }
 
-  /** An element as it is. */
+  /** Appends markup without escaping it. */
   public void raw(String text) {
     out.append(text).append('\n');
   }
@@ -37,7 +40,9 @@ public final class Svg {
   }
 
   /**
-   * @param more further attributes
+   * Draws a line.
+   *
+   * @param more additional attributes, with a leading space
    */
   public void line(String style, String more, double x1, double y1, double x2, double y2) {
     raw(
@@ -61,13 +66,15 @@ public final class Svg {
     text(style, x, y, 0, text, Integer.MAX_VALUE);
   }
 
-  /** Text that is shortened where it is longer than the limit, with the whole in its tooltip. */
+  /** Draws text. Text longer than the limit is truncated, and shown in full in a tooltip. */
   public void text(String style, double x, double y, String text, int limit) {
     text(style, x, y, 0, text, limit);
   }
 
   /**
-   * @param degrees turned by so much, clockwise
+   * Draws rotated text.
+   *
+   * @param degrees the clockwise rotation
    */
   public void text(String style, double x, double y, double degrees, String text, int limit) {
     String turned =
@@ -87,12 +94,12 @@ public final class Svg {
                 escaped(shown)));
   }
 
-  /** With one place, and a point wherever the reader lives. */
+  /** Formats a number with one decimal place, and with a decimal point in every locale. */
   public static String number(double value) {
     return String.format(Locale.ROOT, "%.1f", value);
   }
 
-  /** Text as XML and HTML; what XML does not allow at all becomes a question mark. */
+  /** Escapes text for XML and HTML. Characters that XML forbids become question marks. */
   public static String escaped(String text) {
     var escaped = new StringBuilder();
     text.codePoints()

@@ -1,4 +1,4 @@
-/** Pictures of a history and of a violation in it: a page with everything in it, and a drawing. */
+/** Renders a history and its violation, as a self-contained HTML page or as an SVG image. */
 @NullMarked
 package sys.storage.harness.linearizability.picture;
 

@@ -3,11 +3,12 @@ package sys.storage.harness.linearizability.search;
 import java.util.Arrays;
 import java.util.Set;
 
-/** What may come next in a configuration, in the order in which it is tried. */
+/** Lists the moves that are possible in a configuration, in the order in which they are tried. */
 final class Alternatives<S, I, O> {
 
   /**
-   * Ranks of promise; smaller is tried first. The return, at most 30 bits, decides among equals.
+   * The priorities of moves; a smaller value is tried first. The rank of the operation's return (at
+   * most 30 bits) breaks ties.
    */
   private static final long AT_DEADLINE = 0;
 
@@ -25,7 +26,7 @@ final class Alternatives<S, I, O> {
   private final OpenOperations open;
   private final OptionalClasses classes;
 
-  /** By class: the last look that came by it. */
+  /** For each class, the last value of {@link #look} at which it was visited. */
   private final int[] lookedAt;
 
   private int look;
@@ -33,7 +34,10 @@ final class Alternatives<S, I, O> {
   private final boolean idleUnknowns;
   private final boolean promisingFirst;
 
-  /** Alternatives as promise, return, and position in {@link #moves}; sorted as numbers. */
+  /**
+   * Sort keys of the alternatives, which pack the priority, the return and the index in {@link
+   * #moves}.
+   */
   private long[] found = new long[64];
 
   private int[] moves = new int[64];
@@ -57,7 +61,7 @@ final class Alternatives<S, I, O> {
     this.promisingFirst = reductions.contains(Reduction.PROMISING_FIRST);
   }
 
-  /** Adds them to the last branch. */
+  /** Adds the alternatives of a configuration to the top branch. */
   void addTo(Branches branches, Configuration now) {
     count = 0;
     int due = problem.returning[now.rank];
@@ -104,7 +108,10 @@ final class Alternatives<S, I, O> {
     }
   }
 
-  /** Whether the next operations that look at the state fit this one rather than the other. */
+  /**
+   * Returns whether the upcoming operations that read the state fit {@code state} rather than
+   * {@code other}.
+   */
   private boolean nextReadFits(Configuration now, int state, int other) {
     int end = Math.min(problem.returning.length, now.rank + 32);
     for (int rank = now.rank + 1; rank < end; rank++) {
@@ -159,7 +166,7 @@ final class Alternatives<S, I, O> {
     }
   }
 
-  /** The optional ones after which the operation at its deadline is legal. */
+  /** Adds the optional operations that make the operation at its deadline legal. */
   private void addOpening(Configuration now, int due) {
     for (int group : classes.enabling(problem.symbol[due])) {
       addOptional(group, classes.left(group), now, due, false);
@@ -198,9 +205,9 @@ final class Alternatives<S, I, O> {
   }
 
   /**
-   * Whether an open operation that is no overwrite may come directly after, in this state.
+   * Returns whether an open operation other than an overwrite can come next in this state.
    *
-   * @param taken the class of which one is used first; none when negative
+   * @param taken the class of an optional operation that is used first, or negative for none
    */
   private boolean isSeen(int state, Configuration now, int taken) {
     for (int i = open.first(); i < problem.calledBy[now.rank]; i = open.after(i)) {
@@ -231,7 +238,7 @@ final class Alternatives<S, I, O> {
       found = Arrays.copyOf(found, 2 * count);
     }
     moves[count] = move;
-    // 3 bits of promise, 30 of order, 30 of position: no number is negative.
+    // 3 bits of priority, 30 of order and 30 of position, so the key is never negative.
     found[count] = (promise << 60) | ((long) order << 30) | count;
     count++;
   }

@@ -2,9 +2,7 @@ package sys.storage.harness.linearizability.search;
 
 import java.util.Arrays;
 
-/**
- * The stack of the search: at each branch the configuration, and the alternatives that are left.
- */
+/** The search's stack. Each branch holds a configuration and its untried alternatives. */
 final class Branches {
 
   private static final int INTS = 8;
@@ -46,7 +44,7 @@ final class Branches {
     System.arraycopy(configuration.window, 0, windows, (depth - 1) * windowLongs, windowLongs);
   }
 
-  /** Adds an alternative to the last branch, to be taken after those that it has. */
+  /** Adds an alternative to the top branch. Alternatives are tried in the order of addition. */
   void addAlternative(int move) {
     if (moveCount == moves.length) {
       moves = Arrays.copyOf(moves, 2 * moveCount);

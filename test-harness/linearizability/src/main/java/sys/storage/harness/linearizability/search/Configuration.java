@@ -1,27 +1,27 @@
 package sys.storage.harness.linearizability.search;
 
-/** Where the search is; see {@link Search}. */
+/** The current position of the search; see {@link Search}. */
 final class Configuration {
 
-  /** A {@link #freeTo}: all that can follow is searched. */
+  /** A value of {@link #freeTo} that allows unknown operations in the whole rest of the search. */
   static final int EVERYWHERE = Integer.MAX_VALUE;
 
-  /** The first return whose operation is not in order. */
+  /** The rank of the first return whose operation is not placed yet. */
   int rank;
 
-  /** Of the operations that are open at that return: those in order, by slot. */
+  /** One bit per slot, set if the operation that is open in that slot is already placed. */
   final long[] window;
 
   int state;
 
-  /** Number of the multiset of used classes of optional operations. */
+  /** The ID in {@link UsedSets} of the optional operations that have been used. */
   int used = UsedSets.EMPTY;
 
-  /** Overwrites with a smaller number may hide before the last overwrite. */
+  /** Overwrites with a smaller index can be hidden directly before the last placed overwrite. */
   int covered;
 
   /**
-   * Before this rank unknown operations may come freely; see {@link Reduction#SPARING_UNKNOWNS}.
+   * Unknown operations may be used freely before this rank; see {@link Reduction#SPARING_UNKNOWNS}.
    */
   int freeTo;
 

@@ -3,9 +3,10 @@ package sys.storage.harness.linearizability.search;
 import java.util.Arrays;
 
 /**
- * The configurations that have been seen: rank of the first open return, window of slots, state;
- * and for each of these what was used and covered, and how free the search was. Open addressing
- * over pages of primitive numbers; a hash finds, and the whole key decides.
+ * The set of visited configurations. A key consists of the rank of the first pending return, the
+ * window of slots, and the state. Each key has a list of nodes, which record the {@code used},
+ * {@code covered} and {@code freeTo} values of its visits. The table uses open addressing over
+ * pages of primitive arrays. Lookups compare the whole key, so hash collisions are harmless.
  */
 final class ConfigurationTable {
 
@@ -13,7 +14,7 @@ final class ConfigurationTable {
   private static final int PAGE = 1 << PAGE_BITS;
   private static final int NONE = -1;
 
-  /** Numbers of a node. */
+  /** The number of ints in a node. */
   private static final int NODE = 4;
 
   private static final int USED = 0;
@@ -41,7 +42,7 @@ final class ConfigurationTable {
     Arrays.fill(table, NONE);
   }
 
-  /** Whether this configuration was seen, or one that dominates it. */
+  /** Returns whether this configuration, or one that dominates it, has been visited. */
   boolean seen(long rankAndState, long[] window, int usedSet, int covered, int freeTo) {
     int entry = table[find(rankAndState, window)];
     return entry != NONE && dominated(entry, usedSet, covered, freeTo);
@@ -70,7 +71,7 @@ final class ConfigurationTable {
         + (long) nodes.length * PAGE * 4 * NODE;
   }
 
-  /** What {@link #add} may take beyond {@link #bytes} at worst. */
+  /** Returns the most memory that the next {@link #add} can allocate beyond {@link #bytes}. */
   long nextBytes() {
     return (2 * (entries + 1) > table.length ? 8L * table.length : 0)
         + (long) PAGE * (8L * keyLongs + 4 + 4 * NODE);

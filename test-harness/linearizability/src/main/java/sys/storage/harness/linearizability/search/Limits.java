@@ -1,23 +1,24 @@
 package sys.storage.harness.linearizability.search;
 
 /**
- * What a search may cost. Whatever is reached first ends it with {@link SearchResult.Stopped},
- * never with an error.
+ * The resource limits of a search. A search that reaches a limit returns {@link
+ * SearchResult.Stopped}, and throws no error.
  *
- * @param millis wall clock, at least 1
- * @param configurations how many configurations may be looked at, at least 1
- * @param bytes how much the tables may take, at least 1 MiB. The history itself is not counted
- * @param whenFull what happens when {@code bytes} are taken
+ * @param millis the wall-clock time limit, at least 1
+ * @param configurations the maximum number of configurations to visit, at least 1
+ * @param bytes the maximum size of the search tables, at least 1 MiB. The history itself is not
+ *     counted
+ * @param whenFull what the search does when its tables reach {@code bytes}
  */
 public record Limits(long millis, long configurations, long bytes, WhenFull whenFull) {
 
-  /** What happens when the tables have taken what they may. */
+  /** What the search does when its tables reach the memory limit. */
   public enum WhenFull {
     /** The search ends. */
     STOP,
     /**
-     * The search goes on without remembering more. What it remembers only spares it a second look,
-     * so that every verdict stays right; it may take for ever, or until another limit.
+     * The search continues, but records no more configurations. The verdict stays correct, because
+     * the records only prevent repeated work. The search may run until it reaches another limit.
      */
     FORGET
   }
@@ -32,7 +33,7 @@ public record Limits(long millis, long configurations, long bytes, WhenFull when
     }
   }
 
-  /** A minute, and half of the heap of this JVM. */
+  /** Returns the default limits: one minute, and half of this JVM's maximum heap. */
   public static Limits standard() {
     return new Limits(
         60_000,

@@ -1,8 +1,6 @@
 package sys.storage.harness.linearizability.search;
 
-/**
- * Spreads the bits of a number, so that its low ones make a hash (the finalizer of MurmurHash3).
- */
+/** Mixes the bits of a number, so that its low bits are a good hash (the MurmurHash3 finalizer). */
 final class Mixing {
 
   private Mixing() {}

@@ -1,8 +1,8 @@
 package sys.storage.harness.linearizability.search;
 
 /**
- * Moves of the search as numbers: a required operation i that comes with its effect is i, one that
- * hides is ~i, which is negative; optional ones are at the upper end.
+ * Encodes the moves of the search as ints. Placing required operation i with its effect is i.
+ * Placing it as a hidden overwrite is ~i, which is negative. Optional operations have bit 30 set.
  */
 final class Moves {
 
@@ -14,7 +14,10 @@ final class Moves {
     return ~required;
   }
 
-  /** A class of optional operations among the alternatives; a single one on the trail. */
+  /**
+   * Encodes an optional move. The number is a class in a list of alternatives, and a single
+   * operation on the trail.
+   */
   static int optional(int number) {
     return OPTIONAL | number;
   }

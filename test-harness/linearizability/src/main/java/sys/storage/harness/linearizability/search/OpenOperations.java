@@ -1,8 +1,9 @@
 package sys.storage.harness.linearizability.search;
 
 /**
- * The required operations that are not in order yet, sorted by call, as a doubly linked list in two
- * arrays: what was removed last is restored first, in constant time (Knuth's dancing links).
+ * The required operations that are not placed yet, sorted by call time. They form a doubly linked
+ * list in two arrays. Removals are undone in reverse order, each in constant time (Knuth's dancing
+ * links).
  */
 final class OpenOperations {
 
@@ -12,7 +13,7 @@ final class OpenOperations {
   private final int end;
   private int removed;
 
-  /** The operations 0 … count - 1; {@code count} itself marks the end. */
+  /** Creates a list of the operations 0 … count - 1. The index {@code count} marks the end. */
   OpenOperations(int count) {
     end = count;
     next = new int[count + 1];
@@ -28,7 +29,7 @@ final class OpenOperations {
     return next[end];
   }
 
-  /** The next one, also of one that has just been removed; the count of all at the end. */
+  /** Returns the successor of i, even if i was just removed. Returns the count at the end. */
   int after(int i) {
     return next[i];
   }

@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Which classes of optional operations matter where, so that a history with thousands of them is
- * not looked through at each configuration. An overwrite leaves the same state wherever it comes:
- * those after which a symbol is legal are found once for each symbol. Of the others, those that
- * change a state are found once for each state.
+ * Caches which classes of optional operations are relevant, so that the search need not scan
+ * thousands of them in each configuration. An overwrite always results in the same state, so the
+ * overwrites that make a symbol legal are computed once per symbol. The other classes that change a
+ * state are computed once per state.
  */
 final class OptionalClasses {
 
@@ -19,7 +19,7 @@ final class OptionalClasses {
   private final int[] overwrites;
   private final int[] others;
 
-  /** By class of {@link #overwrites}: the state that it leaves. */
+  /** For each class in {@link #overwrites}, the resulting state. */
   private final int[] left;
 
   private final Map<Integer, int[]> enabling = new HashMap<>();
@@ -63,7 +63,7 @@ final class OptionalClasses {
     return remember(enabling, symbol, Arrays.copyOf(found, count));
   }
 
-  /** The overwrites after which a class that is none would change the state. */
+  /** Returns the overwrites after which the given non-overwrite class would change the state. */
   int[] feeding(int follower) {
     int[] known = feeding.get(follower);
     if (known != null) {
@@ -80,7 +80,7 @@ final class OptionalClasses {
     return remember(feeding, follower, Arrays.copyOf(found, count));
   }
 
-  /** Those that are no overwrites, legal in this state, and change it. */
+  /** Returns the non-overwrite classes that are legal in this state and change it. */
   int[] changing(int state) {
     int[] known = changing.get(state);
     if (known != null) {
@@ -97,12 +97,12 @@ final class OptionalClasses {
     return remember(changing, state, Arrays.copyOf(found, count));
   }
 
-  /** The state that an overwrite leaves. */
+  /** Returns the state that results from an overwrite. */
   int left(int group) {
     return left[group];
   }
 
-  /** All that are no overwrites. */
+  /** Returns all classes that are not overwrites. */
   int[] others() {
     return others;
   }

@@ -14,17 +14,14 @@ import sys.storage.harness.linearizability.model.Footprint;
 import sys.storage.harness.linearizability.model.Model;
 
 /**
- * The operations of one partition as arrays. Operations that were answered ("required") have
- * numbers in the order of their calls, 0 … {@code required.size() - 1}; those with an unknown
- * outcome ("optional") have numbers of their own, also in the order of their calls. Only the order
- * of the times matters from here on.
+ * The operations of one partition, as arrays for the search. Operations that got a response are
+ * "required", and are numbered 0 … {@code required.size() - 1} in call order. Operations with an
+ * unknown outcome are "optional", and are numbered separately, also in call order. The search uses
+ * only the order of the timestamps, and not their values.
  */
 final class Problem<S, I, O> {
 
-  /**
-   * Input and what was answered to it: what operations have in common that the model cannot tell
-   * apart.
-   */
+  /** An input and its output. The model cannot distinguish operations with the same symbol. */
   record Symbol<I, O>(I input, Optional<O> output) {}
 
   final Model<S, I, O> model;
@@ -32,41 +29,41 @@ final class Problem<S, I, O> {
   final List<Operation<I, O>> optional = new ArrayList<>();
   final List<Symbol<I, O>> symbols = new ArrayList<>();
 
-  /** By required operation: its symbol, the rank of its return, its slot. */
+  /** For each required operation: its symbol, the rank of its return, and its slot. */
   final int[] symbol;
 
   final int[] returnRank;
 
   /**
-   * Concurrent operations have different slots, and there are as many slots as there are operations
-   * open at once: a greedy colouring of intervals.
+   * Concurrent operations have different slots. A greedy interval colouring assigns them, so the
+   * number of slots is the largest number of operations that are open at once.
    */
   final int[] slot;
 
   final int slots;
 
-  /** By rank of return: the operation, and how many required operations were called by then. */
+  /** For each return rank: the operation, and how many required operations were called by then. */
   final int[] returning;
 
   final int[] calledBy;
 
-  /** The operations of {@link #returning} that never change the state, and how many by rank. */
+  /** The read-only operations of {@link #returning}, and how many of them precede each rank. */
   final int[] returningReads;
 
   final int[] readsBefore;
 
-  /** By rank of return: how many optional operations were called by then. */
+  /** For each return rank, how many optional operations were called by then. */
   final int[] optionalCalledBy;
 
-  /** The optional operations by class, each in the order of the calls; the symbol of each class. */
+  /** The optional operations of each class, in call order, and the symbol of each class. */
   final int[][] classes;
 
   final int[] classSymbol;
 
-  /** By optional operation. */
+  /** The symbol of each optional operation. */
   final int[] optionalSymbol;
 
-  /** By symbol. */
+  /** For each symbol: whether it is read-only, and whether it is an overwrite. */
   final boolean[] readOnly;
 
   final boolean[] overwrites;
@@ -122,7 +119,7 @@ final class Problem<S, I, O> {
       readsBefore[rank + 1] = readsBefore[rank] + (readOnly[symbol[returning[rank]]] ? 1 : 0);
     }
     returnRank = new int[count];
-    // One more, for when all have returned: then everything was called.
+    // The extra entry is for the rank after the last return, when all operations count as called.
     calledBy = new int[count + 1];
     optionalCalledBy = new int[count + 1];
     calledBy[count] = count;
@@ -132,7 +129,7 @@ final class Problem<S, I, O> {
     for (int rank = 0; rank < count; rank++) {
       returnRank[returning[rank]] = rank;
       long time = required.get(returning[rank]).returnTime();
-      // Closed intervals: what is called at the time of a return is concurrent with it.
+      // Intervals are closed, so a call at the time of a return is concurrent with that operation.
       while (called < count && required.get(called).callTime() <= time) {
         called++;
       }

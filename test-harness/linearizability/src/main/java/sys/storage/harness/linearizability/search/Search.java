@@ -10,25 +10,33 @@ import sys.storage.harness.linearizability.history.Operation;
 import sys.storage.harness.linearizability.model.Model;
 
 /**
- * Depth-first search for a linearization of one partition: Wing and Gong, "Testing and verifying
- * concurrent objects" (1993), with Lowe's memory of configurations, "Testing for linearizability"
- * (2017).
+ * A depth-first search for a linearization of one partition. The algorithm is from Wing and Gong,
+ * "Testing and verifying concurrent objects" (1993), with the memoization of configurations from
+ * Lowe, "Testing for linearizability" (2017).
  *
- * <p>A configuration is: the rank of the first return whose operation is not in order yet; which of
- * the operations that are open at that return are in order, a bit for each slot; which optional
- * operations were used; and the state. All operations that return earlier are in order and none
- * that is called later is, so that this tells everything, in space that grows with the concurrency
- * and not with the history.
+ * <p>The search places operations in an order one at a time. A configuration consists of:
  *
- * <p>An optional operation has no return: it may come at any time after its call, and the search
- * ends when all required ones are in order. One search by one thread, once.
+ * <ul>
+ *   <li>the rank of the first return whose operation is not placed yet;
+ *   <li>one bit per slot, which tells whether the operation open at that return is placed;
+ *   <li>the optional operations that were used;
+ *   <li>the model's state.
+ * </ul>
+ *
+ * <p>All operations that return earlier are placed, and no operation that is called later is. A
+ * configuration therefore describes the search's position completely. Its size grows with the
+ * concurrency, and not with the length of the history.
+ *
+ * <p>An optional operation (one with an unknown outcome) has no return, and may be placed at any
+ * time after its call. The search ends when all required operations are placed. An instance runs
+ * once, on one thread.
  */
 public final class Search<S, I, O> {
 
   private static final int LOOKS_BETWEEN_CLOCKS = 256;
   private static final int AHEAD_READS = 8;
 
-  /** Returns; about as many as there are while one operation is open. */
+  /** The first backtracking distance, in returns. About this many occur during one operation. */
   private static final int FIRST_GO_BACK = 48;
 
   private final Problem<S, I, O> problem;
@@ -56,8 +64,10 @@ public final class Search<S, I, O> {
   private long looks;
 
   /**
-   * @param operations of one partition, sorted by call
-   * @param cancelled asked now and then, whether the result is still wanted
+   * Prepares a search.
+   *
+   * @param operations the operations of one partition, sorted by call time
+   * @param cancelled polled periodically; the search stops when it returns true
    */
   public Search(
       Model<S, I, O> model,
@@ -85,14 +95,15 @@ public final class Search<S, I, O> {
   }
 
   /**
-   * Keeps the longest start of an order for {@link SearchResult.Exhausted}; for small histories.
+   * Makes the search record the longest legal prefix of an order, for {@link
+   * SearchResult.Exhausted}. Use this only for small histories.
    */
   public Search<S, I, O> remembering() {
     remember = true;
     return this;
   }
 
-  /** Searches, until it is known or a limit is reached. */
+  /** Searches until the partition is decided or a limit is reached. */
   public SearchResult<I, O> run() {
     while (true) {
       if (readsAtOnce) {
@@ -124,7 +135,7 @@ public final class Search<S, I, O> {
     }
   }
 
-  /** All legal reads that may come now; the later ones may open the way for more. */
+  /** Places all legal reads that real time allows now. Placing one may allow further reads. */
   private void placeReads() {
     for (int i = open.first(); i < problem.calledBy[now.rank]; i = open.after(i)) {
       int symbol = problem.symbol[i];
@@ -137,7 +148,7 @@ public final class Search<S, I, O> {
 
   private void branchIfNew() {
     if (!now.isFree()) {
-      // Equal from here on, wherever it was free before.
+      // Reset an expired limit, so that configurations that differ only in it are equal.
       now.freeTo = 0;
     }
     long key = ((long) now.rank << 32) | now.state;
@@ -153,7 +164,10 @@ public final class Search<S, I, O> {
     alternatives.addTo(branches, now);
   }
 
-  /** One more than the last open operation that is covered: equal for equal sets of such ones. */
+  /**
+   * Returns the index of the last covered open overwrite, plus one. Configurations with the same
+   * set of such overwrites get the same result.
+   */
   private int coveredOpen() {
     int last = 0;
     for (int i = open.first(); i < now.covered; i = open.after(i)) {
@@ -182,7 +196,7 @@ public final class Search<S, I, O> {
     return false;
   }
 
-  /** Goes on with the last alternative that is left; false when there is none. */
+  /** Backtracks to the latest untried alternative and takes it. Returns false if none is left. */
   private boolean takeNextAlternative() {
     while (!branches.isEmpty()) {
       undoTo(branches.trailLength());
@@ -201,8 +215,9 @@ public final class Search<S, I, O> {
   }
 
   /**
-   * Whether an exhausted branch is worth a second search, with more unknown operations: the first
-   * branch with all of them; another one if it is far enough behind the returns that were reached.
+   * Returns whether to search an exhausted branch again, with more unknown operations allowed. The
+   * first branch is searched again with all of them. Another branch is searched again only if it is
+   * far enough behind the furthest return reached.
    */
   private boolean isSearchedAgain() {
     if (now.isFreeEverywhere()) {
@@ -246,7 +261,7 @@ public final class Search<S, I, O> {
     }
   }
 
-  /** Puts a required operation in order: the rank goes on to the first that is not. */
+  /** Places a required operation, and advances the rank to the first one that is not placed. */
   private void place(int i) {
     open.remove(i);
     now.set(problem.slot[i]);
@@ -314,7 +329,7 @@ public final class Search<S, I, O> {
     return count;
   }
 
-  /** The moves as operations: each that hides stands directly before the last overwrite. */
+  /** Converts moves to operations. A hidden one goes directly before the preceding overwrite. */
   private List<Operation<I, O>> order(int[] moves) {
     int[] before = new int[moves.length];
     Arrays.fill(before, -1);

@@ -14,35 +14,36 @@ public sealed interface SearchResult<I, O> {
   Progress progress();
 
   /**
-   * How far the search came.
+   * How far the search got.
    *
-   * @param required operations with known outcome
-   * @param placed the most of them that were put in order at once
-   * @param returned the longest prefix that is linearizable, in returns: all that is known is that
-   *     the operations that returned up to there can be put in order
-   * @param configurations how many were looked at
-   * @param bytes what the tables took
-   * @param millis wall clock
+   * @param required the number of operations that got a response
+   * @param placed the largest number of those operations that were placed at one time
+   * @param returned the length, in returns, of the longest prefix known to be linearizable. This
+   *     means only that the operations that returned up to that point can be ordered
+   * @param configurations the number of configurations visited
+   * @param bytes the size of the search tables
+   * @param millis the elapsed wall-clock time
    */
   record Progress(
       int required, int placed, int returned, long configurations, long bytes, long millis) {}
 
   /**
-   * An order that the model accepts and real time allows: all required, some optional operations.
+   * An order that satisfies both the model and real time. It contains every operation that got a
+   * response, and possibly some with an unknown outcome.
    */
   record Found<I, O>(List<Operation<I, O>> order, Progress progress)
       implements SearchResult<I, O> {}
 
   /**
-   * There is no such order.
+   * No valid order exists.
    *
-   * @param longest the longest start of an order that was seen, where {@link Search#remembering}
-   *     asked for it; else empty
+   * @param longest the longest legal prefix of an order that the search found; empty unless {@link
+   *     Search#remembering} was called
    */
   record Exhausted<I, O>(List<Operation<I, O>> longest, Progress progress)
       implements SearchResult<I, O> {}
 
-  /** A limit was reached, or the thread interrupted, before it was known. */
+  /** The search reached a limit, or was interrupted or cancelled, before it had a result. */
   record Stopped<I, O>(Reason reason, Progress progress) implements SearchResult<I, O> {}
 
   /** Why a search stopped. */
@@ -51,7 +52,7 @@ public sealed interface SearchResult<I, O> {
     MEMORY,
     CONFIGURATIONS,
     INTERRUPTED,
-    /** Another part of the history was found to be a violation. */
+    /** The caller cancelled the search, for example after a violation in another partition. */
     CANCELLED
   }
 }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import sys.storage.harness.linearizability.model.Model;
 
-/** Gives equal states one number. Exact: numbers are equal exactly when the states are. */
+/** Assigns IDs to states. Two states have the same ID exactly when they are equal. */
 final class StateTable<S> {
 
   private final Model<S, ?, ?> model;

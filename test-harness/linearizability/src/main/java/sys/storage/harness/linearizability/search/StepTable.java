@@ -4,12 +4,12 @@ import java.util.Arrays;
 import sys.storage.harness.linearizability.model.Step;
 
 /**
- * The model's steps between numbered states, remembered in a table of bounded size: a step that has
- * been forgotten is asked for again. Keys are compared whole.
+ * A bounded cache of the model's transitions between state IDs. An evicted transition is computed
+ * again. Lookups compare the whole key.
  */
 final class StepTable<S, I, O> {
 
-  /** Instead of a state: the operation is not legal. */
+  /** Returned in place of a state ID if the operation is illegal. */
   static final int REFUSED = -1;
 
   private static final int LARGEST = 1 << 18;

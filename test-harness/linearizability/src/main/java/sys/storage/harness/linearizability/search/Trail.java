@@ -2,7 +2,7 @@ package sys.storage.harness.linearizability.search;
 
 import java.util.Arrays;
 
-/** The moves from the start to where the search is. */
+/** The moves that lead from the start of the search to the current configuration. */
 final class Trail {
 
   private int[] moves = new int[64];

@@ -8,15 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each multiset of used classes of optional operations one number; 0 is the empty one. Equal
- * operations are used in the order of their calls, so that how many of a class were used tells
- * which.
+ * Assigns an ID to each multiset of used classes of optional operations. The empty multiset has ID
+ * 0. The operations of a class are used in call order, so a count per class identifies them.
  */
 final class UsedSets {
 
   static final int EMPTY = 0;
 
-  /** Sorted, with repetitions. */
+  /** A sorted array of classes, which may contain duplicates. */
   private static final class Multiset {
     private final int[] sorted;
 
@@ -45,7 +44,7 @@ final class UsedSets {
     intern(new int[0]);
   }
 
-  /** The set with one more of a class. */
+  /** Returns the ID of the multiset that has one more occurrence of a class. */
   int with(int set, int member) {
     long key = ((long) set << 32) | member;
     Integer known = additions.get(key);
@@ -67,7 +66,7 @@ final class UsedSets {
     return id;
   }
 
-  /** How many of a class the set holds. */
+  /** Returns how often a class occurs in the multiset. */
   int count(int set, int member) {
     int[] sorted = members.get(set);
     int at = Arrays.binarySearch(sorted, member);
@@ -84,7 +83,7 @@ final class UsedSets {
     return at - first;
   }
 
-  /** Whether all of the first is in the second. */
+  /** Returns whether {@code part} is a sub-multiset of {@code whole}. */
   boolean contained(int part, int whole) {
     if (part == whole || part == EMPTY) {
       return true;

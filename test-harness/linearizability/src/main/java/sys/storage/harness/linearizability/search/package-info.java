@@ -1,6 +1,6 @@
 /**
- * The search: whether the operations of one partition can be put in an order that the model accepts
- * and real time allows. Knows histories and models, and nothing of partitions, reports or files.
+ * Searches for an order of one partition's operations that satisfies both the model and real time.
+ * This package depends on histories and models, but not on partitioning, reports or files.
  */
 @NullMarked
 package sys.storage.harness.linearizability.search;

@@ -4,12 +4,12 @@ import java.util.List;
 import sys.storage.harness.linearizability.history.Operation;
 
 /**
- * Why a counterexample has no linearization.
+ * Explains why a counterexample has no linearization.
  *
- * @param longest the longest start of an order that exists
- * @param state what it leaves, in words
- * @param blocked the operation that had to come next by its return, and in no order can
- * @param candidates what could come next by real time, each with the model's reason why not
+ * @param longest the longest legal prefix of an order
+ * @param state a description of the state after that prefix
+ * @param blocked the remaining operation that returned first, and that no order can place
+ * @param candidates the operations that real time allows next, each with the reason why it fails
  */
 public record Explanation<I, O>(
     List<Operation<I, O>> longest,
@@ -18,9 +18,10 @@ public record Explanation<I, O>(
     List<Candidate<I, O>> candidates) {
 
   /**
-   * An operation that could come next by real time.
+   * An operation that real time allows next.
    *
-   * @param reason why it is not legal; or, where it is, that it leads nowhere
+   * @param reason why the operation is illegal or, if it is legal, that no order can continue from
+   *     it
    */
   public record Candidate<I, O>(Operation<I, O> operation, boolean legal, String reason) {}
 }

@@ -12,14 +12,17 @@ import sys.storage.harness.linearizability.search.SearchResult;
  */
 public sealed interface Verdict<I, O> {
 
-  /** Orders that the system itself gave and that are not linearizations; see {@link Finding}. */
+  /**
+   * Returns the orders that the system under test reported, and that are not linearizations; see
+   * {@link Finding}.
+   */
   List<Finding> findings();
 
-  /** It is: here is an order of each partition. */
+  /** The history is linearizable. {@code parts} contains a valid order for each partition. */
   record Linearizable<I, O>(List<Part<I, O>> parts, List<Finding> findings)
       implements Verdict<I, O> {}
 
-  /** It is not. */
+  /** The history is not linearizable. */
   record Violation<I, O>(
       Object partition,
       Counterexample<I, O> counterexample,
@@ -28,9 +31,10 @@ public sealed interface Verdict<I, O> {
       implements Verdict<I, O> {}
 
   /**
-   * A limit was reached first, in this partition. No other partition is known to be a violation.
+   * The check stopped before it decided a partition, because of a limit or an interrupt. No
+   * violation was found in any other partition.
    *
-   * @param partition the first that was not decided
+   * @param partition the first undecided partition
    */
   record Unknown<I, O>(
       Object partition,
@@ -39,23 +43,23 @@ public sealed interface Verdict<I, O> {
       List<Finding> findings)
       implements Verdict<I, O> {}
 
-  /** A partition with a linearization of it, and how that was found. */
+  /** A partition, its linearization, and the method that found the linearization. */
   record Part<I, O>(Object partition, How how, List<Operation<I, O>> order) {}
 
   /** How an order was found. */
   enum How {
-    /** The system's own order of its writes. */
+    /** From the order of the writes that the system under test reported. */
     WITNESS,
-    /** All writes are distinct: zones. */
+    /** By the zone algorithm, for histories in which all writes are distinct. */
     DISTINCT_VALUES,
-    /** A queue whose elements are all distinct. */
+    /** By the algorithm for a queue whose elements are all distinct. */
     DISTINCT_ELEMENTS,
     SEARCH
   }
 
   /**
-   * The system's own order of a partition is no linearization: its revisions are wrong, even where
-   * another order exists.
+   * The order that the system under test reported for a partition is not a linearization. The
+   * system's revisions are therefore wrong, even if another order is valid.
    */
   record Finding(Object partition, String fault) {}
 }

@@ -1,4 +1,4 @@
-/** What a check says: the verdict, its proof or counterexample, and the explanation. */
+/** The results of a check: the verdict, its proof or counterexample, and the explanation. */
 @NullMarked
 package sys.storage.harness.linearizability.verdict;
 
