@@ -1,4 +1,4 @@
-# Everything a user or a contributor runs. `make` alone lists it.
+# All commands for users and contributors. `make` without a target lists them.
 .DEFAULT_GOAL := help
 SHELL := /bin/sh
 .SUFFIXES:
@@ -9,7 +9,7 @@ LAB := bin/lab
 lab_options = $(if $(filter-out embedded,$(CLUSTER)),--cluster='$(CLUSTER)',)
 CONFORMANCE_DATA ?=
 E2E_KUBECONFIG ?=
-# Make's own abspath takes a path with a space for two.
+# Make's own abspath would split a path that contains a space.
 absolute = $(if $(filter /%,$(firstword $(1))),$(1),$(CURDIR)/$(1))
 
 .PHONY: help
@@ -66,7 +66,7 @@ docker-push: build ## push the images to a registry: REGISTRY=HOST/PATH
 	@BASE_IMAGE='$(BASE_IMAGE)' REGISTRY='$(REGISTRY)' IMAGE_TAG='$(IMAGE_TAG)' bin/images
 
 .PHONY: setup-kind teardown-kind install-crd deploy-operator deploy deploy-unsafe-early deploy-unsafe-nojoint delete undeploy-operator
-# Where images are built for a cluster, one that is missing is told before the build, not after it.
+# If a deploy target is requested along with a build, report a missing cluster before the build.
 ifneq ($(filter deploy-operator deploy,$(MAKECMDGOALS)),)
 build: cluster-there
 endif
@@ -170,7 +170,7 @@ test-edits: ## test the operator while other writers edit and delete its objects
 	  -Dedits.sequences=$(SEQUENCES) -Dedits.seed=$$seed || status=$$?; \
 	 grep '^edits: ' target/test-edits.log || status=1; exit $$status
 
-# The last one alone: it deletes the definition of the resource, and brings it back.
+# LifecycleApiTest runs last and on its own, because it deletes and reinstalls the CRD.
 test-api: STEPS = 20
 test-api: ## run the Kubernetes API tests against a real API server, then delete and restore clusters in random order: E2E_KUBECONFIG=FILE, STEPS=n, SEED=x
 	@[ -n "$(E2E_KUBECONFIG)" ] || { echo "test-api: set E2E_KUBECONFIG to the kubeconfig of a cluster that the tests may modify" >&2; exit 2; }

@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios;
 
 import sys.storage.harness.scenarios.command.LabCommand;
 
-/** What {@code bin/lab} runs. */
+/** The entry point of {@code bin/lab}. */
 public final class Main {
 
   private Main() {}

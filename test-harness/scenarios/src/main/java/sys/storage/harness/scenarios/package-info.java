@@ -1,6 +1,6 @@
 /**
- * The command line laboratory: its entry point. Programs that drive a live cluster live in the
- * packages below; nothing here is needed to run the product.
+ * The entry point of the command-line laboratory. The subpackages hold the programs that drive a
+ * live cluster. Nothing here is needed to run the product.
  */
 @NullMarked
 package sys.storage.harness.scenarios;

@@ -18,7 +18,7 @@ import sys.storage.raftcluster.api.BackupPhase;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupStatus;
 
-/** The latency of writes while the operator makes a backup, beside that without a backup. */
+/** Compares the write latency during a backup with the write latency without one. */
 final class Backups {
 
   private static final Duration WARM_UP = Duration.ofSeconds(20);

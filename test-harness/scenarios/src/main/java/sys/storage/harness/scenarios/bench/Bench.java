@@ -18,7 +18,7 @@ import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 import sys.storage.harness.scenarios.terminal.Ink;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Measures a cluster of three from its birth on, part by part. */
+/** Runs the selected benchmarks one after another, on newly created clusters of three members. */
 public final class Bench {
 
   static final String NAMESPACE = "default";
@@ -34,8 +34,10 @@ public final class Bench {
   private final OwnClusters ownClusters;
 
   /**
-   * @param projectRoot of the programs and of the revision that stands in the files
-   * @throws LaboratoryException when something that is to be compared is not installed
+   * Prepares the benchmarks.
+   *
+   * @param projectRoot where the programs are; the result files state its Git revision
+   * @throws LaboratoryException if a program that a comparison needs is not installed
    */
   public Bench(Laboratory laboratory, Path projectRoot, Terminal terminal, BenchOptions options)
       throws IOException {
@@ -56,9 +58,9 @@ public final class Bench {
   }
 
   /**
-   * Writes the results as they come.
+   * Runs the benchmarks, and saves each result as soon as it is measured.
    *
-   * @throws StepFailed when a step of a measurement did not complete
+   * @throws StepFailed if a step of a measurement does not complete
    */
   public void run() throws IOException, InterruptedException {
     var environment = Environment.of(projectRoot);
@@ -128,12 +130,12 @@ public final class Bench {
     }
   }
 
-  /** Ends all that runs for it. Any thread may call. */
+  /** Stops everything that the benchmarks have started. Thread-safe. */
   public void stop() {
     newClusters.ifPresent(NewClusters::close);
     rivals.ifPresent(Rivals::close);
     try {
-      // The local test cluster ends as a whole, and keeps the logs of a failed run.
+      // The local test cluster is stopped as a whole, which keeps the logs of a failed run.
       if (laboratory.ground() == Laboratory.Ground.CURRENT) {
         ownClusters.deleteAll();
       }

@@ -6,15 +6,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * @param resource the cluster that is measured, with three replicas
- * @param parts what is measured, in this order; those beside etcd come first, without a cluster of
- *     the laboratory
- * @param quick short runs in place of long ones
- * @param runs how often each thing is measured
- * @param states what the cluster holds when snapshots are measured, from small to large
- * @param directory where the results go
- * @param delay the round trip between a primary and its standby
- * @param switches how often the primary's role goes to the standby and back
+ * The options of a benchmark run.
+ *
+ * @param resource the manifest of the cluster to measure, which must have three replicas
+ * @param parts the benchmarks to run, in order. The comparisons with etcd always run first, and use
+ *     no Kubernetes cluster. The replica and standby benchmarks always run next
+ * @param quick whether to make the measurements short
+ * @param runs how often each measurement runs
+ * @param states the data sets of the snapshot benchmark, from smallest to largest
+ * @param directory where the results are written
+ * @param delay the round-trip time between a primary and its standby
+ * @param switches how often the primary role moves to the standby and back
  */
 public record BenchOptions(
     Path resource,
@@ -26,7 +28,7 @@ public record BenchOptions(
     Duration delay,
     int switches) {
 
-  /** What can be measured alone. */
+  /** A benchmark that can be run on its own. */
   public enum Part {
     ORDINARY,
     STEADY_STATE,
@@ -39,14 +41,14 @@ public record BenchOptions(
     STANDBY,
     COMPARE;
 
-    /** The word for it on the command line, such as {@code steady-state}. */
+    /** Returns the name on the command line, such as {@code steady-state}. */
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
-  /** So many keys with values of one length. */
+  /** A data set: a number of keys whose values all have the same size. */
   public record State(int keys, int valueBytes) {
 
     String text() {

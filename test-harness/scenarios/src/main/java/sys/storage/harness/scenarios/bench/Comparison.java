@@ -15,8 +15,8 @@ import sys.storage.harness.scenarios.picture.Bars;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
 /**
- * Writes and reads a second beside etcd. The two are measured in turns: on a machine that others
- * use as well, only figures of the same minute can be compared.
+ * Compares write and read throughput with etcd. The stores are measured in turns, because on a
+ * shared machine only results from the same minute are comparable.
  */
 final class Comparison {
 
@@ -62,7 +62,7 @@ final class Comparison {
     }
   }
 
-  /** Writes until that gets no faster: a store on the JVM may need minutes. */
+  /** Writes until the throughput stops rising, which can take minutes for a store on the JVM. */
   private static void warmUp(Contender contender, Duration length, int most)
       throws IOException, InterruptedException {
     double fastest = 0;
@@ -95,7 +95,9 @@ final class Comparison {
     draw();
   }
 
-  /** How many times the operations a second of the other store, round by round. */
+  /**
+   * Summarises the ratio of each store's throughput to etcd's, which is computed for each round.
+   */
   private Map<String, Spread> summary() {
     var spreads = new LinkedHashMap<String, Spread>();
     ratios.forEach((name, rounds) -> spreads.put(name, Spread.of(rounds, ratio -> ratio)));
@@ -121,7 +123,7 @@ final class Comparison {
     }
   }
 
-  /** One bar for all rounds of the same measurement. */
+  /** Returns one bar for each measurement, covering all of its rounds. */
   private static List<Bars.Bar> bars(
       List<Sample> samples, ToDoubleFunction<Sample> figure, String format) {
     List<String> stores = samples.stream().map(Sample::store).distinct().toList();

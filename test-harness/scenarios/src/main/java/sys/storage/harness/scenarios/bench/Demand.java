@@ -3,21 +3,22 @@ package sys.storage.harness.scenarios.bench;
 import java.util.Random;
 
 /**
- * What clients ask for while something is measured.
+ * The workload of a measurement.
  *
- * @param inFlight operations at a time
- * @param perSecond how many are due in a second; 0: each client asks again when it has its answer
- * @param readPercent share of linearizable reads; the rest are writes
- * @param keys which of them an operation is about
+ * @param inFlight the number of concurrent operations
+ * @param perSecond the target rate; 0 means that each client sends its next request as soon as it
+ *     has a response
+ * @param readPercent the share of linearizable reads; the other operations are writes
+ * @param keys how the operations are distributed over the keys
  */
 record Demand(int inFlight, int perSecond, int readPercent, int valueBytes, Popularity keys) {
 
   private static final int USUAL_VALUE_BYTES = 100;
 
-  /** Values of all keys together: a member with little memory has room for them. */
+  /** Limits the total size of all values, so that they fit into a member with little memory. */
   private static final int MOST_STATE_BYTES = 32 << 20;
 
-  /** Values of 100 bytes to any of the keys, as fast as the answers come. */
+  /** Creates an unpaced workload with 100-byte values and uniformly distributed keys. */
   Demand(int inFlight, int readPercent) {
     this(inFlight, 0, readPercent, USUAL_VALUE_BYTES, Popularity.UNIFORM);
   }
@@ -26,27 +27,27 @@ record Demand(int inFlight, int perSecond, int readPercent, int valueBytes, Popu
     return new Demand(inFlight, 0);
   }
 
-  /** The same, but due at fixed times. */
+  /** Returns a copy whose operations are scheduled at a fixed rate. */
   Demand due(int operationsPerSecond) {
     return new Demand(inFlight, operationsPerSecond, readPercent, valueBytes, keys);
   }
 
-  /** The same with other values. */
+  /** Returns a copy with a different value size. */
   Demand values(int bytes) {
     return new Demand(inFlight, perSecond, readPercent, bytes, keys);
   }
 
-  /** The same with some keys more popular than others. */
+  /** Returns a copy whose keys follow a Zipf distribution. */
   Demand zipf() {
     return new Demand(inFlight, perSecond, readPercent, valueBytes, Popularity.ZIPF);
   }
 
-  /** Number of a key, from 0. */
+  /** Picks a random key, and returns its zero-based number. */
   int draw(Random random) {
     return keys.draw(random) % keyCount();
   }
 
-  /** How many keys there are; the numbers that are drawn are less. */
+  /** Returns the number of keys, which is the exclusive upper bound of {@link #draw}. */
   int keyCount() {
     return Math.clamp(MOST_STATE_BYTES / valueBytes, 1, Popularity.KEYS);
   }

@@ -11,10 +11,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.stream.Stream;
 
 /**
- * What the figures depend on.
+ * The machine and the software that the results were measured with.
  *
- * @param began in UTC
- * @param revision of the source; {@code unknown} for an archive
+ * @param began the start time, in UTC
+ * @param revision the Git revision of the source; {@code unknown} when run from the archive
  */
 record Environment(
     String began,
@@ -40,7 +40,7 @@ record Environment(
         Runtime.version().toString());
   }
 
-  /** In one line, below a picture. */
+  /** Returns a one-line description for the footer of a chart. */
   String text() {
     return "%s, revision %s, %d x %s, Java %s"
         .formatted(began, revision, processors, processor, java);
@@ -67,7 +67,7 @@ record Environment(
       String answer = new String(git.getInputStream().readAllBytes(), UTF_8).strip();
       return git.waitFor() == 0 ? answer : UNKNOWN;
     } catch (IOException e) {
-      return UNKNOWN; // There is no git.
+      return UNKNOWN; // Git is not installed.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return UNKNOWN;

@@ -13,7 +13,7 @@ import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** How long writes stop when the leader is killed with SIGKILL. */
+/** Measures how long writes pause when the leader is killed with SIGKILL. */
 final class Failover {
 
   private static final Duration ELECTED_WITHIN = Duration.ofSeconds(30);
@@ -35,7 +35,9 @@ final class Failover {
   }
 
   /**
-   * @param leaderMillis until another member said that it leads
+   * The result of one kill.
+   *
+   * @param leaderMillis the time until another member reported itself as leader
    */
   private record Kill(double leaderMillis, UnderLoad clients) {}
 

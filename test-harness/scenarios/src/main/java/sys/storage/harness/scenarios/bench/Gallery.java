@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A page with the pictures of a directory, whatever bench has drawn them: each says when and where
- * it was measured. The pictures are in the page, so that it can be sent to others alone.
+ * Builds an HTML page from all charts in a directory. The charts may come from different benchmark
+ * runs, so each chart states when and where it was measured. The charts are embedded, so that the
+ * page can be shared as a single file.
  */
 final class Gallery {
 

@@ -13,7 +13,7 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A connection of one client alone. Those of {@code KvClient} are shared by all of its callers. */
+/** A dedicated connection for one client. {@code KvClient} shares its connections among callers. */
 final class HttpConnection implements AutoCloseable {
 
   private final URI node;
@@ -21,7 +21,9 @@ final class HttpConnection implements AutoCloseable {
   private final InputStream in;
 
   /**
-   * @throws UncheckedIOException when the node takes no more connections
+   * Connects to a member.
+   *
+   * @throws UncheckedIOException if the member accepts no more connections
    */
   HttpConnection(URI node) {
     this.node = node;
@@ -34,7 +36,7 @@ final class HttpConnection implements AutoCloseable {
     }
   }
 
-  /** Writes a value, and says why that failed if it did. */
+  /** Writes a value. Returns the reason for a failure, or empty on success. */
   Optional<String> put(String key, byte[] value) {
     String head =
         """

@@ -7,18 +7,18 @@ import sys.storage.harness.scenarios.cluster.MemberView;
 import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.compare.Metrics;
 
-/** The member that leads while something is measured. */
+/** The member that is the leader during a measurement. */
 record Leader(MemberView view, URI api) {
 
   private static final Duration WITHIN = Duration.ofSeconds(30);
 
-  /** Waits for one, if need be. */
+  /** Returns the current leader, and waits for an election if necessary. */
   static Leader of(Members members) {
     MemberView view = Await.value("a leader", WITHIN, members::leader, () -> "no member leads");
     return new Leader(view, members.apiAddress(view).orElseThrow());
   }
 
-  /** What its process takes of the machine's memory. */
+  /** Returns the resident memory of the leader's process. */
   long memoryBytes() {
     try (var metrics = new Metrics()) {
       return metrics.read(api, "process_resident_memory_bytes");

@@ -12,7 +12,7 @@ import sys.storage.harness.scenarios.compare.NewClusters;
 import sys.storage.harness.scenarios.picture.Bars;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** New clusters and few requests, beside etcd: what a user meets in the first minutes. */
+/** Compares with etcd on new, lightly loaded clusters, which is what a user sees first. */
 final class Ordinary {
 
   private final NewClusters clusters;
@@ -69,7 +69,7 @@ final class Ordinary {
     return spreads;
   }
 
-  /** What a write costs, in the first minute and after it. */
+  /** Draws the CPU time per write, both in a cluster's first minute and later. */
   private void draw(String ours) throws IOException {
     List<Bars.Bar> bars =
         spreads().entrySet().stream()

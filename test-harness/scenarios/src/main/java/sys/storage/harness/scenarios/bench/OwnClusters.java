@@ -12,7 +12,7 @@ import sys.storage.harness.scenarios.cluster.Await;
 import sys.storage.harness.scenarios.cluster.Cluster;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 
-/** The RaftClusters that a benchmark creates for itself. Any thread may call. */
+/** The RaftClusters that a benchmark creates for itself. Thread-safe. */
 final class OwnClusters {
 
   private final Laboratory laboratory;

@@ -16,16 +16,16 @@ import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.Outcome;
 
 /**
- * Clients whose operations are due at fixed times. A latency counts from the moment at which its
- * operation was due, not from that at which it was sent: a store that stands still delays all that
- * would have come meanwhile (coordinated omission).
+ * Generates load whose operations are scheduled at fixed times. Latency is measured from the time
+ * when an operation was due, not from the time when it was sent. This avoids coordinated omission:
+ * a stalled store also delays all the operations that would have arrived during the stall.
  */
 final class PacedLoad {
 
   private static final int SIGNIFICANT_DIGITS = 3;
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /** One of the clients: does the next operation, and says why it failed if it did. */
+  /** One client. A call runs the next operation, and returns the reason if the operation failed. */
   @FunctionalInterface
   interface Caller {
     Optional<String> ask(Random random);
@@ -49,9 +49,9 @@ final class PacedLoad {
   }
 
   /**
-   * Returns when {@code length} has passed after the warm-up.
+   * Runs the workload for the warm-up, and then measures for {@code length}.
    *
-   * @throws StepFailed when the cluster did nothing of what it was asked for
+   * @throws StepFailed if requests failed and none succeeded
    */
   static Rate run(KvClient client, Demand demand, Duration warmUp, Duration length)
       throws InterruptedException {
@@ -60,9 +60,9 @@ final class PacedLoad {
   }
 
   /**
-   * The same with clients of another kind.
+   * Runs the workload with custom clients.
    *
-   * @param callers makes each by its number
+   * @param callers creates the client with a given number
    */
   static Rate run(Demand demand, Duration warmUp, Duration length, IntFunction<Caller> callers)
       throws InterruptedException {
@@ -122,7 +122,7 @@ final class PacedLoad {
       if (done && now >= measuredNanos && now < endNanos) {
         answered.incrementAndGet();
       }
-      // The last ones count however late they end: they are those of a store that stands still.
+      // Count an operation however late it finishes, or a stall at the end would be missed.
       if (dueNanos >= measuredNanos) {
         if (done) {
           micros.recordValue((now - dueNanos) / 1_000);
@@ -148,7 +148,7 @@ final class PacedLoad {
             : client.put(key, value));
   }
 
-  /** Why an operation failed; empty when it did not. */
+  /** Returns why an operation failed, or empty if it succeeded. */
   static Optional<String> failure(Outcome<?> outcome) {
     return switch (outcome) {
       case Outcome.Done<?> _ -> Optional.empty();

@@ -4,17 +4,17 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** How often each key is asked for. */
+/** How requests are distributed over the keys. */
 enum Popularity {
-  /** All alike. */
+  /** All keys are equally likely. */
   UNIFORM,
 
-  /** The second half as often as the first, the third a third as often, and so on. */
+  /** The second key is half as likely as the first, the third a third as likely, and so on. */
   ZIPF;
 
   static final int KEYS = 10_000;
 
-  /** Sums of the shares of all keys up to one, for {@link #ZIPF}. */
+  /** The cumulative weights of the keys, for {@link #ZIPF}. */
   private static final double[] SUMS =
       IntStream.rangeClosed(1, KEYS).mapToDouble(n -> 1.0 / n).toArray();
 
@@ -22,7 +22,7 @@ enum Popularity {
     Arrays.parallelPrefix(SUMS, Double::sum);
   }
 
-  /** A number from 0 to {@link #KEYS}, exclusive. */
+  /** Returns a random key number from 0 (inclusive) to {@link #KEYS} (exclusive). */
   int draw(Random random) {
     return switch (this) {
       case UNIFORM -> random.nextInt(KEYS);

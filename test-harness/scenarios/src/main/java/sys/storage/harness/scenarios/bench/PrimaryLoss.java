@@ -21,7 +21,7 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.StandbyStatus;
 
-/** The primary is lost under load, the standby takes over, and the former primary returns. */
+/** Stops the primary under load, promotes the standby, and then restarts the former primary. */
 final class PrimaryLoss {
 
   private static final int WRITES = 200;
@@ -32,10 +32,13 @@ final class PrimaryLoss {
   private final Terminal terminal;
 
   /**
-   * @param firstWriteSeconds from the patch that promotes the standby to its first acknowledgement
-   * @param revision the new primary has every write up to this one
-   * @param divergedWrites acknowledged writes that only the former primary had
-   * @param attemptedWrites writes that the former primary was asked for after its return
+   * The results of the run.
+   *
+   * @param firstWriteSeconds the time from the patch that promotes the standby to the first write
+   *     that the new primary acknowledges
+   * @param revision the new primary has every write up to this revision
+   * @param divergedWrites the number of acknowledged writes that only the former primary had
+   * @param attemptedWrites the number of writes sent to the former primary after its restart
    */
   record Figures(
       double firstWriteSeconds, long revision, int divergedWrites, long attemptedWrites) {}
@@ -47,7 +50,10 @@ final class PrimaryLoss {
   }
 
   /**
-   * @throws StepFailed when a write is lost unreported, or the former primary acknowledges one
+   * Runs the scenario.
+   *
+   * @throws StepFailed if a write is lost without being reported, or the former primary
+   *     acknowledges a write after its restart
    */
   Figures run() throws IOException, InterruptedException {
     Writers before = stopPrimaryUnderLoad();
@@ -133,7 +139,7 @@ final class PrimaryLoss {
       former.follow(next);
     } finally {
       writers.values().forEach(Writers::close);
-      // If a step has failed too, this is the more important finding.
+      // Check this even if a step has failed, because such a write is the more serious failure.
       Writers.requireNone(
           writers.values().stream().flatMap(each -> each.acknowledged().stream()).toList(),
           "came from the former primary after its return");

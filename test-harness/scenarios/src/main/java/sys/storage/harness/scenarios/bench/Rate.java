@@ -4,10 +4,10 @@ import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
 /**
- * What came of a {@link Demand}.
+ * The throughput and latency measured for a {@link Demand}.
  *
- * @param perSecond operations that were answered in a second
- * @param failed refused, or of unknown outcome
+ * @param perSecond the number of successful operations per second
+ * @param failed the number of operations that were refused or have an unknown outcome
  */
 record Rate(
     Demand demand,
@@ -20,8 +20,10 @@ record Rate(
     double maxMillis) {
 
   /**
-   * @param micros latencies of all that was due within {@code nanos}
-   * @param answered operations whose answer came within {@code nanos}
+   * Summarises a measurement that lasted {@code nanos}.
+   *
+   * @param micros the latencies of the successful operations that were due during the measurement
+   * @param answered the number of operations that succeeded during the measurement
    */
   static Rate of(Demand demand, Histogram micros, long answered, long failed, long nanos) {
     return new Rate(

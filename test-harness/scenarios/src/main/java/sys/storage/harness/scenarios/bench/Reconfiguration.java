@@ -9,7 +9,7 @@ import sys.storage.harness.scenarios.cluster.Cluster;
 import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** What a change of the members costs the clients: 3 -> 5 -> 3. */
+/** Measures how scaling from three members to five and back affects the clients. */
 final class Reconfiguration {
 
   private static final String PAUSE = ", longest write pause";

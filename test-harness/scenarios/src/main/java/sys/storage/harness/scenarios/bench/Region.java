@@ -56,7 +56,7 @@ record Region(Site site, DelayingProxy link, Duration roundTrip) implements Auto
     return new InetSocketAddress(member.getHost(), member.getPort());
   }
 
-  /** Makes a spec that of a standby of this cluster. */
+  /** Edits a spec so that it describes a standby of this cluster. */
   void nameAsPrimary(ObjectNode spec) {
     spec.putObject("replicaOf").putArray("endpoints").add(link.endpoint().toString());
   }

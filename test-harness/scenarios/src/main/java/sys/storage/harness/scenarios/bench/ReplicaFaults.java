@@ -27,7 +27,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 /** Checks that reads at the read replicas stay linearizable while faults are injected. */
 final class ReplicaFaults {
 
-  /** With few keys, a replica that is a moment behind would return an old value. */
+  /** The load uses few keys, so that even a slightly stale replica would return an old value. */
   private static final LoadOptions LOAD =
       new LoadOptions(
           4,
@@ -58,9 +58,11 @@ final class ReplicaFaults {
   }
 
   /**
-   * @param file receives the history
+   * Injects the faults under load, and checks the history.
+   *
+   * @param file where the history is written
    * @return the number of successful reads at each replica
-   * @throws StepFailed when the history is not linearizable, or a replica answered no read
+   * @throws StepFailed if the history is not linearizable, or a replica answered no read
    */
   Map<String, Long> run(Path file) throws IOException {
     Map<String, Long> reads = record(file);
@@ -137,7 +139,7 @@ final class ReplicaFaults {
     Await.pause(FAULT_MILLIS / 2);
     long missed = Leader.of(members).view().revision();
     Await.pause(FAULT_MILLIS / 2);
-    // Network can probe only between voters, so the replica's revision proves the effect.
+    // Probes work only between voters, so use the replica's revision to verify the partition.
     if (members.admin(replica).orElseThrow().status(false)
             instanceof Answer.Ok<NodeStatus>(NodeStatus status)
         && status.revision() >= missed) {
@@ -154,7 +156,10 @@ final class ReplicaFaults {
             site.awaitReplicas(Replicas.COUNT, pod -> !pod.getMetadata().getUid().equals(uid))));
   }
 
-  /** The replicas still reach the former leader, which must not confirm their reads. */
+  /**
+   * Partitions the leader from the other voters. The replicas can still reach the former leader,
+   * which must not confirm their reads.
+   */
   private void partition() {
     String leader = Leader.of(members).view().name();
     network.partition(

@@ -14,7 +14,9 @@ import sys.storage.harness.scenarios.load.CountingWatches;
 import sys.storage.harness.scenarios.terminal.Terminal;
 import sys.storage.raft.client.kv.KvClient;
 
-/** What read replicas and their watches cost the voters, and whether their reads are correct. */
+/**
+ * Measures what read replicas and their watches cost the voters, and checks the replicas' reads.
+ */
 final class Replicas {
 
   static final int COUNT = 4;
@@ -33,7 +35,9 @@ final class Replicas {
   private final Map<String, Object> summary = new LinkedHashMap<>();
 
   /**
-   * @param cpuMicrosPerWrite of all voters together; not a number if it cannot be read
+   * The result of one measurement.
+   *
+   * @param cpuMicrosPerWrite the CPU time of all voters together; NaN if it cannot be read
    */
   private record Phase(String name, Rate rate, double cpuMicrosPerWrite) {}
 
@@ -74,7 +78,7 @@ final class Replicas {
       if (Double.isNaN(cpu.seconds())) {
         terminal.line("  CPU time is unknown: the members do not export " + VoterCpu.METRIC);
       }
-      // The JVM needs over a minute. A cold baseline would hide the cost of the replicas.
+      // Warm-up takes the JVM over a minute. A cold baseline would hide the replicas' cost.
       warmUp(client, length.multipliedBy(10));
       measureBoth("no replicas", client, cpu);
       scale(site, COUNT);
@@ -102,7 +106,7 @@ final class Replicas {
     measure(name, BUSY, client, cpu);
   }
 
-  /** Each key of the load has one watch, so each write must cause one event. */
+  /** Watches each key of the load once, so each write must cause exactly one event. */
   private void measureWatches(Site site, KvClient client, VoterCpu cpu)
       throws IOException, InterruptedException {
     measure("no watches", MODERATE, client, cpu);

@@ -13,8 +13,8 @@ import sys.storage.harness.kubernetes.machine.WholeFile;
 import sys.storage.harness.scenarios.picture.Bars;
 
 /**
- * The files of a bench: figures, pictures, and a page that shows the pictures. Each is written anew
- * after each run: an interrupted bench keeps them.
+ * Writes the result files: JSON data, charts, and a page that shows the charts. The files are
+ * rewritten after each run, so an interrupted benchmark keeps its results so far.
  */
 final class Results {
 
@@ -34,8 +34,10 @@ final class Results {
   }
 
   /**
-   * @param file such as {@code failover-times.json}
-   * @param summary of the runs so far, by name
+   * Writes a JSON result file.
+   *
+   * @param file a file name such as {@code failover-times.json}
+   * @param summary the summary of the runs so far, by measurement name
    */
   void write(String file, Map<String, ?> summary, List<?> runs) throws IOException {
     var document = new LinkedHashMap<String, Object>();
@@ -47,19 +49,23 @@ final class Results {
   }
 
   /**
-   * @param name of the picture, without ending
+   * Saves a bar chart.
+   *
+   * @param name the file name, without its extension
    */
   void draw(String name, String title, List<Bars.Bar> bars) throws IOException {
     show(name, Bars.draw(title, bars, environment.text()));
   }
 
-  /** What stands below a picture. */
+  /** Returns the text for the footer of a chart. */
   String footer() {
     return environment.text();
   }
 
   /**
-   * @param name of the picture, without ending
+   * Saves a chart, and updates the page.
+   *
+   * @param name the file name, without its extension
    */
   void show(String name, String svg) throws IOException {
     WholeFile.write(directory.resolve(name + ".svg"), svg);

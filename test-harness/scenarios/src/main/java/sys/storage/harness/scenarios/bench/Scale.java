@@ -17,7 +17,7 @@ import sys.storage.raft.client.kv.Condition;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
-/** How speed and memory follow from the length of values, from connections and from members. */
+/** Measures how speed and memory depend on value size, connection count and member count. */
 final class Scale {
 
   private static final List<Integer> VALUE_BYTES =
@@ -25,7 +25,7 @@ final class Scale {
   private static final int LARGE_IN_FLIGHT = 8;
   private static final List<Integer> CONNECTIONS = List.of(10, 100, 1_000, 5_000);
 
-  /** What all connections together ask for: none of them is ever busy. */
+  /** The total rate of all connections, which is low enough that no connection is ever busy. */
   private static final int WRITES_PER_SECOND = 1_000;
 
   private static final List<Integer> MEMBERS = List.of(3, 5, 7, 9);
@@ -49,7 +49,9 @@ final class Scale {
   }
 
   /**
-   * @param memoryBytes of the leader's process afterwards
+   * The result of one measurement.
+   *
+   * @param memoryBytes the resident memory of the leader after the measurement
    */
   private record Step(String name, Rate rate, long memoryBytes) {}
 
@@ -86,7 +88,7 @@ final class Scale {
     }
   }
 
-  /** Each client has a connection of its own to the leader, and writes now and then. */
+  /** Measures with many clients that write occasionally, each on its own leader connection. */
   private void connect(int count) throws IOException, InterruptedException {
     String name = "%,d connections".formatted(count);
     terminal.progress("  %s …".formatted(name));

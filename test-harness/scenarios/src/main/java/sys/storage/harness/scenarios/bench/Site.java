@@ -21,7 +21,7 @@ import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
-/** A cluster of three voters whose pods this machine reaches at their own addresses. */
+/** A cluster of three voters whose pod addresses are directly reachable from this machine. */
 record Site(Cluster cluster, Members members) implements AutoCloseable {
 
   static final int VOTERS = 3;
@@ -52,12 +52,15 @@ record Site(Cluster cluster, Members members) implements AutoCloseable {
         .toList();
   }
 
-  /** A client of the voters. The caller closes it. */
+  /** Returns a new client for the voters. The caller closes it. */
   KvClient client() {
     return new KvClient(KvClientOptions.of(members.apiAddresses()), members.tls());
   }
 
-  /** Unlike {@link Cluster#awaitReady}, this allows read replicas and any role of the cluster. */
+  /**
+   * Waits until all voters are ready. Unlike {@link Cluster#awaitReady}, this method allows read
+   * replicas and any role of the cluster.
+   */
   void awaitVoters() {
     Await.until(
         "all voters of %s ready".formatted(name()),
@@ -77,7 +80,7 @@ record Site(Cluster cluster, Members members) implements AutoCloseable {
     awaitReplicas(count, _ -> true);
   }
 
-  /** Waits for so many ready replicas that pass the test, and returns them in order of name. */
+  /** Waits for {@code count} ready replicas that pass the test, and returns them sorted by name. */
   List<Pod> awaitReplicas(int count, Predicate<Pod> test) {
     return Await.value(
         "%d read replicas ready".formatted(count),
@@ -95,7 +98,7 @@ record Site(Cluster cluster, Members members) implements AutoCloseable {
         .toList();
   }
 
-  /** What the leader reports about the cluster's role; empty while no member leads. */
+  /** Returns the cluster's role as the leader reports it, or empty if there is no leader. */
   Optional<StandbyStatus> role() {
     return members
         .leader()

@@ -26,8 +26,8 @@ import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
 /**
- * Size and duration of a snapshot, what clients notice of it, and how soon a member that starts
- * with it serves.
+ * Measures the size and duration of a snapshot, its effect on clients, and how long a member takes
+ * to restart from the snapshot.
  */
 final class Snapshots {
 
@@ -52,8 +52,10 @@ final class Snapshots {
   }
 
   /**
-   * @param memoryBytes of the leader's process
-   * @param restartSeconds from the death of a follower until it serves again
+   * The results for one data set.
+   *
+   * @param memoryBytes the resident memory of the leader
+   * @param restartSeconds the time from killing a follower until the follower is ready again
    */
   private record Snapshot(
       BenchOptions.State state,
@@ -75,7 +77,7 @@ final class Snapshots {
     summary(snapshots).forEach((name, text) -> terminal.line("  %-34s %s".formatted(name, text)));
   }
 
-  /** Writes all keys of a state. */
+  /** Writes all keys of a data set. */
   static void fill(Members members, Terminal terminal, BenchOptions.State state) {
     byte[] value = new byte[state.valueBytes()];
     int batch = Math.clamp(BATCH_BYTES / state.valueBytes(), 1, BATCH_KEYS);

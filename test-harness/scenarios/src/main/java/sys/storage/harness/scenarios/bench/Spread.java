@@ -6,11 +6,13 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import sys.storage.harness.scenarios.picture.Bars;
 
-/** What several runs have measured. */
+/** The minimum, median and maximum of several runs. */
 record Spread(double least, double median, double most) {
 
   /**
-   * @param runs at least one
+   * Summarises one value of each run.
+   *
+   * @param runs must not be empty
    */
   static <T> Spread of(Collection<T> runs, ToDoubleFunction<T> figure) {
     double[] sorted = runs.stream().mapToDouble(figure).sorted().toArray();
@@ -24,8 +26,10 @@ record Spread(double least, double median, double most) {
   }
 
   /**
-   * @param group bars of one group have one colour
-   * @param format of the median, with its unit
+   * Converts this spread to a bar of a chart.
+   *
+   * @param group bars of the same group have the same colour
+   * @param format the format string for the median, including the unit
    */
   Bars.Bar bar(String name, int group, String format) {
     return new Bars.Bar(

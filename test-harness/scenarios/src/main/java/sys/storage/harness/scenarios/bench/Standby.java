@@ -16,14 +16,14 @@ import sys.storage.harness.scenarios.terminal.Terminal;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.kv.KvClient;
 
-/** What a standby in another region costs its primary, and what clients notice of a promotion. */
+/** Measures what a remote standby costs its primary, and how a promotion affects clients. */
 final class Standby {
 
   private static final Demand BUSY = Demand.writes(64);
   private static final Demand MODERATE = BUSY.due(200);
   private static final Duration SETTLE = Duration.ofSeconds(2);
 
-  /** Each sample asks Kubernetes and all members, which costs CPU time beside the load. */
+  /** Samples are rare because each one queries Kubernetes and all members, which takes CPU time. */
   private static final long SAMPLE_MILLIS = 4_000;
 
   private static final int WRITES_BETWEEN_SWITCHES = 100;
@@ -37,7 +37,9 @@ final class Standby {
   private final Map<String, Object> summary = new LinkedHashMap<>();
 
   /**
-   * @param delaysMillis what the standby reported meanwhile; empty without a standby
+   * The result of one measurement.
+   *
+   * @param delaysMillis the replication delays that the standby reported; empty without a standby
    */
   private record Phase(String name, Rate rate, double cpuMicrosPerWrite, List<Long> delaysMillis) {}
 
@@ -56,7 +58,7 @@ final class Standby {
     try (Site first = clusters.create("bench-east", _ -> {});
         Region east = Region.of(first, options.delay())) {
       first.cluster().awaitReady(Site.VOTERS, Bench.READY_WITHIN);
-      // The JVM needs over a minute. A cold baseline would hide the cost of the standby.
+      // Warm-up takes the JVM over a minute. A cold baseline would hide the standby's cost.
       measure("no standby", first, Optional.empty(), length.multipliedBy(10));
       terminal.progress("  starting the standby …");
       try (Site second = clusters.create("bench-west", east::nameAsPrimary);

@@ -16,15 +16,16 @@ import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
 /**
- * Throughput and latency while nothing else happens: as fast as the answers come, and then with
- * operations that are due at parts of that rate, where latencies mean something.
+ * Measures throughput and latency on an undisturbed cluster. The clients first send requests back
+ * to back, to find the peak rate. They then send at fixed fractions of that rate, where latencies
+ * are meaningful.
  */
 final class SteadyState {
 
   private static final int MOST_IN_FLIGHT = 64;
   private static final List<Integer> PERCENT_OF_MOST = List.of(25, 50, 75, 90);
 
-  /** What a whole bench asks for besides: mixes, popular keys, small and large values. */
+  /** The extra workloads of a full run: read-write mixes, hot keys, and small and large values. */
   private static final List<Demand> OTHERS =
       List.of(
           new Demand(MOST_IN_FLIGHT, 50),
@@ -40,7 +41,10 @@ final class SteadyState {
   private final BenchOptions options;
   private final List<Rate> rates = new ArrayList<>();
 
-  /** Runs of the same measurement; targets differ from run to run, their part of the most not. */
+  /**
+   * The runs of each measurement, by name. A paced measurement is named after its fraction of the
+   * peak rate, because the absolute target rate differs between runs.
+   */
   private final Map<String, List<Rate>> groups = new LinkedHashMap<>();
 
   SteadyState(Members members, Terminal terminal, Results results, BenchOptions options) {
@@ -125,7 +129,10 @@ final class SteadyState {
     }
   }
 
-  /** Operations a second by what was asked for; of targets, their part that was reached. */
+  /**
+   * Returns the operations per second of each measurement. For a paced measurement, returns the
+   * achieved fraction of the target rate instead.
+   */
   private Map<String, Spread> throughput() {
     var spreads = new LinkedHashMap<String, Spread>();
     groups.forEach(

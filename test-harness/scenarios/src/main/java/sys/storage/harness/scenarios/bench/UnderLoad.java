@@ -15,12 +15,13 @@ import sys.storage.harness.scenarios.load.Load;
 import sys.storage.harness.scenarios.load.LoadOptions;
 
 /**
- * What eight clients notice while something happens to the cluster.
+ * What eight clients observe during an event, such as a failover or a scaling step.
  *
- * @param seconds how long it took
- * @param longestPauseMillisBefore without any acknowledged write, in the seconds before
- * @param longestPauseMillis the same while it happened
- * @param failed operations that their client gave up
+ * @param seconds the duration of the event
+ * @param longestPauseMillisBefore the longest time without an acknowledged write in the seconds
+ *     before the event
+ * @param longestPauseMillis the longest time without an acknowledged write during the event
+ * @param failed the number of operations that were refused or have an unknown outcome
  */
 record UnderLoad(
     double seconds,
@@ -39,7 +40,7 @@ record UnderLoad(
       Window meanwhile;
       try (Load _ =
           Load.start(LoadOptions.STEADY, history, members.tls(), members.apiAddresses())) {
-        Await.pause(BEFORE_MILLIS / 3); // Until all are connected.
+        Await.pause(BEFORE_MILLIS / 3); // Let all clients connect.
         long from = history.nowNanos();
         Await.pause(BEFORE_MILLIS);
         before = new Window(from, history.nowNanos());

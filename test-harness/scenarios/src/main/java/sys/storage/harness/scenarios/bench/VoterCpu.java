@@ -33,8 +33,8 @@ final class VoterCpu implements AutoCloseable {
   }
 
   /**
-   * The sum over all voters since their start. It is not a number if a voter is not a process of
-   * the local test cluster and does not export {@link #METRIC}.
+   * Returns the total CPU time of all voters since they started. Returns NaN if a voter is not a
+   * process of the local test cluster and does not export {@link #METRIC}.
    */
   double seconds() throws IOException, InterruptedException {
     double sum = 0;

@@ -19,8 +19,8 @@ import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.client.kv.Outcome;
 
 /**
- * Clients that write each key only once, and remember what was acknowledged. No write hides an
- * earlier one, so each lost write can be named. Any thread may call.
+ * Clients that write each key only once, and remember which writes were acknowledged. No write
+ * overwrites an earlier one, so every lost write can be identified. Thread-safe.
  */
 final class Writers implements AutoCloseable {
 
@@ -38,14 +38,16 @@ final class Writers implements AutoCloseable {
   private volatile boolean stopped;
 
   /**
-   * @param atNanos the time of the acknowledgement, by {@link System#nanoTime}
+   * An acknowledged write.
+   *
+   * @param atNanos the time of the acknowledgement, from {@link System#nanoTime}
    */
   record Write(String key, String value, long revision, long atNanos) {}
 
   /**
    * Starts the clients.
    *
-   * @param prefix of the keys; no other client may use it
+   * @param prefix the key prefix, which no other client may use
    */
   Writers(String prefix, List<URI> endpoints) {
     this.prefix = prefix;
@@ -72,7 +74,7 @@ final class Writers implements AutoCloseable {
     acknowledged.add(new Write(key, value, revision, System.nanoTime()));
   }
 
-  /** In the order of the acknowledgements. */
+  /** Returns the acknowledged writes, in the order of their acknowledgement. */
   synchronized List<Write> acknowledged() {
     return List.copyOf(acknowledged);
   }
@@ -81,12 +83,12 @@ final class Writers implements AutoCloseable {
     return acknowledged.size();
   }
 
-  /** The number of writes that were begun. The client tries each of them several times. */
+  /** Returns the number of writes started. The client may make several attempts at each write. */
   long begun() {
     return begun.get();
   }
 
-  /** Waits until so many more writes have been acknowledged. */
+  /** Waits until the given number of further writes have been acknowledged. */
   void awaitMore(int writes) {
     int wanted = count() + writes;
     Await.until(
@@ -96,7 +98,7 @@ final class Writers implements AutoCloseable {
         () -> failure);
   }
 
-  /** The longest time without an acknowledgement since {@link #count} had the given value. */
+  /** Returns the longest gap between acknowledgements since {@link #count} had the given value. */
   synchronized double longestPauseMillis(int since) {
     return IntStream.range(Math.max(1, since), acknowledged.size())
             .mapToLong(i -> acknowledged.get(i).atNanos() - acknowledged.get(i - 1).atNanos())
@@ -105,7 +107,7 @@ final class Writers implements AutoCloseable {
         / 1e6;
   }
 
-  /** The writes that were acknowledged so far and that a primary does not have. */
+  /** Returns the writes acknowledged so far that the given primary does not have. */
   List<Write> missingAt(Site primary) {
     List<Write> expected = acknowledged();
     var stored = new HashMap<String, String>();

@@ -1,6 +1,6 @@
 /**
- * How fast a cluster is, alone and while it fails over, is scaled or writes snapshots: load,
- * figures, and the files that they go to.
+ * The benchmarks: load generation, measurements and result files. They measure a cluster in steady
+ * state, and during failover, scaling and snapshots.
  */
 @NullMarked
 package sys.storage.harness.scenarios.bench;

@@ -13,18 +13,19 @@ import sys.storage.harness.scenarios.check.FinalState.Versioned;
 import sys.storage.harness.scenarios.history.Operation;
 
 /**
- * Is every acknowledged write there? Values are unique, all writes of the store are in the history,
- * and every write has a revision of its own; so three things together leave no room for a loss:
+ * Checks that no acknowledged write was lost. The check assumes that values are unique, that the
+ * history contains all writes to the store, and that every write has its own revision. Three
+ * conditions together then rule out a loss:
  *
  * <ul>
- *   <li>no revision was acknowledged twice: a lost write's revision would be given out again;
- *   <li>the revisions up to the final one that nobody acknowledged are no more than the writes of
- *       unknown outcome: nothing was written that nobody wrote, and nothing twice;
- *   <li>each key holds its last acknowledged write, or a later one of unknown outcome.
+ *   <li>No revision was acknowledged twice. The revision of a lost write would be assigned again.
+ *   <li>Up to the final revision, there are no more unacknowledged revisions than writes of unknown
+ *       outcome. So the store invented no write, and applied none twice.
+ *   <li>Each key holds its last acknowledged write, or a later write of unknown outcome.
  * </ul>
  *
- * <p>Independent of the linearizability checker on purpose: a loss shows in these few lines even
- * where the checker has a fault.
+ * <p>This short check is deliberately independent of the linearizability checker, so that it
+ * detects a loss even if the checker has a bug.
  */
 public final class AcknowledgedWrites {
 
@@ -41,8 +42,10 @@ public final class AcknowledgedWrites {
   }
 
   /**
-   * @param operations all operations that ever wrote to the store: puts alone
-   * @param state read after the last of them
+   * Checks a history against the final state.
+   *
+   * @param operations must include every write to the store, and all writes must be plain puts
+   * @param state the state that was read after the last operation
    */
   public static Verdict check(List<Operation> operations, FinalState state) {
     var violations = new ArrayList<String>();
@@ -111,7 +114,7 @@ public final class AcknowledgedWrites {
     }
   }
 
-  /** How many writes ended how, for a report: acknowledged, refused, unknown. */
+  /** Counts the puts by outcome, for a report: acknowledged, refused or unknown. */
   public static Map<String, Long> outcomes(List<Operation> operations) {
     return operations.stream()
         .filter(operation -> operation.recorded().input() instanceof Input.Put)

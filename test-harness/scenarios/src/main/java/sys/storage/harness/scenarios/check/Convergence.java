@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Do all members hold the same state once the load has ended? */
+/** Checks that all members have the same state after the load has stopped. */
 public final class Convergence {
 
   private static final String CHECK = "all members hold the same state";
@@ -14,8 +14,10 @@ public final class Convergence {
   private Convergence() {}
 
   /**
-   * @param reference read linearizably
-   * @param members by name: each member's own state, read locally
+   * Compares each member's state with the reference.
+   *
+   * @param reference the result of a linearizable read
+   * @param members the result of a local read at each member, by member name
    */
   public static Verdict check(FinalState reference, SortedMap<String, FinalState> members) {
     var violations = new ArrayList<String>();

@@ -3,9 +3,9 @@ package sys.storage.harness.scenarios.check;
 import java.util.Map;
 
 /**
- * The state of the store after the last operation, read linearizably.
+ * The state of the store after the last operation.
  *
- * @param revision number of the latest mutating transaction
+ * @param revision the revision of the latest transaction that changed data
  */
 public record FinalState(Map<String, Versioned> entries, long revision) {
 
@@ -13,10 +13,6 @@ public record FinalState(Map<String, Versioned> entries, long revision) {
     entries = Map.copyOf(entries);
   }
 
-  /**
-   * A value and the revision that wrote it.
-   *
-   * @param revision its modification revision
-   */
+  /** A value and the revision that wrote it. */
   public record Versioned(String value, long revision) {}
 }

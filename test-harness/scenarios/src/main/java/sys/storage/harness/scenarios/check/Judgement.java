@@ -18,9 +18,10 @@ import sys.storage.harness.linearizability.picture.HistoryPage;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
 /**
- * What the linearizability checker says of a recorded file. It knows nothing of the run but that.
+ * The linearizability checker's verdict on a history file. The checker knows nothing about the run
+ * except that file.
  *
- * @param took to read the file and to decide
+ * @param took the time to read and check the file
  */
 public record Judgement(
     Verdict<Input, Output> verdict, History<Input, Output> history, Duration took) {
@@ -33,12 +34,15 @@ public record Judgement(
     return new Judgement(verdict, history, Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
-  /** Linearizable, and the order of the revisions that clients were told is a linearization. */
+  /**
+   * Returns whether the history is linearizable, and the order of the revisions that the clients
+   * received is a valid linearization.
+   */
   public boolean clean() {
     return verdict instanceof Verdict.Linearizable<Input, Output> && verdict.findings().isEmpty();
   }
 
-  /** How many keys were decided how. */
+  /** Returns how many keys the checker decided by each of its methods. */
   public Map<Verdict.How, Integer> ways() {
     Map<Verdict.How, Integer> ways = new EnumMap<>(Verdict.How.class);
     if (verdict instanceof Verdict.Linearizable<Input, Output>(var parts, _)) {
@@ -47,7 +51,7 @@ public record Judgement(
     return ways;
   }
 
-  /** Draws all operations on the key of a violation, with the faults. */
+  /** Writes a page that shows the faults and all operations on the key that has the violation. */
   public void draw(Path file, Path page) throws IOException {
     if (!(verdict instanceof Verdict.Violation<Input, Output> violation)) {
       throw new IllegalStateException("there is no violation to draw");

@@ -17,13 +17,14 @@ import sys.storage.harness.linearizability.verdict.Verdict.Violation;
 import sys.storage.harness.scenarios.history.Operation;
 
 /**
- * Did anything go backwards? The linearizability checker decides the operations of each key. Two
- * rules for revisions, which the checker does not look at, are checked here for unique values:
+ * Checks that reads and revisions never go backwards. The linearizability checker checks the
+ * operations of each key. This class adds two rules for revisions that the checker does not cover,
+ * and requires unique values for that:
  *
  * <ul>
- *   <li>a put that starts after another one was acknowledged has a greater revision, whatever their
- *       keys;
- *   <li>a read names the revision that the writer of its value was told.
+ *   <li>A put that starts after another put was acknowledged has a higher revision, even if the
+ *       keys differ.
+ *   <li>A read returns the same revision that the writer of the value received.
  * </ul>
  */
 public final class RealTimeOrder {
@@ -60,7 +61,7 @@ public final class RealTimeOrder {
   }
 
   private static void checkPuts(List<Operation> operations, List<String> violations) {
-    // Of two puts with one revision the later comes first, so that they are a violation too.
+    // If two puts have the same revision, sort the later one first, so that they are reported too.
     List<Operation> byRevision =
         operations.stream()
             .filter(Operation::acknowledgedPut)

@@ -3,11 +3,12 @@ package sys.storage.harness.scenarios.check;
 import java.util.List;
 
 /**
- * What a check found.
+ * The result of a check.
  *
  * @param check what was checked, in a few words
- * @param finding one sentence with the figures
- * @param violations each thing that is wrong, in the order found; empty when the check passed
+ * @param finding a one-sentence summary with the numbers
+ * @param violations the violations, in the order in which they were found; empty if the check
+ *     passed
  */
 public record Verdict(String check, String finding, List<String> violations) {
 

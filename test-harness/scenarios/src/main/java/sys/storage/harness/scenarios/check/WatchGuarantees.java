@@ -16,15 +16,15 @@ import sys.storage.harness.simulation.watch.Writes;
 import sys.storage.raft.node.state.StateOptions;
 
 /**
- * Did watches show every write, as etcd promises? An acknowledged write has a revision of its own.
- * A write of unknown outcome may have one: then the first watch that shows it says which, and all
- * others must agree.
+ * Checks that watches delivered every write, as etcd guarantees. The revision of an acknowledged
+ * write is known. A write of unknown outcome may also have a revision. In that case the first watch
+ * that delivers the write determines the revision, and all other watches must agree.
  */
 public final class WatchGuarantees {
 
   private static final String CHECK = "watches meet etcd's guarantees";
 
-  /** How much higher a revision of the etcd API is than that of the history. */
+  /** The offset to add to a revision of the history to get the revision of the etcd API. */
   private static final long AHEAD = 1;
 
   private final Writes writes = new Writes();
@@ -36,7 +36,9 @@ public final class WatchGuarantees {
   private WatchGuarantees() {}
 
   /**
-   * @param operations all operations that ever wrote to the store
+   * Checks the watches against the history.
+   *
+   * @param operations must include every write to the store
    */
   public static Verdict check(List<Operation> operations, List<Watched> watches) {
     var check = new WatchGuarantees();
@@ -68,7 +70,7 @@ public final class WatchGuarantees {
     }
   }
 
-  /** What an operation does when it is executed; empty for one that only reads. */
+  /** Returns the change that an operation makes if it takes effect, or empty for a read. */
   private static Optional<Change> change(Input input) {
     return switch (input) {
       case Input.Get _ -> Optional.empty();
@@ -83,7 +85,7 @@ public final class WatchGuarantees {
     };
   }
 
-  /** Learns from a watch what has become of uncertain writes. */
+  /** Learns the revisions of writes of unknown outcome from the events of a watch. */
   private void complete(Watched watch) {
     for (Told told : watch.told()) {
       if (told instanceof Told.Events(List<Told.At> changes)) {

@@ -1,7 +1,7 @@
 /**
- * Judges a run: pure functions from operations and final states to a verdict. Whether a history is
- * linearizable is for the checker to say; the rest compares what clients were told with what the
- * members hold.
+ * Checks a run, with pure functions from operations and final states to a verdict. The
+ * linearizability checker decides whether a history is linearizable. The other checks compare the
+ * responses that clients received with the members' state.
  */
 @NullMarked
 package sys.storage.harness.scenarios.check;

@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import sys.storage.harness.patience.Patience;
 
-/**
- * Waiting for a condition of the live cluster, with a bound: longer on a busy machine ({@link
- * Patience}).
- */
+/** Waits for a condition of a live cluster. Timeouts grow on a busy machine ({@link Patience}). */
 public final class Await {
 
   private static final long INTERVAL_MILLIS = 50;
@@ -17,11 +14,11 @@ public final class Await {
   private Await() {}
 
   /**
-   * Looks again and again until there is a value.
+   * Polls until {@code look} returns a value.
    *
-   * @param what for the message, for example {@code 5 of 5 members ready}
-   * @param state describes how far it is, for the message
-   * @throws StepFailed when {@code limit} has passed
+   * @param what the condition, for the error message, such as {@code 5 of 5 members ready}
+   * @param state describes the current state, for the error message
+   * @throws StepFailed if {@code limit} expires
    */
   public static <T> T value(
       String what, Duration limit, Supplier<Optional<T>> look, Supplier<String> state) {
@@ -52,7 +49,7 @@ public final class Await {
     }
   }
 
-  /** An API server that does not answer has not said no: look again. */
+  /** Treats a failed request to the API server as "not yet", so that the caller polls again. */
   private static <T> Optional<T> look(Supplier<Optional<T>> look) {
     try {
       return look.get();

@@ -30,8 +30,9 @@ import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /**
- * A RaftCluster in the API server. Every call asks anew; a {@link KubernetesClientException} says
- * that the API server did not answer or refused. Any thread may call.
+ * A RaftCluster in the API server. Nothing is cached: every call makes new requests. A call throws
+ * {@link KubernetesClientException} if the API server does not respond or refuses a request.
+ * Thread-safe.
  */
 public final class Cluster {
 
@@ -57,19 +58,17 @@ public final class Cluster {
     return namespace;
   }
 
-  /** As the API server has it now; empty when there is none. */
+  /** Returns the current resource, or empty if it does not exist. */
   public Optional<RaftCluster> resource() {
     return Optional.ofNullable(handle().get());
   }
 
-  /** What the operator reported last; {@link RaftClusterStatus#EMPTY} before the first report. */
+  /** Returns the operator's latest status, or {@link RaftClusterStatus#EMPTY} before the first. */
   public RaftClusterStatus status() {
     return resource().map(Cluster::statusOf).orElse(RaftClusterStatus.EMPTY);
   }
 
-  /**
-   * What opens the admin API of its members; nothing where an operator of an earlier release is.
-   */
+  /** Returns the secrets for the members' admin API. An earlier operator release creates none. */
   public AdminSecrets adminSecrets() {
     return Optional.ofNullable(
             kubernetes
@@ -81,14 +80,14 @@ public final class Cluster {
         .orElse(AdminSecrets.NONE);
   }
 
-  /** The authorities of its members' certificates; empty while it has none. */
+  /** Returns the CA certificates that the members' certificates chain to, if there are any yet. */
   Optional<String> memberAuthorities() {
     return Optional.ofNullable(
             kubernetes.secrets().inNamespace(namespace).withName(new Names(name).tlsSecret()).get())
         .flatMap(secret -> SecretTexts.read(secret, TlsFiles.AUTHORITY));
   }
 
-  /** The name by which others call its first member. */
+  /** Returns the host name of the first member. */
   String memberHost() {
     var names = new Names(name);
     return new Hosts(names, namespace).of(names.pod(0));
@@ -99,9 +98,9 @@ public final class Cluster {
   }
 
   /**
-   * Creates the cluster from a user's manifest, under this cluster's name and namespace. The
-   * manifest is not read into the Java model, which would send a 0 for each absent number in place
-   * of the API server's default.
+   * Creates the cluster from a user's manifest, with this cluster's name and namespace. The
+   * manifest is not parsed into the Java model, because the model would send 0 for each absent
+   * number and so override the API server's default.
    */
   public void create(String manifest) {
     GenericKubernetesResource resource =
@@ -134,7 +133,7 @@ public final class Cluster {
     handle().delete();
   }
 
-  /** The pods of its StatefulSet by ordinal, also those that are not ready. */
+  /** Returns the pods of the StatefulSet, sorted by ordinal, including those that are not ready. */
   public List<Pod> pods() {
     return kubernetes.pods().inNamespace(namespace).list().getItems().stream()
         .filter(pod -> podName.matcher(pod.getMetadata().getName()).matches())
@@ -143,7 +142,7 @@ public final class Cluster {
         .toList();
   }
 
-  /** The pods of its read replicas. */
+  /** Returns the pods of the read replicas. */
   public List<Pod> readReplicas() {
     var names = new Names(name);
     return kubernetes.pods().inNamespace(namespace).list().getItems().stream()
@@ -151,7 +150,7 @@ public final class Cluster {
         .toList();
   }
 
-  /** How many volume claims its members have, also of members that are no more. */
+  /** Returns the number of the members' volume claims, including those of removed members. */
   public int claims() {
     return (int)
         kubernetes.persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
@@ -165,7 +164,8 @@ public final class Cluster {
   }
 
   /**
-   * Whether the operator has done all that was asked for: so many members, and no rest of others.
+   * Returns whether the operator has finished reconciling the current spec: exactly {@code
+   * replicas} members are ready, and no pod or claim of another member remains.
    */
   public boolean isReady(int replicas) {
     Optional<RaftCluster> resource = resource();
@@ -190,12 +190,12 @@ public final class Cluster {
         this::describe);
   }
 
-  /** How far it is, and what keeps its pods from running: for the message of a failed step. */
+  /** Describes the cluster's state and why pods are not running, for a failed step's message. */
   public String describe() {
     return ClusterInWords.of(status(), pods());
   }
 
-  /** Deletes a member's claim and pod: it comes back with an empty disk. */
+  /** Deletes a member's claim and pod, so that the member restarts with an empty disk. */
   public void wipe(String pod) {
     kubernetes
         .persistentVolumeClaims()
@@ -205,14 +205,14 @@ public final class Cluster {
     deletePodNow(pod);
   }
 
-  /** Deletes a pod without grace: as near to a kill -9 as the Kubernetes API comes. */
+  /** Deletes a pod with no grace period, which is the Kubernetes API's closest thing to kill -9. */
   public void deletePodNow(String pod) {
     kubernetes.pods().inNamespace(namespace).withName(pod).withGracePeriod(0).delete();
   }
 
   /**
-   * Tells {@code consumer} of every status from now on, until it is closed. When the connection
-   * breaks {@code onClose} is called, once.
+   * Passes every status to {@code consumer} until the returned watch is closed. Calls {@code
+   * onClose} once if the connection breaks.
    */
   public Watch watch(Consumer<RaftClusterStatus> consumer, Runnable onClose) {
     return handle()

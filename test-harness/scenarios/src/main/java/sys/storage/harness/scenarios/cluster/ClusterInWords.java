@@ -11,7 +11,7 @@ import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 
-/** How far a cluster is, and what keeps its pods from running: for the message of a failed step. */
+/** Describes a cluster's state and why its pods are not running, for a failed step's message. */
 final class ClusterInWords {
 
   private ClusterInWords() {}
@@ -43,7 +43,7 @@ final class ClusterInWords {
         .findFirst();
   }
 
-  /** Why a container waits, and the last words of its process, where it ended. */
+  /** Returns why a container is waiting, with the last line of its termination message, if any. */
   private static Optional<String> obstacle(Pod pod) {
     if (pod.getStatus() == null) {
       return Optional.empty();

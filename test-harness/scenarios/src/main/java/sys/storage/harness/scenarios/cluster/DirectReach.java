@@ -4,7 +4,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.util.Optional;
 
-/** Straight to the pod's address: on the embedded control plane, and on a node of a cluster. */
+/**
+ * Connects directly to a pod's address. This works on the local test cluster, and from a Kubernetes
+ * node of a real cluster.
+ */
 public final class DirectReach implements NodeReach {
 
   @Override

@@ -8,8 +8,8 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Straight to the pods where their network is reachable from here (on a node of the cluster), else
- * through the API server. Decided once, by the first pod that has an address.
+ * Connects directly if the pod network is reachable, as it is from a Kubernetes node, and through
+ * the API server otherwise. The choice is made once, with the first pod that has an address.
  */
 public final class EitherReach implements NodeReach {
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Through the API server, as {@code kubectl port-forward} does: for a cluster whose pod network
- * does not reach this machine. Slower than {@link DirectReach}.
+ * Connects through the API server, as {@code kubectl port-forward} does. This works when the pod
+ * network is unreachable from this machine, but is slower than {@link DirectReach}.
  */
 public final class ForwardedReach implements NodeReach {
 
@@ -22,7 +22,9 @@ public final class ForwardedReach implements NodeReach {
   private final Map<Target, LocalPortForward> forwards = new HashMap<>();
 
   /**
-   * @param uid a pod made anew under the same name is another target
+   * A port of a pod.
+   *
+   * @param uid distinguishes a recreated pod from its predecessor of the same name
    */
   private record Target(String uid, int port) {}
 

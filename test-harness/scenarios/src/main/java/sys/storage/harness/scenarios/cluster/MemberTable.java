@@ -17,8 +17,8 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 
 /**
- * The members of a cluster as a table for a person. It fits 80 columns, and shows during a joint
- * change who votes by the old configuration and who by the new one.
+ * Renders the members of a cluster as a table that fits 80 columns. During a joint change, the
+ * table shows which members vote in the old configuration and which in the new one.
  */
 public final class MemberTable {
 
@@ -26,7 +26,7 @@ public final class MemberTable {
 
   private MemberTable() {}
 
-  /** A headline with the state of the cluster, then a row for each member. */
+  /** Returns a headline with the state of the cluster, followed by a row for each member. */
   public static List<String> render(
       Terminal terminal, String cluster, RaftClusterStatus status, List<MemberView> members) {
     var lines = new ArrayList<String>();
@@ -47,7 +47,7 @@ public final class MemberTable {
     return lines;
   }
 
-  /** Returns the latest configuration that any member goes by. */
+  /** Returns the latest configuration that any member uses. */
   private static Optional<ConfigurationView> configuration(List<MemberView> members) {
     return members.stream()
         .<ConfigurationView>mapMulti(

@@ -19,16 +19,17 @@ import sys.storage.raft.client.tls.Authorities;
 import sys.storage.raft.client.tls.CertificateNames;
 
 /**
- * Trusts the members of one cluster, as its Secret says. They are called by address, which no
- * certificate is for: each is for all members by their names.
+ * Trusts the members of one cluster, using the CA certificates in the cluster's Secret. Connections
+ * go to IP addresses, which the certificates do not list. Each certificate covers the host names of
+ * all members, so the first member's host name is verified instead.
  */
 final class MemberTrust extends X509ExtendedTrustManager {
 
   private final Cluster cluster;
 
   /**
-   * The authorities as they were read last. A connection must not wait for the API server, which
-   * tests take away: so it is asked only when these do not do.
+   * The most recently read CA certificates. They are read again only if they reject a chain,
+   * because tests stop the API server and a connection must not wait for it.
    */
   private volatile Optional<X509TrustManager> known = Optional.empty();
 

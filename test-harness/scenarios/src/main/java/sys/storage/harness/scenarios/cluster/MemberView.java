@@ -6,11 +6,12 @@ import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.NodeStatus;
 
 /**
- * A member as pod and as node.
+ * A member's pod, together with the status that the member reports.
  *
- * @param node what the node says of itself, or why it could not be had
- * @param lag entries behind the leader, as the leader counts; empty when no leader says
- * @param residentBytes memory of its process; empty when it runs on another machine
+ * @param node the member's status, or the reason why it is unavailable
+ * @param lag how many entries the member is behind, according to the leader; empty if no leader
+ *     reports it
+ * @param residentBytes the resident memory of the process; empty if it runs on another machine
  */
 public record MemberView(
     Pod pod, Answer<NodeStatus> node, OptionalLong lag, OptionalLong residentBytes) {
@@ -19,7 +20,7 @@ public record MemberView(
     return pod.getMetadata().getName();
   }
 
-  /** Phase of the pod, {@code Terminating} when it is being deleted, {@code Pending} at first. */
+  /** Returns the pod's phase: {@code Terminating} during deletion, {@code Pending} if unset. */
   public String podPhase() {
     if (pod.getMetadata().getDeletionTimestamp() != null) {
       return "Terminating";
@@ -42,17 +43,17 @@ public record MemberView(
     return node instanceof Answer.Ok<NodeStatus>(NodeStatus status) && status.isLeader();
   }
 
-  /** Term of the node; -1 when it does not answer. */
+  /** Returns the member's term, or -1 if the member did not respond. */
   public long term() {
     return node instanceof Answer.Ok<NodeStatus>(NodeStatus status) ? status.term() : -1;
   }
 
-  /** Revision that the node has applied; -1 when it does not answer. */
+  /** Returns the revision that the member has applied, or -1 if the member did not respond. */
   public long revision() {
     return node instanceof Answer.Ok<NodeStatus>(NodeStatus status) ? status.revision() : -1;
   }
 
-  /** The member in a few words, for a message. */
+  /** Returns a short description of the member, for messages. */
   public String describe() {
     return switch (node) {
       case Answer.Ok<NodeStatus>(NodeStatus status) ->

@@ -18,12 +18,12 @@ import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;
 
-/** Asks all members of a cluster for their state at once. Any thread may call. */
+/** Queries the status of all members of a cluster in parallel. Thread-safe. */
 public final class Members implements AutoCloseable {
 
   private static final Duration QUICK = Duration.ofSeconds(1);
 
-  /** A member that answers at all does so in that time, on a machine however busy. */
+  /** A timeout that is long enough for any responsive member, even on a very busy machine. */
   public static final Duration PATIENT = Duration.ofSeconds(20);
 
   private final Cluster cluster;
@@ -35,13 +35,15 @@ public final class Members implements AutoCloseable {
   private final Duration timeout;
   private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
 
-  /** Gives up on a member that has not answered within a second. */
+  /** Uses a timeout of one second for each request to a member. */
   public Members(Cluster cluster, NodeReach reach, PodProcesses processes) {
     this(cluster, reach, processes, QUICK);
   }
 
   /**
-   * @param timeout how long an answer of a member is waited for
+   * Uses a custom timeout.
+   *
+   * @param timeout how long to wait for a member's response
    */
   public Members(Cluster cluster, NodeReach reach, PodProcesses processes, Duration timeout) {
     this.timeout = timeout;
@@ -58,7 +60,7 @@ public final class Members implements AutoCloseable {
             .build();
   }
 
-  /** Every pod of the cluster with what its node says, by ordinal. Takes as long as its timeout. */
+  /** Returns every member's pod and status, sorted by ordinal. May block for the whole timeout. */
   public List<MemberView> observe() {
     List<Pod> pods = cluster.pods();
     List<Future<Answer<NodeStatus>>> answers =
@@ -83,28 +85,28 @@ public final class Members implements AutoCloseable {
     return members;
   }
 
-  /** The member that leads in the highest term; empty while none says so. */
+  /** Returns the leader with the highest term, or empty if no member claims to be the leader. */
   public Optional<MemberView> leader() {
     return observe().stream()
         .filter(MemberView::leads)
         .max((a, b) -> Long.compare(term(a.node()), term(b.node())));
   }
 
-  /** Whether the leader's configuration is joint; empty while no member leads. */
+  /** Returns whether the leader's configuration is joint, or empty if there is no leader. */
   public Optional<Boolean> joint() {
     return leader()
         .flatMap(leader -> configuration(leader.pod()))
         .map(now -> !now.outgoing().isEmpty());
   }
 
-  /** By which configuration a member goes; empty when it does not answer. */
+  /** Returns the configuration that a member uses, or empty if the member does not respond. */
   public Optional<ConfigurationView> configuration(Pod pod) {
     return ask(pod) instanceof Answer.Ok<NodeStatus>(NodeStatus status)
         ? Optional.of(status.configuration())
         : Optional.empty();
   }
 
-  /** Addresses of the key-value API of all pods that have one. */
+  /** Returns the key-value API address of every pod that has an address. */
   public List<URI> apiAddresses() {
     return cluster.pods().stream()
         .flatMap(pod -> reach.reach(pod, NodeReach.API_PORT).stream())
@@ -115,7 +117,7 @@ public final class Members implements AutoCloseable {
     return reach.reach(member.pod(), NodeReach.API_PORT);
   }
 
-  /** Trusts the members where they speak TLS, and shows no certificate. */
+  /** Returns a TLS context that trusts the members and presents no client certificate. */
   public SSLContext tls() {
     return tls;
   }
@@ -128,12 +130,12 @@ public final class Members implements AutoCloseable {
     reach.close();
   }
 
-  /** The admin API of a pod's node; empty while the pod has no address. */
+  /** Returns a client for a member's admin API, or empty if the pod has no address yet. */
   public Optional<AdminClient> admin(Pod pod) {
     return admin(pod, timeout);
   }
 
-  /** The same for calls that may take long. */
+  /** Returns an admin client with a custom timeout, for slow calls. */
   public Optional<AdminClient> admin(Pod pod, Duration timeout) {
     return reach
         .reach(pod, NodeReach.ADMIN_PORT)

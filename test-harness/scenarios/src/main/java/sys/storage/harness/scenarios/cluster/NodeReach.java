@@ -8,19 +8,19 @@ import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.TlsMount;
 
-/** How a program outside of the cluster gets to the ports of a pod. Any thread may call. */
+/** How a program outside the Kubernetes cluster connects to the ports of a pod. Thread-safe. */
 public interface NodeReach extends AutoCloseable {
 
   int API_PORT = 8080;
   int ADMIN_PORT = 9090;
 
   /**
-   * {@code http://host:port} that leads to the pod's port, {@code https} where the node has a
-   * certificate; empty while the pod has no address.
+   * Returns the {@code http://host:port} that leads to the pod's port, or empty if the pod has no
+   * address yet. The scheme is {@code https} if the member has a certificate.
    */
   Optional<URI> reach(Pod pod, int port);
 
-  /** What a pod's node speaks. */
+  /** Returns the URI scheme of the pod's member. */
   static String scheme(Pod pod) {
     var names =
         new Names(Objects.requireNonNull(pod.getMetadata().getLabels().get(Labels.CLUSTER)));

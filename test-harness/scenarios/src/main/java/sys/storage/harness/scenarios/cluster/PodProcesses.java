@@ -3,13 +3,13 @@ package sys.storage.harness.scenarios.cluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
-/** Finds the process that a pod is, where pods are processes of this machine. */
+/** Finds the process of a pod, if pods run as processes on this machine. */
 @FunctionalInterface
 public interface PodProcesses {
 
   Optional<ProcessHandle> of(Pod pod);
 
-  /** For a cluster whose containers this machine cannot see. */
+  /** Finds no process. Meant for a cluster whose containers are not visible from this machine. */
   static PodProcesses none() {
     return pod -> Optional.empty();
   }

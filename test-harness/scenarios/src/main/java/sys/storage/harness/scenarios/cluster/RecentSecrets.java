@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import sys.storage.raft.client.admin.AdminSecrets;
 
 /**
- * What opens the admin API of a cluster, read again every few seconds: the operator makes it with
- * the cluster, and replaces it when it is told to. Any thread may ask.
+ * Caches the secrets of a cluster's admin API for a few seconds. They are read repeatedly because
+ * the operator creates them with the cluster, and rotates them on request. Thread-safe.
  */
 final class RecentSecrets {
 
@@ -31,7 +31,7 @@ final class RecentSecrets {
     return known.secrets;
   }
 
-  /** Members answer without the API server: what was read before may do. */
+  /** Falls back to the cached secrets, because members respond even if the API server is down. */
   private AdminSecrets read(AdminSecrets known) {
     try {
       return source.get();

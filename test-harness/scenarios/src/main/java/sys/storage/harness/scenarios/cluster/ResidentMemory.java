@@ -7,24 +7,24 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** Physical memory that a process of this machine holds. */
+/** Reads the resident memory of a local process. */
 public final class ResidentMemory {
 
   private static final Path PROC = Path.of("/proc");
 
   private ResidentMemory() {}
 
-  /** Bytes; empty when there is no such process. From /proc on Linux, from ps elsewhere. */
+  /** Returns the size in bytes, or empty if there is no such process. Uses /proc, or else ps. */
   public static OptionalLong bytesOf(long pid) {
     try {
       return Files.isDirectory(PROC.resolve("self")) ? fromProc(pid) : fromPs(pid);
     } catch (IOException e) {
-      return OptionalLong.empty(); // It has ended in the meantime.
+      return OptionalLong.empty(); // The process has exited in the meantime.
     }
   }
 
   private static OptionalLong fromProc(long pid) throws IOException {
-    // Not as a stream, which would throw another exception when the process ends while it is read.
+    // Files.lines would throw UncheckedIOException if the process exited during the read.
     return Files.readAllLines(PROC.resolve(pid + "/status")).stream()
         .filter(line -> line.startsWith("VmRSS:"))
         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)

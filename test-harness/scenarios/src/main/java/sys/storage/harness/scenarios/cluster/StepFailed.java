@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios.cluster;
 
 import java.io.Serial;
 
-/** A step of a run did not complete within its bound, or did not have its effect. */
+/** A step of a run timed out, or did not have the intended effect. */
 public final class StepFailed extends RuntimeException {
 
   @Serial private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class StepFailed extends RuntimeException {
     this.reason = reason;
   }
 
-  /** What was expected, within which bound, and how far it came. */
+  /** Describes what was expected, the timeout, and the state that was reached. */
   public String reason() {
     return reason;
   }

@@ -1,6 +1,7 @@
 /**
- * One RaftCluster from outside: its resource and pods through the Kubernetes API, its members
- * through their own APIs. Reads and asks; decides nothing.
+ * Accesses one RaftCluster from outside: its resource and pods through the Kubernetes API, and its
+ * members through their own APIs. This package only reads state and sends requests, and makes no
+ * decisions.
  */
 @NullMarked
 package sys.storage.harness.scenarios.cluster;

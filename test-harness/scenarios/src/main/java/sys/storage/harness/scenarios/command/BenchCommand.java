@@ -23,7 +23,7 @@ import sys.storage.harness.scenarios.compare.Rivals;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Measures a cluster on this machine. */
+/** Benchmarks a cluster on this machine. */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,

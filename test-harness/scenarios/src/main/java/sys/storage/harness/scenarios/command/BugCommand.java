@@ -127,7 +127,10 @@ final class BugCommand implements Callable<Integer> {
             });
   }
 
-  /** In somebody's own cluster nothing goes by itself; while the operator still runs, all goes. */
+  /**
+   * Stops the laboratory. On the user's own Kubernetes cluster nothing is removed automatically, so
+   * the RaftCluster is deleted first, while the operator is still running.
+   */
   private void end(Laboratory laboratory, Reproduction reproduction) {
     try {
       if (place.ground == Ground.CURRENT) {

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The checker's own command, with its own options. */
+/** Passes all arguments to the linearizability checker's own command. */
 @Command(
     name = "check",
     description =

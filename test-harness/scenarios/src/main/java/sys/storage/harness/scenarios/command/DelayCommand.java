@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Makes the ways to a member long. */
+/** Delays all messages to and from a member. */
 @Command(
     name = "delay",
     mixinStandardHelpOptions = true,

@@ -113,7 +113,10 @@ final class DemoCommand implements Callable<Integer> {
     removeHome(laboratory);
   }
 
-  /** In somebody's own cluster nothing goes by itself; while the operator still runs, all goes. */
+  /**
+   * Stops the laboratory. On the user's own Kubernetes cluster nothing is removed automatically, so
+   * the RaftCluster is deleted first, while the operator is still running.
+   */
   private void stop(Laboratory laboratory, Demo demo) {
     try {
       if (place.ground == Ground.CURRENT) {
@@ -124,7 +127,7 @@ final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  /** A place that the user has named stays, with the logs. */
+  /** Removes the default home directory. One that the user has chosen is kept, with its logs. */
   private void removeHome(Laboratory laboratory) {
     if (place.home.isEmpty()) {
       laboratory.home().remove();

@@ -8,7 +8,7 @@ import sys.storage.harness.kubernetes.machine.DirectoryLock;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Ends the laboratory. */
+/** Stops the laboratory, and removes its data. */
 @Command(
     name = "down",
     mixinStandardHelpOptions = true,

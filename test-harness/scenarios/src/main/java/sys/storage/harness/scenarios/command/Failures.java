@@ -8,7 +8,7 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
-/** What a user sees when a command fails: a sentence. A stack trace is for what nobody expected. */
+/** Reports an expected failure in one sentence. Only an unexpected one gets a stack trace. */
 final class Failures implements IExecutionExceptionHandler {
 
   @Override
@@ -26,7 +26,7 @@ final class Failures implements IExecutionExceptionHandler {
     return LabCommand.UNAVAILABLE;
   }
 
-  /** The innermost cause says why: the outer ones only that a request failed. */
+  /** Reports the root cause, because the outer exceptions say only that a request failed. */
   private static String kubernetes(KubernetesClientException e) {
     // The exception's own message repeats the whole status as a dump of Java objects.
     if (e.getStatus() != null && e.getStatus().getMessage() != null) {

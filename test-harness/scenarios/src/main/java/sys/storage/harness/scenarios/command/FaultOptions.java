@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 
-/** Options of all commands that make faults. */
+/** The options that all fault injection commands share. */
 final class FaultOptions {
 
   private static final Duration LONGEST = Duration.ofHours(1);
@@ -53,7 +53,7 @@ final class FaultOptions {
     return history.orElse(laboratory.home().directory().resolve("faults.jsonl"));
   }
 
-  /** Reads {@code 200ms}, {@code 30s}, {@code 5m}, {@code 1h}; at most an hour. */
+  /** Parses a duration of at most an hour, such as {@code 200ms}, {@code 30s} or {@code 5m}. */
   static final class DurationConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {

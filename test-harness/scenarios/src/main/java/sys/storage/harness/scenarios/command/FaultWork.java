@@ -11,7 +11,7 @@ import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 import sys.storage.harness.scenarios.terminal.Ink;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** What all commands that make faults have in common: the cluster, the record, healing. */
+/** What all fault injection commands share: cluster access, the fault journal, and healing. */
 final class FaultWork {
 
   private final FaultOptions options;
@@ -21,16 +21,16 @@ final class FaultWork {
     this.options = options;
   }
 
-  /** What a command does to a cluster; says what came of it. */
+  /** A command's action on the cluster. Returns a description of the result. */
   @FunctionalInterface
   interface Fault {
     String make(Tools tools);
   }
 
-  /** What a command has at hand. */
+  /** The objects that an action can use. */
   record Tools(Laboratory laboratory, Members members, Network network, FaultJournal journal) {}
 
-  /** Makes a fault that lasts; Ctrl-C on the way heals. */
+  /** Injects a fault that lasts until it is healed or expires. Ctrl-C during this call heals it. */
   int make(String text, Fault fault) {
     return with(
         tools -> {
@@ -68,7 +68,7 @@ final class FaultWork {
     }
   }
 
-  /** Does something that leaves nothing behind to be healed. */
+  /** Runs an action, without any healing afterwards. */
   int with(Fault work) {
     try (Laboratory laboratory = options.place.laboratory()) {
       if (!laboratory.reachable()) {
@@ -107,7 +107,7 @@ final class FaultWork {
         : "";
   }
 
-  /** Checks a duration that a node takes. */
+  /** Checks that a duration is within the limit that members accept. */
   static Duration atMost(Duration duration, Duration limit) {
     if (duration.compareTo(limit) > 0) {
       throw new LaboratoryException(

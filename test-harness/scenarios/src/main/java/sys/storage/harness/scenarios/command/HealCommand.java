@@ -4,7 +4,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Ends all faults. */
+/** Removes all injected faults. */
 @Command(
     name = "heal",
     mixinStandardHelpOptions = true,

@@ -4,8 +4,8 @@ import java.util.concurrent.locks.LockSupport;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
 /**
- * What is to be done when Ctrl-C or SIGTERM ends the program in the middle of a piece of work. The
- * program then ends with 130 or 143, whatever the work was about to say.
+ * Runs a cleanup action if Ctrl-C or SIGTERM interrupts a command. The program then exits with 130
+ * or 143, regardless of the command's own result.
  */
 final class Interruption implements AutoCloseable {
 
@@ -15,7 +15,7 @@ final class Interruption implements AutoCloseable {
     this.hook = hook;
   }
 
-  /** In force until it is closed. */
+  /** Registers the cleanup action until the result is closed. */
   static Interruption during(Terminal terminal, Runnable cleanUp) {
     var hook =
         new Thread(
@@ -38,8 +38,8 @@ final class Interruption implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      // The program is ending: the hook is at work, and the failure that it has caused here is not
-      // worth telling.
+      // The JVM is shutting down and the hook is running. Block, so that the failure that the
+      // cleanup has caused in this thread is not reported.
       while (true) {
         LockSupport.park(this);
       }

@@ -3,7 +3,7 @@ package sys.storage.harness.scenarios.command;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code bin/lab}. */
+/** The top-level command of {@code bin/lab}. */
 @Command(
     name = "bin/lab",
     description = "The RaftCluster laboratory: a local test cluster, and experiments to run on it.",
@@ -39,7 +39,7 @@ import picocli.CommandLine.Command;
     })
 public final class LabCommand {
 
-  /** Something that is needed is missing or did not come up. */
+  /** The exit code for a prerequisite that is missing or did not start. */
   static final int UNAVAILABLE = 3;
 
   /** Runs the subcommand that the arguments name, and returns its exit code. */

@@ -28,7 +28,7 @@ import sys.storage.harness.scenarios.terminal.Ink;
 import sys.storage.harness.scenarios.terminal.Terminal;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** Serves the page that shows what joint consensus is for. */
+/** Serves the page that shows why joint consensus is needed. */
 @Command(
     name = "live",
     mixinStandardHelpOptions = true,
@@ -111,7 +111,7 @@ final class LiveCommand implements Callable<Integer> {
     }
   }
 
-  /** In somebody's own Kubernetes nothing is made by looking at it. */
+  /** Creates the example cluster, but never on the user's own Kubernetes cluster. */
   private void create(Cluster cluster, Laboratory laboratory, Ground where, Terminal terminal) {
     if (where == Ground.CURRENT) {
       throw new LaboratoryException(
@@ -140,7 +140,7 @@ final class LiveCommand implements Callable<Integer> {
     }
   }
 
-  /** Where there is a desktop; elsewhere the reader has the address. */
+  /** Opens a browser if there is a desktop. Otherwise the user has the printed address. */
   private static void open(URI address) {
     Optional<String> program = program();
     if (program.isEmpty()) {
@@ -152,7 +152,7 @@ final class LiveCommand implements Callable<Integer> {
           .redirectError(ProcessBuilder.Redirect.DISCARD)
           .start();
     } catch (IOException e) {
-      // No such program: the address is printed.
+      // The program is not installed. The address has been printed, so the user can open it.
     }
   }
 

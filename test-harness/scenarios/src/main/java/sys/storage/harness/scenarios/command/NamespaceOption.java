@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code --namespace}. */
+/** The {@code --namespace} option. */
 final class NamespaceOption {
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
@@ -22,7 +22,7 @@ final class NamespaceOption {
       defaultValue = "default",
       description = "Namespace of the cluster. Default: ${DEFAULT-VALUE}.")
   void value(String name) {
-    // An empty one would mean all namespaces to the API server.
+    // The API server would take an empty name to mean all namespaces.
     if (!NAME.matcher(name).matches()) {
       throw new ParameterException(
           spec.commandLine(),

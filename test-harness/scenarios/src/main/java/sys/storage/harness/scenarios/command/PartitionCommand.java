@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Cuts members off from each other. */
+/** Partitions two groups of members from each other. */
 @Command(
     name = "partition",
     mixinStandardHelpOptions = true,

@@ -10,10 +10,10 @@ import sys.storage.harness.scenarios.laboratory.Laboratory.Ground;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Options that say which laboratory is meant. */
+/** The options that select a laboratory. */
 final class Place {
 
-  /** The resource that the demo creates and users are told to begin with. */
+  /** The manifest that the demo uses, and that users are told to start with. */
   static final Path EXAMPLE = Path.of("examples/raftcluster-safe.yaml");
 
   @Option(
@@ -43,15 +43,17 @@ final class Place {
   }
 
   /**
-   * @param name of its home in the project, where no other is given
+   * Returns the selected laboratory.
+   *
+   * @param name the name of the default home directory, inside the project directory
    */
   Laboratory laboratory(String name) {
     return new Laboratory(new LabHome(home.orElse(root().resolve(name))), root(), ground);
   }
 
   /**
-   * What a run that brings its own laboratory does first: refuses to disturb one that the user
-   * keeps there, and clears away what an earlier run left.
+   * Prepares for a run that starts its own laboratory, by removing what an earlier run left behind.
+   * Fails if a laboratory is running in a home directory that the user has chosen.
    */
   void clear(Laboratory laboratory, Terminal terminal) throws IOException {
     if (home.isPresent() && laboratory.anythingRuns()) {
@@ -63,7 +65,7 @@ final class Place {
     laboratory.clear().ifPresent(terminal::line);
   }
 
-  /** Of the project: {@code bin/lab} says where. */
+  /** Returns the project directory, which {@code bin/lab} passes as a system property. */
   static Path root() {
     return Path.of(System.getProperty("project.root", "")).toAbsolutePath();
   }

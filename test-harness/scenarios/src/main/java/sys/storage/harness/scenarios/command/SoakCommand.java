@@ -21,7 +21,7 @@ import sys.storage.harness.scenarios.soak.SoakReport;
 import sys.storage.harness.scenarios.soak.SoakResult;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Minutes of random faults. */
+/** Runs the soak test: several minutes of random faults under load. */
 @Command(
     name = "soak",
     mixinStandardHelpOptions = true,

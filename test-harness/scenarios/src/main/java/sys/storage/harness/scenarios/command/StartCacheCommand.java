@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 import sys.storage.harness.scenarios.laboratory.StartCache;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Part of the build. */
+/** Creates the members' start cache. The build runs this command. */
 @Command(
     name = "start-cache",
     hidden = true,

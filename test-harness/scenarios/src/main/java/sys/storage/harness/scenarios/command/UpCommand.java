@@ -39,14 +39,14 @@ final class UpCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Starts what does not run, and leaves it running. */
+  /** Starts whatever is not running yet, and leaves it running. */
   static void start(Laboratory laboratory, Terminal terminal) {
     laboratory.clearKilled().ifPresent(terminal::line);
     if (laboratory.lostOperator()) {
       terminal.line(
           "the operator had exited (%s): starting it again".formatted(laboratory.operatorLog()));
     }
-    // A control plane that runs already, with somebody's clusters, stays whatever happens here.
+    // If this fails, a control plane that was already running keeps running, with its clusters.
     try (Interruption _ = Interruption.during(terminal, laboratory::abandon)) {
       laboratory.startForFaults(terminal::progress);
     } catch (RuntimeException e) {
@@ -84,7 +84,7 @@ final class UpCommand implements Callable<Integer> {
     command(terminal, "bin/lab down" + there, "stop and remove everything");
   }
 
-  /** As a shell takes it for one word. */
+  /** Quotes a path, if necessary, so that a shell reads it as one word. */
   private static String quoted(String path) {
     return path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
   }

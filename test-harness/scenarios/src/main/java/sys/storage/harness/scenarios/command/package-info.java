@@ -1,4 +1,4 @@
-/** The subcommands of {@code bin/lab}: options in, exit code out. */
+/** The subcommands of {@code bin/lab}. Each parses its options and returns an exit code. */
 @NullMarked
 package sys.storage.harness.scenarios.command;
 

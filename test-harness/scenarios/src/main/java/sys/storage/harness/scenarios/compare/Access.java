@@ -1,10 +1,10 @@
 package sys.storage.harness.scenarios.compare;
 
-/** What is asked of a store. */
+/** The kind of operation that a benchmark sends to a store. */
 public enum Access {
   WRITE("writes"),
   READ("linearizable reads"),
-  /** The leader answers with what it has, without asking the others. */
+  /** The leader responds from its local state, without contacting the other members. */
   LOCAL_READ("local reads");
 
   private final String text;
@@ -13,7 +13,7 @@ public enum Access {
     this.text = text;
   }
 
-  /** For a person. */
+  /** Returns the name that reports show. */
   @Override
   public String toString() {
     return text;

@@ -4,16 +4,16 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * A store, and one way to use it.
+ * A store, combined with the load generator that accesses it.
  *
- * @param name of both
+ * @param name the name of this combination
  */
 public record Contender(String name, Store store, Generator generator) {
 
   /**
-   * Writes or reads a value of 100 bytes for so long.
+   * Writes or reads a 100-byte value repeatedly for the given time.
    *
-   * @param clients operations in flight
+   * @param clients the number of operations in flight
    */
   public Sample measure(Access access, int clients, Duration length)
       throws IOException, InterruptedException {

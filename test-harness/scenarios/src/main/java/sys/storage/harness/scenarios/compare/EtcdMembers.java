@@ -6,21 +6,21 @@ import sys.storage.harness.scenarios.cluster.ResidentMemory;
 import sys.storage.harness.scenarios.laboratory.BackgroundProcess;
 
 /**
- * Members that clients of etcd can use.
+ * The members of a store that serves the etcd API.
  *
- * @param store its name
- * @param addresses of the ports for such clients, the leader's first
- * @param httpPut a write at the leader without gRPC
+ * @param store the name of the store
+ * @param addresses the addresses of the members' etcd API, with the leader first
+ * @param httpPut a write to the leader that does not use gRPC
  */
 record EtcdMembers(
     String store, List<URI> addresses, HttpPut httpPut, List<BackgroundProcess> processes) {
 
-  /** Processor time of all members since they started. */
+  /** Returns the total CPU time of all members since they started. */
   long processorNanos() {
     return processes.stream().mapToLong(Metrics::processorNanos).sum();
   }
 
-  /** Memory of the largest member. */
+  /** Returns the highest resident memory of any member. */
   long residentBytes() {
     return processes.stream()
         .flatMapToLong(process -> ResidentMemory.bytesOf(process.pid()).stream())

@@ -30,7 +30,7 @@ import sys.storage.harness.scenarios.laboratory.Waiting;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 
-/** Members of etcd with its own defaults, used by gRPC, which is its own protocol. */
+/** An etcd cluster with default settings, accessed through gRPC, which is its native protocol. */
 final class EtcdStore implements HttpStore {
 
   private static final int MEMBERS = 3;
@@ -86,7 +86,7 @@ final class EtcdStore implements HttpStore {
     return new Member(launcher.start(name(number), command, Map.of()), URI.create(client));
   }
 
-  /** Whether the member knows a leader; remembers it when it is the member itself. */
+  /** Returns whether the member knows a leader. Records the member if it is the leader itself. */
   private boolean findLeader(Member member) {
     HttpRequest request =
         HttpRequest.newBuilder(member.client().resolve("/v3/maintenance/status"))
@@ -103,7 +103,7 @@ final class EtcdStore implements HttpStore {
       }
       return !leading.equals("0");
     } catch (IOException e) {
-      return false; // It does not listen yet.
+      return false; // The member is not listening yet.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return true;
@@ -129,7 +129,7 @@ final class EtcdStore implements HttpStore {
     return "etcd " + version;
   }
 
-  /** One message of gRPC: not compressed (1), length (4), the request. */
+  /** Returns one gRPC message: an uncompressed flag (1 byte), a length (4 bytes), the request. */
   @Override
   public byte[] body(Access access) {
     ByteString key = ByteString.copyFromUtf8(KEY);

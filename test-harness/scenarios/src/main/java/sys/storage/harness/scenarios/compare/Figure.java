@@ -1,9 +1,9 @@
 package sys.storage.harness.scenarios.compare;
 
 /**
- * One thing that was measured once.
+ * A single measured value.
  *
- * @param name what it is
- * @param unit empty for a number
+ * @param name what was measured
+ * @param unit empty for a plain number
  */
 public record Figure(String store, String name, String unit, double value) {}

@@ -3,15 +3,15 @@ package sys.storage.harness.scenarios.compare;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Uses a store as fast as the answers come. */
+/** A load generator whose clients send each request as soon as the previous one is answered. */
 interface Generator {
 
   /**
-   * Asks for as long as {@code length}.
+   * Generates load for {@code length}.
    *
-   * @param clients operations in flight
-   * @throws sys.storage.harness.scenarios.laboratory.LaboratoryException when the store has made
-   *     fewer writes than it has answered
+   * @param clients the number of operations in flight
+   * @throws sys.storage.harness.scenarios.laboratory.LaboratoryException if the store has applied
+   *     fewer writes than it has acknowledged
    */
   Sample run(Contender contender, Access access, int clients, Duration length)
       throws IOException, InterruptedException;

@@ -11,8 +11,8 @@ import org.HdrHistogram.Histogram;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
 /**
- * {@code h2load}, a generator of load that costs next to nothing beside the members: what it
- * measures is the store and not the client.
+ * Generates load with {@code h2load}. That tool needs very little CPU time compared with the
+ * members, so the results measure the store and not the client.
  */
 final class H2load implements Generator {
 
@@ -21,7 +21,9 @@ final class H2load implements Generator {
   private final HttpStore store;
 
   /**
-   * @param directory for its files
+   * Creates the generator.
+   *
+   * @param directory where its working files are written
    */
   H2load(Path program, Path directory, HttpStore store) {
     this.program = program;
@@ -36,7 +38,7 @@ final class H2load implements Generator {
     Path body = directory.resolve("body");
     Path log = directory.resolve("answers.tsv");
     Files.write(body, store.body(access));
-    Files.deleteIfExists(log); // h2load would go on with it.
+    Files.deleteIfExists(log); // h2load would append to it.
     var command = new ArrayList<String>(List.of(program.toString()));
     command.addAll(
         List.of("-D", length.toSeconds() + "s", "-c", "" + clients, "--log-file=" + log));
@@ -58,7 +60,10 @@ final class H2load implements Generator {
     return Sample.of(contender, access, clients, length, answers(log), before);
   }
 
-  /** Latencies of all that was answered with 200, from lines of begin, status and microseconds. */
+  /**
+   * Reads the latencies of all responses with status 200. Each line of the log holds the start
+   * time, the status and the latency in microseconds.
+   */
   static Histogram answers(Path log) throws IOException {
     var micros = new Histogram(3);
     try (Stream<String> lines = Files.lines(log)) {

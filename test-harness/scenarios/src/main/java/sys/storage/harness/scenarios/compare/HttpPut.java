@@ -9,7 +9,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
-/** One fixed write by HTTP and JSON. The JDK keeps the connection open between requests. */
+/** A fixed write that is sent as JSON over HTTP. The JDK reuses the connection between requests. */
 record HttpPut(String method, URI address, String json) {
 
   private static final int TIMEOUT_MILLIS = 30_000;

@@ -7,17 +7,17 @@ import java.util.List;
 /** A store that {@link H2load} can use. */
 interface HttpStore extends Store {
 
-  /** What a client sends in the body of its request; nothing where it has none. */
+  /** Returns the request body, which is empty for a request without one. */
   byte[] body(Access access);
 
   /**
-   * Arguments of {@code h2load} for that request to the leader, the address last.
+   * Returns the {@code h2load} arguments for a request to the leader, with the address last.
    *
-   * @param body file with the body
+   * @param body the file that holds the request body
    */
   List<String> request(Access access, Path body);
 
-  /** Starts the members, and returns when one of them leads. */
+  /** Starts the members, and returns once a leader is elected. */
   void start() throws IOException;
 
   EtcdMembers members();

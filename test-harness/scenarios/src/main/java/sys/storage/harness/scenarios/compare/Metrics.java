@@ -10,7 +10,7 @@ import java.time.Duration;
 import sys.storage.harness.scenarios.laboratory.BackgroundProcess;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
-/** What the members tell about themselves at {@code /metrics}, in the text format of Prometheus. */
+/** Reads the Prometheus metrics that members export at {@code /metrics}. */
 public final class Metrics implements AutoCloseable {
 
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -18,8 +18,10 @@ public final class Metrics implements AutoCloseable {
   private final HttpClient http = HttpClient.newHttpClient();
 
   /**
-   * @param name of a metric without labels
-   * @throws LaboratoryException when the member does not tell it
+   * Returns the current value of a metric.
+   *
+   * @param name the name of a metric without labels
+   * @throws LaboratoryException if the member does not export the metric
    */
   public long read(URI member, String name) {
     HttpRequest request = HttpRequest.newBuilder(member.resolve("/metrics")).timeout(LIMIT).build();
@@ -39,7 +41,7 @@ public final class Metrics implements AutoCloseable {
     }
   }
 
-  /** Processor time of a process that runs. */
+  /** Returns the CPU time of a running process. */
   static long processorNanos(BackgroundProcess process) {
     return ProcessHandle.of(process.pid())
         .flatMap(handle -> handle.info().totalCpuDuration())

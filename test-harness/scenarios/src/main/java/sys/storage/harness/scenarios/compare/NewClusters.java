@@ -11,7 +11,7 @@ import sys.storage.harness.scenarios.laboratory.LabHome;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
 /**
- * New clusters of this project and of etcd, one at a time, used as most people use a store: see
+ * Measures new clusters of this project and of etcd, one at a time, under the typical usage of
  * {@link OrdinaryUse}.
  */
 public final class NewClusters implements AutoCloseable {
@@ -23,9 +23,11 @@ public final class NewClusters implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param projectRoot where {@code bin/raft-node} is
-   * @param directory for data and logs
-   * @throws LaboratoryException when etcd is not installed
+   * Locates etcd, and starts nothing yet.
+   *
+   * @param projectRoot the directory that contains {@code bin/raft-node}
+   * @param directory where data and logs are written
+   * @throws LaboratoryException if etcd is not installed
    */
   public NewClusters(Path projectRoot, Path directory) {
     this.node = projectRoot.resolve("bin/raft-node");
@@ -33,7 +35,7 @@ public final class NewClusters implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** Starts clusters of this project, uses them, and removes them. */
+  /** Starts, measures and removes clusters of this project. */
   public List<Figure> useOurs(Duration steady, Duration length)
       throws IOException, InterruptedException {
     return use(
@@ -42,7 +44,7 @@ public final class NewClusters implements AutoCloseable {
         length);
   }
 
-  /** Starts clusters of etcd, uses them, and removes them. */
+  /** Starts, measures and removes etcd clusters. */
   public List<Figure> useEtcd(Duration steady, Duration length)
       throws IOException, InterruptedException {
     return use(
@@ -77,7 +79,7 @@ public final class NewClusters implements AutoCloseable {
     return new OrdinaryUse(store.members());
   }
 
-  /** Ends the cluster that runs. Any thread may call. */
+  /** Stops the running cluster. Thread-safe. */
   @Override
   public synchronized void close() {
     closed = true;

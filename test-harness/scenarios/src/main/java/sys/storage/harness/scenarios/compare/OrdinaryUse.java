@@ -19,8 +19,8 @@ import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
 
 /**
- * Uses a new cluster as most people do: a few requests a second, from the first one on, at whatever
- * member. The same client writes the same bytes to each store, by the API of etcd.
+ * Measures a new cluster under typical usage: a few requests per second, sent to any member, with
+ * no warm-up. The same client writes the same bytes to each store, through the etcd API.
  */
 final class OrdinaryUse implements AutoCloseable {
 
@@ -50,8 +50,8 @@ final class OrdinaryUse implements AutoCloseable {
   /**
    * Measures a cluster that has had no requests yet.
    *
-   * @param steady for how long a few requests a second are made
-   * @param length of the parts of it that are measured: the first one and the last one
+   * @param steady the duration of the phase with a few requests per second
+   * @param length the duration of the two measured parts of that phase, at its start and its end
    */
   List<Figure> measure(Duration steady, Duration length) throws InterruptedException {
     add("memory of an empty member", "MB", members.residentBytes() / 1e6);
@@ -71,7 +71,7 @@ final class OrdinaryUse implements AutoCloseable {
     return List.copyOf(figures);
   }
 
-  /** Measures the first writes by HTTP, on a cluster that has had no requests yet. */
+  /** Measures the first writes over HTTP, on a cluster that has had no requests yet. */
   List<Figure> measureHttp() {
     IntConsumer write = _ -> members.httpPut().send();
     burst("HTTP: first 1,000 writes", FIRST_WRITES, 1, write);
@@ -113,7 +113,7 @@ final class OrdinaryUse implements AutoCloseable {
     add(name + ", p99", "ms", micros.getValueAtPercentile(99) / 1e3);
   }
 
-  /** Each write has its time; one that is late delays none of those after it. */
+  /** Sends writes on a fixed schedule. A late write does not shift the schedule of later ones. */
   private Histogram write(Duration length) {
     var micros = new Histogram(3);
     long begin = System.nanoTime();

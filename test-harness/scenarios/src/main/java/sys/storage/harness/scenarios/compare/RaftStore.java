@@ -10,7 +10,7 @@ import java.util.Map;
 import sys.storage.harness.scenarios.laboratory.LabHome;
 import sys.storage.harness.scenarios.laboratory.LocalMembers;
 
-/** Members of this project. */
+/** A cluster of this project. */
 final class RaftStore implements HttpStore {
 
   private final Metrics metrics = new Metrics();
@@ -18,7 +18,9 @@ final class RaftStore implements HttpStore {
   private List<LocalMembers.Node> nodes = List.of();
 
   /**
-   * @param node the program that starts a node
+   * Prepares the cluster without starting it.
+   *
+   * @param node the program that starts a member
    */
   RaftStore(Path node, LabHome home) {
     this.members = new LocalMembers(List.of(node.toString()), home);
@@ -33,7 +35,7 @@ final class RaftStore implements HttpStore {
     return nodes.getFirst().api();
   }
 
-  /** The first one leads. */
+  /** Returns the members, with the leader first. */
   @Override
   public EtcdMembers members() {
     return new EtcdMembers(

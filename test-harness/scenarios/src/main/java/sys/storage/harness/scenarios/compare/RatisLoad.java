@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
 /**
- * The client of Ratis in a process of its own, which stays: a new one would be slow for a while.
+ * Runs the Ratis client in a separate process. The process is reused between measurements, because
+ * a new JVM would be slow until it has warmed up.
  */
 final class RatisLoad implements Generator, AutoCloseable {
 
@@ -22,7 +23,9 @@ final class RatisLoad implements Generator, AutoCloseable {
   private boolean closed;
 
   /**
-   * @param directory for its files
+   * Creates the generator.
+   *
+   * @param directory where its working files are written
    */
   RatisLoad(List<String> command, Path directory) {
     this.command = command;

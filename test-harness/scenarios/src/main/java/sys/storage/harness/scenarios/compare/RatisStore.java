@@ -20,7 +20,8 @@ import sys.storage.harness.scenarios.laboratory.Launcher;
 import sys.storage.harness.scenarios.laboratory.Waiting;
 
 /**
- * Members of Apache Ratis with the counter of its examples, which {@code make bench-ratis} builds.
+ * An Apache Ratis cluster that runs Ratis's counter example. {@code make bench-ratis} builds the
+ * programs.
  */
 final class RatisStore implements Store {
 
@@ -39,7 +40,9 @@ final class RatisStore implements Store {
   private final RatisLoad load;
 
   /**
-   * @param classPath of the programs in {@code test-harness/ratis}
+   * Prepares the cluster without starting it.
+   *
+   * @param classPath the class path of the programs in {@code test-harness/ratis}
    */
   RatisStore(String classPath, LabHome home) {
     this.classPath = classPath;
@@ -64,7 +67,7 @@ final class RatisStore implements Store {
     return command;
   }
 
-  /** Returns when one of them leads. */
+  /** Starts the members, and returns once a leader is elected. */
   void start() throws IOException {
     home.create();
     for (int number = 0; number < MEMBERS; number++) {
@@ -81,7 +84,7 @@ final class RatisStore implements Store {
         "member of Ratis", members.getFirst().process(), LIMIT, () -> total("ratis_is_leader") > 0);
   }
 
-  /** Sum over all members; 0 while one of them does not answer yet. */
+  /** Returns the sum of a metric over all members, or 0 if a member does not respond yet. */
   private long total(String metric) {
     try {
       return members.stream().mapToLong(member -> metrics.read(member.metrics(), metric)).sum();
@@ -90,7 +93,7 @@ final class RatisStore implements Store {
     }
   }
 
-  /** The only generator of load that can use it: it has a protocol of its own. */
+  /** Returns the only load generator that works with Ratis, which has its own protocol. */
   Generator load() {
     return load;
   }

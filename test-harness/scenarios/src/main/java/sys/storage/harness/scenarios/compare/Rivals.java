@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import sys.storage.harness.scenarios.laboratory.LabHome;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
-/** A cluster of this project, one of etcd and maybe one of Apache Ratis, on the same disk. */
+/** The clusters to compare, all on the same disk: this project, etcd and optionally Ratis. */
 public final class Rivals implements AutoCloseable {
 
   private final RaftStore ours;
@@ -22,9 +22,11 @@ public final class Rivals implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param projectRoot where {@code bin/raft-node} is
-   * @param directory for data and logs
-   * @throws LaboratoryException when etcd or the generator of load is not installed
+   * Locates the programs, and starts nothing yet.
+   *
+   * @param projectRoot the directory that contains {@code bin/raft-node}
+   * @param directory where data and logs are written
+   * @throws LaboratoryException if etcd or h2load is not installed
    */
   public Rivals(Path projectRoot, Path directory) throws IOException {
     Path program = etcd();
@@ -47,7 +49,9 @@ public final class Rivals implements AutoCloseable {
   }
 
   /**
-   * @throws LaboratoryException when it is not installed
+   * Returns the path of the etcd binary.
+   *
+   * @throws LaboratoryException if etcd is not installed
    */
   static Path etcd() {
     return program("ETCD_BIN", "etcd")
@@ -68,12 +72,12 @@ public final class Rivals implements AutoCloseable {
     return places.filter(Files::isExecutable).findFirst();
   }
 
-  /** Whether there is all that it needs. */
+  /** Returns whether etcd and h2load are both installed. */
   public static boolean areInstalled() {
     return program("ETCD_BIN", "etcd").isPresent() && program("H2LOAD_BIN", "h2load").isPresent();
   }
 
-  /** This project's first, etcd last. */
+  /** Starts the clusters. Returns the contenders with this project's first and etcd last. */
   public List<Contender> start() throws IOException {
     ours.start();
     etcd.start();
@@ -89,8 +93,8 @@ public final class Rivals implements AutoCloseable {
   }
 
   /**
-   * Ends all. Any thread may call: after Ctrl-C two do, and the second waits for the first, as both
-   * remove the same files.
+   * Stops all clusters. Thread-safe: after Ctrl-C, two threads call this method. The second waits
+   * for the first, because both would remove the same files.
    */
   @Override
   public synchronized void close() {

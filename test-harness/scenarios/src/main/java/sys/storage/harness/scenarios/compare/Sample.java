@@ -6,10 +6,10 @@ import org.HdrHistogram.Histogram;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 
 /**
- * What one store did with so many clients at a time.
+ * The result of measuring one store with a given number of concurrent clients.
  *
- * @param processorMicros of all members together, for one operation
- * @param fsyncs of all members together, for one operation
+ * @param processorMicros the CPU time per operation, summed over all members
+ * @param fsyncs the number of fsyncs per operation, summed over all members
  */
 public record Sample(
     String store,
@@ -22,8 +22,10 @@ public record Sample(
     double fsyncs) {
 
   /**
-   * @param before what the members had done when it began
-   * @throws LaboratoryException when the store has made fewer writes than it has answered
+   * Summarises a measurement that has just ended.
+   *
+   * @param before the members' counters at the start of the measurement
+   * @throws LaboratoryException if the store has applied fewer writes than it has acknowledged
    */
   static Sample of(
       Contender contender,
@@ -39,7 +41,7 @@ public record Sample(
           "%s answered %,d %s, but its metrics count %,d writes"
               .formatted(contender.name(), answered, access, used.writes()));
     }
-    long done = Math.max(answered, used.writes()); // The last answers come when nobody counts.
+    long done = Math.max(answered, used.writes()); // The generator misses the last responses.
     return new Sample(
         contender.name(),
         access,
@@ -51,12 +53,12 @@ public record Sample(
         (double) used.fsyncs() / done);
   }
 
-  /** What was asked, of whom, and by how many. */
+  /** Names the measurement by its store, kind of operation and number of clients. */
   public String name() {
     return "%s, %s, %d in flight".formatted(store, access, inFlight);
   }
 
-  /** For a person. */
+  /** Formats the result for the terminal. */
   public String text() {
     return String.format(
         Locale.ROOT,

@@ -1,21 +1,21 @@
 package sys.storage.harness.scenarios.compare;
 
-/** Three members of a store on this machine. */
+/** A cluster of three members on this machine. */
 public interface Store extends AutoCloseable {
 
-  /** All operations are about this key. */
+  /** The key that all operations use. */
   String KEY = "bench";
 
-  /** What is written. */
+  /** The value that all writes use. */
   String VALUE = "x".repeat(100);
 
-  /** With its version. */
+  /** Returns the name of the store, including the version for a third-party store. */
   String name();
 
-  /** What all members together have done until now. */
+  /** Returns the current counters of the cluster. */
   Usage usage();
 
-  /** Ends the members and removes their data. Any thread may call. */
+  /** Stops the members and removes their data. Thread-safe. */
   @Override
   void close();
 }

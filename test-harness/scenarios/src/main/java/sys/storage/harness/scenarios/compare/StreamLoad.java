@@ -20,7 +20,7 @@ import sys.storage.raft.client.stream.StreamClient;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamRequest;
 
-/** Uses the stream of this project, with the Java client, over a few connections. */
+/** Generates load through this project's stream API, with the Java client and a few connections. */
 final class StreamLoad implements Generator {
 
   private static final int CLIENTS_A_CONNECTION = 64;
@@ -37,7 +37,7 @@ final class StreamLoad implements Generator {
   @Override
   public Sample run(Contender contender, Access access, int clients, Duration length)
       throws IOException, InterruptedException {
-    // As KvClient does: replies are taken by the thread that reads them.
+    // As in KvClient, the thread that reads a response also handles it.
     try (HttpClient http = HttpClient.newBuilder().executor(Runnable::run).build()) {
       var connections = new ArrayList<StreamClient>();
       try {
@@ -48,7 +48,7 @@ final class StreamLoad implements Generator {
         Histogram micros = measure(connections, access, clients, length);
         return Sample.of(contender, access, clients, length, micros, before);
       } finally {
-        connections.forEach(StreamClient::close); // The HTTP client waits for them when it closes.
+        connections.forEach(StreamClient::close); // HttpClient.close would wait for them.
       }
     }
   }
@@ -74,7 +74,7 @@ final class StreamLoad implements Generator {
     return micros;
   }
 
-  /** One operation after the other: the next is sent by the thread that brings the reply. */
+  /** Sends one operation at a time. The thread that delivers a response sends the next request. */
   private record Client(
       StreamClient connection,
       Access access,

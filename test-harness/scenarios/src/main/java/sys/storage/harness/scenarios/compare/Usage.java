@@ -1,15 +1,15 @@
 package sys.storage.harness.scenarios.compare;
 
 /**
- * What the members of a store have done since they started.
+ * The counters of a store's members since they started.
  *
- * @param writes that took effect, as the leader counts them
- * @param fsyncs of logs, at all members
- * @param processorNanos of all members
+ * @param writes the number of writes that took effect, as counted by the leader
+ * @param fsyncs the number of log fsyncs, summed over all members
+ * @param processorNanos the CPU time, summed over all members
  */
 public record Usage(long writes, long fsyncs, long processorNanos) {
 
-  /** What came after an earlier moment. */
+  /** Returns how much the counters have grown since an earlier reading. */
   Usage since(Usage earlier) {
     return new Usage(
         writes - earlier.writes, fsyncs - earlier.fsyncs, processorNanos - earlier.processorNanos);

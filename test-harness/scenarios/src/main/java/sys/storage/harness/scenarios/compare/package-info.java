@@ -1,6 +1,6 @@
 /**
- * Stores beside each other on one machine: three members of each, the same writes from the same
- * generator of load, and what they cost.
+ * Compares stores on one machine. Each store has three members and receives the same writes from
+ * the same load generator, and the cost of those writes is measured.
  */
 @NullMarked
 package sys.storage.harness.scenarios.compare;

@@ -31,8 +31,8 @@ import sys.storage.harness.scenarios.terminal.Terminal;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 
 /**
- * The whole demonstration: runs the script and judges it. Whatever goes wrong on the way is part of
- * the result, and what the clients were told up to then is checked all the same.
+ * Runs the demo script and checks its history. A failed step becomes part of the result. The
+ * responses that the clients received before the failure are still checked.
  */
 public final class Demo {
 
@@ -42,7 +42,7 @@ public final class Demo {
   private final Terminal terminal;
   private final DemoOptions options;
 
-  /** From here on a cluster of that name is this demonstration's own. */
+  /** Set just before the demo creates its cluster. From then on, the demo may delete it. */
   private volatile boolean creates;
 
   public Demo(Laboratory laboratory, Terminal terminal, DemoOptions options) {
@@ -52,9 +52,9 @@ public final class Demo {
   }
 
   /**
-   * Looks whether somebody's own cluster can take the demonstration, and changes nothing there.
+   * Checks that the demo can run on the user's own Kubernetes cluster, and changes nothing there.
    *
-   * @throws LaboratoryException when it cannot, with the next step
+   * @throws LaboratoryException if the demo cannot run; the message says what to do
    */
   public void requireFitCluster() {
     laboratory
@@ -72,10 +72,10 @@ public final class Demo {
   }
 
   /**
-   * Removes the cluster if it was created here and is still there, with its pods and claims. The
-   * operator must run. Any thread may call.
+   * Deletes the cluster with its pods and claims, if the demo created it and it still exists. The
+   * operator must be running. Thread-safe.
    *
-   * @throws LaboratoryException when that takes too long
+   * @throws LaboratoryException if the deletion times out
    */
   public void withdraw() {
     Cluster cluster = cluster();
@@ -98,7 +98,7 @@ public final class Demo {
     return new Cluster(laboratory.kubernetes(), options.namespace(), options.name());
   }
 
-  /** Runs it. The caller stops the laboratory. */
+  /** Runs the demo. The caller stops the laboratory. */
   public DemoResult run() {
     try {
       Files.createDirectories(options.history().toAbsolutePath().getParent());
@@ -122,7 +122,7 @@ public final class Demo {
     var failures = new ArrayList<String>();
     try (var processor = ProcessorUse.watch()) {
       attempt(failures, () -> play(history, stages, narrator, measured, verdicts, failures));
-      if (laboratory.ground() == Ground.EMBEDDED) { // Elsewhere members are not ours to count.
+      if (laboratory.ground() == Ground.EMBEDDED) { // Only local members are measurable.
         processor.soFar().ifPresent(measured::processor);
       }
     }
@@ -150,7 +150,7 @@ public final class Demo {
       var script = new Script(laboratory, cluster, members, narrator, history, measured);
       creates = true;
       script.createCluster(options.resource());
-      // Whatever a step has come to, what the clients were told must hold.
+      // Even if a step fails, the responses that the clients received must be checked.
       attempt(
           failures,
           () -> {

@@ -4,10 +4,12 @@ import java.nio.file.Path;
 import sys.storage.harness.scenarios.load.LoadOptions;
 
 /**
- * @param resource file with the RaftCluster to create
- * @param name of that RaftCluster
- * @param history file to record into
- * @param load all the while
+ * The options of the demo.
+ *
+ * @param resource the manifest of the RaftCluster to create
+ * @param name the name of that RaftCluster
+ * @param history the file that the history is written to
+ * @param load the load that runs throughout the demo
  */
 public record DemoOptions(
     Path resource, String namespace, String name, Path history, LoadOptions load) {}

@@ -12,10 +12,10 @@ import sys.storage.harness.scenarios.figures.Window;
 import sys.storage.harness.scenarios.history.Operation;
 
 /**
- * What came out of a demonstration.
+ * The result of the demo.
  *
- * @param failure the step that did not complete; empty when all did
- * @param history file with the operations
+ * @param failure describes the step that did not complete; empty if all steps completed
+ * @param history the file that holds the operations
  */
 public record DemoResult(
     List<Step> steps,
@@ -27,8 +27,8 @@ public record DemoResult(
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  // Targets with electionTimeoutMs 300, on two cores that the demo shares with others: a slow hour
-  // of the machine meets them, a fault of the product does not.
+  // The targets assume electionTimeoutMs 300 and two cores shared with other processes. They are
+  // loose enough for a temporarily slow machine, but tight enough to reveal a bug in the product.
   private static final double READY_SECONDS = 15;
   private static final double SCALE_OUT_SECONDS = 30;
   private static final double SCALE_IN_SECONDS = 15;
@@ -37,7 +37,7 @@ public record DemoResult(
   private static final double DEMO_SECONDS = 180;
   private static final double WRITES_PER_SECOND = 1_500;
 
-  /** The targets leave room for less. */
+  /** The targets allow for other processes that use up to this share of the CPU time. */
   private static final double MOST_USED_BY_OTHERS = 0.2;
 
   public DemoResult {
@@ -46,17 +46,17 @@ public record DemoResult(
     verdicts = List.copyOf(verdicts);
   }
 
-  /** All steps completed and nothing was lost, reordered or different. */
+  /** Returns whether all steps completed and all checks passed. */
   public boolean passed() {
     return failure.isEmpty() && !verdicts.isEmpty() && verdicts.stream().allMatch(Verdict::passed);
   }
 
-  /** Whether others used so much of the processor that a missed target says nothing. */
+  /** Returns whether other processes used so much CPU time that a missed target means nothing. */
   boolean machineWasBusy() {
     return measured.processor().filter(it -> it.othersShare() > MOST_USED_BY_OTHERS).isPresent();
   }
 
-  /** What was measured, beside what is expected; only what was reached. */
+  /** Returns the measurements with their targets. Omits those of steps that did not complete. */
   public List<Figure> figures() {
     var pauses = Pauses.of(operations);
     var figures = new ArrayList<Figure>();

@@ -11,9 +11,9 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 
 /**
- * Strikes in the joint phase of a change, which may last a tenth of a second: once the operator
- * announces the step that leads there, the leader alone is asked, without a pause and without any
- * other call.
+ * Runs an action during the joint phase of a membership change, which may last only 100 ms. Once
+ * the operator announces the step that enters that phase, this class polls the leader in a tight
+ * loop, and makes no other calls.
  */
 public final class JointMoment implements AutoCloseable {
 
@@ -25,13 +25,13 @@ public final class JointMoment implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Waits for the next change, which is to be asked for afterwards.
+   * Starts waiting for the next membership change, which the caller then requests.
    *
    * @param blow runs once, on another thread, when the leader's configuration is joint
    */
   public JointMoment(Cluster cluster, Members members, Runnable blow) {
     this.members = members;
-    // Whoever leads when the phase begins is there already: a new member does not vote before.
+    // These pods include the leader, because new members do not vote before the joint phase.
     this.pods = cluster.pods().stream().collect(toMap(pod -> pod.getMetadata().getName(), p -> p));
     this.blow = blow;
     this.watch = cluster.watch(this::take, () -> {});
@@ -51,12 +51,12 @@ public final class JointMoment implements AutoCloseable {
         return;
       }
       if (now.isPresent() && now.get().index() > begun) {
-        return; // It is over.
+        return; // The joint phase is already over.
       }
     }
   }
 
-  /** Whether the blow has fallen. */
+  /** Returns whether the action has run. */
   public boolean hasStruck() {
     return struck;
   }

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import sys.storage.harness.kubernetes.machine.ProcessorUse;
 import sys.storage.harness.scenarios.figures.Window;
 
-/** What the script measured on its way, beside what the history holds. One thread writes. */
+/** The script's measurements that the history does not contain. Only one thread may write. */
 final class Measurements {
 
   private Optional<Window> ready = Optional.empty();
@@ -28,7 +28,7 @@ final class Measurements {
     ready = Optional.of(window);
   }
 
-  /** Three warm members, and nothing else going on. */
+  /** Records the period in which three warmed-up members ran without faults or scaling. */
   void undisturbed(Window window) {
     undisturbed = Optional.of(window);
   }
@@ -49,22 +49,22 @@ final class Measurements {
     scaleIns.add(window);
   }
 
-  /** Keeps the greatest value seen for a node. */
+  /** Keeps the highest value seen for each member. */
   void residentBytes(String node, long bytes) {
     residentBytes.merge(node, bytes, Math::max);
   }
 
-  /** The limit that the resource sets for each node. */
+  /** Records the memory limit that the RaftCluster sets for each member. */
   void memoryLimit(long bytes) {
     memoryLimitBytes = OptionalLong.of(bytes);
   }
 
-  /** Who used the processor meanwhile. */
+  /** Records how much CPU time other processes used during the demo. */
   void processor(ProcessorUse.Seen seen) {
     processor = Optional.of(seen);
   }
 
-  /** How many write and read. */
+  /** Records the number of clients. */
   void clients(int count) {
     clients = count;
   }

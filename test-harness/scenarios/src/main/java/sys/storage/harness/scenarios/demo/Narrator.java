@@ -13,8 +13,8 @@ import sys.storage.harness.scenarios.terminal.Ink;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
 /**
- * Tells the steps of the script while they happen: what is done, the command that a user would type
- * for it, a line of progress on a terminal, and how long it took.
+ * Prints each step of the script as it runs: its name, the equivalent user command, a progress line
+ * (on a terminal only), and its duration.
  */
 final class Narrator {
 
@@ -31,17 +31,17 @@ final class Narrator {
     this.stages = stages;
   }
 
-  /** The steps that have ended, in order. */
+  /** Returns the completed steps, in order. */
   List<Step> steps() {
     return List.copyOf(steps);
   }
 
-  /** A remark within a step. */
+  /** Prints a remark within a step. */
   void say(String text) {
     terminal.line("           " + text);
   }
 
-  /** What a user would type for something within a step. */
+  /** Prints the equivalent user command for an action within a step. */
   void command(String command) {
     say(terminal.paint(Ink.COMMAND, "$ " + command));
   }
@@ -49,8 +49,8 @@ final class Narrator {
   /**
    * Runs one step.
    *
-   * @param command what a user would type; empty where there is no such command
-   * @param work returns when the step has had its effect, throws {@link StepFailed} otherwise
+   * @param command the equivalent user command; empty if there is none
+   * @param work returns once the step has taken effect, and throws {@link StepFailed} otherwise
    */
   <T> T step(String name, String command, Supplier<T> work) {
     long startNanos = history.nowNanos();

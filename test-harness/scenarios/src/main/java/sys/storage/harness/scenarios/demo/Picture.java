@@ -12,8 +12,8 @@ import sys.storage.harness.scenarios.figures.Window;
 import sys.storage.harness.scenarios.picture.Chart;
 
 /**
- * A run as an SVG: acknowledged writes per second over time, with the steps below. It needs nothing
- * beside itself, and follows the reader's choice of light or dark.
+ * Draws a run as an SVG chart: acknowledged writes per second over time, with the steps below. The
+ * SVG is self-contained, and follows the viewer's light or dark colour scheme.
  */
 public final class Picture {
 
@@ -34,10 +34,10 @@ public final class Picture {
   private final List<Step> steps;
   private final int clients;
 
-  /** What others used of the machine, where that explains the curve. */
+  /** A note on the CPU usage of other processes; empty unless the machine was busy. */
   private final String others;
 
-  /** Empty when the run ended before its load began. */
+  /** Returns the SVG, or empty if the run did not complete its load phase. */
   public static Optional<String> of(DemoResult result) {
     return result.measured().load().map(load -> new Picture(result, load).svg());
   }

@@ -17,7 +17,7 @@ import sys.storage.harness.scenarios.terminal.Table;
 import sys.storage.harness.scenarios.terminal.Table.Cell;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Prints the result of a demonstration: timeline, load, figures, checks, and one last sentence. */
+/** Prints the result of the demo: timeline, load, measurements, checks and a closing sentence. */
 public final class Report {
 
   private static final int SPARKLINE_CHARS = 80;
@@ -88,7 +88,7 @@ public final class Report {
         .measured()
         .residentBytes()
         .forEach((node, bytes) -> memory.append("  %s %,d MB".formatted(node, bytes / 1_000_000)));
-    if (!memory.isEmpty()) { // Processes on other machines are not seen.
+    if (!memory.isEmpty()) { // Memory is unknown for members on other machines.
       terminal.line(INDENT + "memory:" + memory);
     }
   }

@@ -13,8 +13,8 @@ import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.harness.scenarios.load.Load;
 
 /**
- * The steps of the demonstration. Each returns when it has had its effect; its bound, which a busy
- * machine stretches, is there for what never has one.
+ * The steps of the demo. Each step returns as soon as it has taken effect. Its timeout, which grows
+ * on a busy machine, only catches a step that never takes effect.
  */
 final class Script {
 
@@ -58,7 +58,7 @@ final class Script {
         });
   }
 
-  /** Everything that happens while the clients write. */
+  /** Runs all the steps that happen under load. */
   void underLoad(Load load) {
     long startNanos = history.nowNanos();
     measured.clients(load.clients());
@@ -135,8 +135,8 @@ final class Script {
   }
 
   /**
-   * Kills the operator while the leader's configuration is joint. Should the kill ever come too
-   * late, another change is made.
+   * Kills the operator while the leader's configuration is joint. If the kill comes too late, tries
+   * again with another membership change.
    */
   private void killOperatorWhileJoint(Load load) {
     int replicas = 3;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import sys.storage.harness.scenarios.figures.Window;
 
-/** Collects stages as a watcher sees them. Any thread may write. */
+/** Collects the stages that a watch on the cluster reports. Thread-safe. */
 final class StageLog {
 
   private final LongSupplier clockNanos;
@@ -15,19 +15,19 @@ final class StageLog {
     this.clockNanos = clockNanos;
   }
 
-  /** Notes a stage that begins now; one of the same name as the latest is the same stage. */
+  /** Records that a stage begins now, unless the latest stage has the same name. */
   synchronized void begin(String name) {
     if (stages.isEmpty() || !stages.getLast().name().equals(name)) {
       stages.add(new Step.Stage(name, clockNanos.getAsLong()));
     }
   }
 
-  /** The stages that began within the window, in order. */
+  /** Returns the stages that began within the window, in order. */
   synchronized List<Step.Stage> within(Window window) {
     return stages.stream().filter(stage -> window.contains(stage.atNanos())).toList();
   }
 
-  /** Name of the latest stage, empty when there is none. */
+  /** Returns the name of the latest stage, or an empty string if there is none. */
   synchronized String latest() {
     return stages.isEmpty() ? "" : stages.getLast().name();
   }

@@ -5,11 +5,11 @@ import java.util.StringJoiner;
 import sys.storage.harness.scenarios.figures.Window;
 
 /**
- * A step of a run that has ended.
+ * A completed step of a run.
  *
  * @param name what was done
- * @param window when, on the history's clock
- * @param stages what was seen on the way, in order
+ * @param window when the step ran, on the history's clock
+ * @param stages the stages that were observed during the step, in order
  */
 public record Step(String name, Window window, List<Stage> stages) {
 
@@ -17,14 +17,14 @@ public record Step(String name, Window window, List<Stage> stages) {
     stages = List.copyOf(stages);
   }
 
-  /** Something that began within a step, for example a step of the operator's reconfiguration. */
+  /** A phase that began within a step, such as a step of the operator's reconfiguration. */
   public record Stage(String name, long atNanos) {}
 
   /** The stages with their durations, as one line. */
   String stageText() {
     var line = new StringJoiner(", ");
     for (int i = 0; i < stages.size(); i++) {
-      // What comes behind the last stage is the waiting for readiness, not the stage.
+      // The last stage gets no duration, because that would include the wait for readiness.
       String duration =
           i + 1 < stages.size()
               ? " " + Narrator.seconds(stages.get(i + 1).atNanos() - stages.get(i).atNanos())

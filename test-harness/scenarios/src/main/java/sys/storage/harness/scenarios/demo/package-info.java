@@ -1,6 +1,6 @@
 /**
- * The main job as a script: a cluster of three is scaled to five and back under load, its leader
- * and its operator are killed on the way, and the history is judged.
+ * The demo of the product's main use case. It scales a cluster from three members to five and back
+ * under load, kills the leader and the operator along the way, and checks the history.
  */
 @NullMarked
 package sys.storage.harness.scenarios.demo;

@@ -32,14 +32,14 @@ public final class DelayingProxy implements AutoCloseable {
   private final Set<Socket> sockets = new HashSet<>();
   private boolean cut;
 
-  /** An empty chunk is the end of the stream. */
+  /** Data in transit. An empty chunk marks the end of the stream. */
   private record Chunk(ByteBuffer bytes, long dueNanos) {}
 
   /**
-   * Listens on a free port. Any thread may call the methods.
+   * Listens on a free port. The proxy is thread-safe.
    *
    * @param address the only address on which the proxy listens
-   * @param roundTrip half of it is added in each direction
+   * @param roundTrip the added round-trip time; half of it is added in each direction
    * @param target chooses the server for each connection; if it is empty, the connection is closed
    */
   public DelayingProxy(
@@ -118,7 +118,7 @@ public final class DelayingProxy implements AutoCloseable {
     sockets.removeAll(List.of(client, server));
   }
 
-  /** Another thread keeps reading meanwhile, so the delays of chunks do not add up. */
+  /** Copies data in one direction. A separate thread reads, so that the delays do not add up. */
   private void relay(Socket from, Socket to) {
     var inFlight = new ArrayBlockingQueue<Chunk>(CHUNKS_IN_FLIGHT);
     Thread reader = start(() -> receive(from, inFlight));
@@ -164,7 +164,7 @@ public final class DelayingProxy implements AutoCloseable {
     }
   }
 
-  /** Virtual threads would wait behind those of the load, which would add to the delay. */
+  /** Uses a platform thread. A virtual thread would queue behind the load's, and add delay. */
   private static Thread start(Runnable work) {
     return Thread.ofPlatform().daemon().name("proxy").start(work);
   }

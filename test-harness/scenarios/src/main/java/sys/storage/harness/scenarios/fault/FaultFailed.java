@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios.fault;
 
 import java.io.Serial;
 
-/** A fault could not be made, or did not have its effect; the message is for a person. */
+/** A fault could not be injected, or had no effect. The message is meant for the user. */
 public final class FaultFailed extends RuntimeException {
 
   @Serial private static final long serialVersionUID = 1L;

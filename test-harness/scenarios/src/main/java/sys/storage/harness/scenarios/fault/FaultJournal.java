@@ -11,8 +11,8 @@ import sys.storage.harness.linearizability.format.JsonLines;
 import sys.storage.harness.linearizability.format.Note;
 
 /**
- * What commands did to a cluster, appended to a file in the format of histories, with the wall
- * clock: a begin for each fault, and an end for all of them when they are healed.
+ * Appends the faults that commands inject to a file, in the history format with wall-clock times.
+ * Each fault gets a begin record. Healing writes an end record for every open fault.
  */
 public final class FaultJournal {
 
@@ -28,13 +28,13 @@ public final class FaultJournal {
     return file;
   }
 
-  /** A fault has begun, and is proved to have its effect. */
+  /** Records the start of a fault whose effect has been verified. */
   public void begun(String text) {
     int before = JsonLines.annotations(text()).size();
     append(JsonLines.begin(new Note(before + 1L, now(), LANE, text)));
   }
 
-  /** Everything that had begun has ended. */
+  /** Records the end of all open faults. */
   public void allEnded() {
     JsonLines.openNotes(text()).forEach(note -> append(JsonLines.end(now(), note)));
   }

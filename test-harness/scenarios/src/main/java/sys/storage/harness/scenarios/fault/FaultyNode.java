@@ -10,7 +10,7 @@ import sys.storage.raft.client.admin.FaultReport;
 import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
 
-/** One node into which faults are injected; every answer that is no success is a failure. */
+/** A member into which faults are injected. Any unsuccessful call throws {@link FaultFailed}. */
 record FaultyNode(String name, Member member, AdminClient admin) {
 
   void inject(String token, Duration ttl, List<FaultRule> rules) {

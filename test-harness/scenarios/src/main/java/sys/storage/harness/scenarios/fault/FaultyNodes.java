@@ -9,7 +9,7 @@ import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.NodeStatus;
 
-/** The nodes of a cluster as they are now: a pod made anew is another node. */
+/** Looks up the members on every call, because a recreated pod needs a new client. */
 final class FaultyNodes {
 
   private final Members members;
@@ -22,7 +22,7 @@ final class FaultyNodes {
     return named(List.of(name)).getFirst();
   }
 
-  /** In the order of the names. */
+  /** Returns the members in the order of the given names. */
   List<FaultyNode> named(Collection<String> names) {
     List<MemberView> now = members.observe();
     return names.stream()
@@ -44,7 +44,7 @@ final class FaultyNodes {
     return members.observe().stream().map(this::node).toList();
   }
 
-  /** Of the cluster, as any node tells that belongs to it. */
+  /** Returns the cluster ID, as reported by any member that belongs to the cluster. */
   UUID clusterId() {
     return members.observe().stream()
         .flatMap(member -> status(member).stream())

@@ -12,9 +12,9 @@ import sys.storage.raft.client.admin.FaultRule.Direction;
 import sys.storage.raft.client.admin.FaultRule.Kind;
 
 /**
- * Makes the ways of one member bad rather than cutting them: messages are lost, come twice, late or
- * in another order. Each call returns when the first message has been hit, and throws {@link
- * FaultFailed} when none is. One thread.
+ * Degrades a member's links without cutting them: messages are lost, duplicated, delayed or
+ * reordered. Each call returns once a message has been affected, and throws {@link FaultFailed} if
+ * none is. Not thread-safe.
  */
 public final class Impairment {
 
@@ -27,22 +27,28 @@ public final class Impairment {
   }
 
   /**
-   * @param percent of the messages in both directions, 1 to 100
+   * Drops messages in both directions.
+   *
+   * @param percent the share of affected messages, 1 to 100
    */
   public void lose(String name, Collection<String> peers, int percent, Duration ttl) {
     make(name, peers, Kind.DROP, OptionalInt.empty(), percent, ttl);
   }
 
   /**
-   * @param percent of the messages in both directions, 1 to 100
+   * Duplicates messages in both directions.
+   *
+   * @param percent the share of affected messages, 1 to 100
    */
   public void duplicate(String name, Collection<String> peers, int percent, Duration ttl) {
     make(name, peers, Kind.DUPLICATE, OptionalInt.empty(), percent, ttl);
   }
 
   /**
-   * @param millis by which a message comes later at most, 1 to 60000
-   * @param percent of the messages in both directions, 1 to 100
+   * Reorders messages in both directions.
+   *
+   * @param millis the maximum delay of a message, 1 to 60000
+   * @param percent the share of affected messages, 1 to 100
    */
   public void reorder(
       String name, Collection<String> peers, int millis, int percent, Duration ttl) {
@@ -50,7 +56,9 @@ public final class Impairment {
   }
 
   /**
-   * @param millis by which every message comes later, 1 to 60000
+   * Delays messages in both directions.
+   *
+   * @param millis the delay of every message, 1 to 60000
    */
   public void delay(String name, Collection<String> peers, int millis, Duration ttl) {
     make(name, peers, Kind.DELAY, OptionalInt.of(millis), 100, ttl);

@@ -17,15 +17,16 @@ import sys.storage.raft.client.admin.FaultRule.Direction;
 import sys.storage.raft.client.admin.FaultRule.MessageKind;
 
 /**
- * The ways between the members of a cluster. Whatever is done to them is proved to have its effect
- * before the call returns: by a message sent each way, and counted at both ends.
+ * Injects faults into the links between the members of a cluster. Partitions, delays and healing
+ * are verified before the call returns: a probe message is sent in each direction, and counted at
+ * both ends.
  *
- * <p>Every call throws {@link FaultFailed} when a node refuses, does not answer, or the effect is
- * not seen. One thread.
+ * <p>A call throws {@link FaultFailed} if a member refuses, a member does not respond, or the
+ * effect is not observed. Not thread-safe.
  */
 public final class Network {
 
-  /** All rules of this class, so that a new cut takes the place of the old one. */
+  /** All partition rules share this token, so that a new partition replaces the old one. */
   private static final String TOKEN = "network";
 
   private static final String ENTRIES_TOKEN = "entries";
@@ -40,8 +41,8 @@ public final class Network {
   }
 
   /**
-   * Cuts all ways between two sides, in both directions, at both ends. What passes within a side,
-   * and to members that are on neither, stays.
+   * Blocks all links between two sides, in both directions and at both ends. Links within a side,
+   * and links to members on neither side, stay open.
    */
   public void partition(Collection<String> left, Collection<String> right, Duration ttl) {
     requireSides(left, right);
@@ -63,8 +64,8 @@ public final class Network {
   }
 
   /**
-   * Drops, at one node, all that it sends to the peers and hears of them. The peers need not exist
-   * yet; {@link #requireCut} proves the effect once they do.
+   * Makes one member drop all messages to and from the peers. The peers need not exist yet. Once
+   * they do, {@link #requireCut} can verify the effect.
    */
   public void dropAt(String name, Collection<String> peers, Duration ttl) {
     nodes.named(name).inject(TOKEN, ttl, bothWays(peers));
@@ -76,7 +77,7 @@ public final class Network {
         .toList();
   }
 
-  /** Proves that no message passes between the two sides, in either direction. */
+  /** Verifies that no message passes between the two sides, in either direction. */
   public void requireCut(Collection<String> left, Collection<String> right) {
     UUID clusterId = nodes.clusterId();
     List<FaultyNode> here = nodes.named(left);
@@ -89,7 +90,7 @@ public final class Network {
     }
   }
 
-  /** Loses all that one member sends to others; it still hears them. */
+  /** Drops all messages that one member sends to the others. The member still receives theirs. */
   public void silence(String from, Collection<String> to, Duration ttl) {
     nodes
         .named(from)
@@ -102,14 +103,14 @@ public final class Network {
     }
   }
 
-  /** A probe is lost where it is sent, or where it arrives. */
+  /** Verifies that either the sender or the receiver drops a probe. */
   private void requireLost(UUID clusterId, FaultyNode from, FaultyNode to) {
     long heardBefore = to.probesHeardFrom(from.name());
     long lostBefore = lost(from.report(), Direction.SEND, to.name());
     long lostThereBefore = lost(to.report(), Direction.RECEIVE, from.name());
     FaultReport after = from.probe(clusterId, to.member());
     if (lost(after, Direction.SEND, to.name()) == lostBefore) {
-      // It is on its way: the other end must drop it.
+      // The sender did not drop the probe, so the receiver must.
       await(
           "%s is not cut off from %s: a probe message was not dropped"
               .formatted(to.name(), from.name()),
@@ -143,7 +144,7 @@ public final class Network {
         || drops(b.report(), Direction.SEND, a.name()).findAny().isPresent();
   }
 
-  /** Lets nothing that carries entries go from one member to others; heartbeats pass. */
+  /** Drops the messages with entries or snapshots that one member sends. Heartbeats still pass. */
   public void dropEntries(String from, Collection<String> to, Duration ttl) {
     nodes
         .named(from)
@@ -159,8 +160,8 @@ public final class Network {
   }
 
   /**
-   * Holds every message to and from a member back, and measures that it comes so much later. No
-   * message passes where there is a cut already: nothing can be measured there.
+   * Delays every message to and from a member, and verifies the delay with probes. Links that are
+   * already cut are not probed, because no message would arrive.
    */
   public void delay(String name, Duration delay, Duration ttl) {
     FaultyNode slow = nodes.named(name);
@@ -200,7 +201,7 @@ public final class Network {
     }
   }
 
-  /** Makes each fsync of a member so much longer, and measures one. */
+  /** Adds a delay to each fsync of a member, and returns the measured duration of one fsync. */
   public Duration slowFsync(String name, Duration delay, Duration ttl) {
     FaultyNode node = nodes.named(name);
     node.inject("fsync", ttl, List.of(FaultRule.slowFsync((int) delay.toMillis())));
@@ -213,12 +214,12 @@ public final class Network {
     return took;
   }
 
-  /** Injects rules of one's own; what they do is not proved here. */
+  /** Injects custom rules without verifying their effect. */
   public void inject(String name, String token, List<FaultRule> rules, Duration ttl) {
     nodes.named(name).inject(token, ttl, rules);
   }
 
-  /** How often the rules that keep entries from going were hit at a member. */
+  /** Returns how many messages of a member the rules of {@link #dropEntries} have dropped. */
   public long entriesLost(String from) {
     return nodes.named(from).report().rules(ENTRIES_TOKEN).stream()
         .mapToLong(FaultReport.Rule::hits)
@@ -226,9 +227,9 @@ public final class Network {
   }
 
   /**
-   * Ends all faults at all members, and proves that every way is open again.
+   * Removes all faults from all members, and verifies that every link works again.
    *
-   * @return how many rules there were
+   * @return the number of rules removed
    */
   public int heal() {
     int ended = endAll();
@@ -244,7 +245,10 @@ public final class Network {
     return ended;
   }
 
-  /** Ends all faults at all members that answer; proves nothing. For when time is short. */
+  /**
+   * Removes all faults from all members. Faster than {@link #heal}, because it does not verify the
+   * links. Fails without removing anything if a member does not report its status.
+   */
   public int endAll() {
     int ended = 0;
     var failures = new ArrayList<String>();
@@ -262,7 +266,7 @@ public final class Network {
     return ended;
   }
 
-  /** A link that was idle connects first, so that a probe may be lost: another is sent. */
+  /** Probes until a probe arrives, because one may be lost while an idle link reconnects. */
   private void requireOpen(UUID clusterId, FaultyNode from, FaultyNode to) {
     long before = to.probesHeardFrom(from.name());
     await(
@@ -273,16 +277,16 @@ public final class Network {
         });
   }
 
-  /** Ends the faults of a member, if it is there and answers; else they end by themselves. */
+  /** Removes a member's faults. If the member does not respond, the faults expire by themselves. */
   public void release(String name) {
     try {
       nodes.named(name).removeAll();
     } catch (FaultFailed e) {
-      // It has been stopped, and its faults with it, or it does not answer before their time ends.
+      // Either the member has stopped, which ended its faults, or the faults will expire.
     }
   }
 
-  /** Who a member is now; a wiped disk makes another of it. */
+  /** Returns a member's current identity, which changes when its disk is wiped. */
   public Member member(String name) {
     return nodes.named(name).member();
   }

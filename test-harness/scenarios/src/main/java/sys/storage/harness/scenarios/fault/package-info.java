@@ -1,6 +1,6 @@
 /**
- * Faults of a live cluster: made, proved to have their effect, recorded, and ended. The nodes do
- * the rest (their room {@code fault}).
+ * Injects, verifies, records and removes faults in a live cluster. The members carry the faults
+ * out, in their own {@code fault} package.
  */
 @NullMarked
 package sys.storage.harness.scenarios.fault;

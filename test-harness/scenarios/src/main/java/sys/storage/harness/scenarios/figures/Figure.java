@@ -3,15 +3,15 @@ package sys.storage.harness.scenarios.figures;
 import java.util.Locale;
 
 /**
- * A measured value beside its target.
+ * A measured value and its target.
  *
- * @param name what was measured, with its condition
+ * @param name what was measured, and under which conditions
  * @param target the limit, in {@code unit}
  * @param unit such as {@code s}, {@code MB} or {@code writes/s}
  */
 public record Figure(String name, double value, Bound bound, double target, String unit) {
 
-  /** Which side of the target is good. */
+  /** Whether the target is an upper or a lower limit. */
   public enum Bound {
     AT_MOST("<="),
     AT_LEAST(">=");

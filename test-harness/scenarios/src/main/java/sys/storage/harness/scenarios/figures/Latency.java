@@ -6,8 +6,9 @@ import org.HdrHistogram.Histogram;
 import sys.storage.harness.scenarios.history.Operation;
 
 /**
- * Latency of confirmed operations, in microseconds with three significant digits. The clients are a
- * closed loop, so a pause delays at most one operation of each: read it beside {@link Pauses}.
+ * The latency of successful operations, in microseconds with three significant digits. The clients
+ * form a closed loop, so a pause delays at most one operation per client. The percentiles should
+ * therefore be read together with {@link Pauses}.
  */
 public record Latency(
     long count, long p50Micros, long p90Micros, long p99Micros, long p999Micros, long maxMicros) {
@@ -15,7 +16,9 @@ public record Latency(
   private static final int SIGNIFICANT_DIGITS = 3;
 
   /**
-   * @param which operations count, all of them answered
+   * Computes the percentiles of a history.
+   *
+   * @param which selects the operations; it must select only operations that have a response
    */
   public static Latency of(List<Operation> operations, Predicate<Operation> which) {
     var histogram = new Histogram(SIGNIFICANT_DIGITS);

@@ -5,9 +5,9 @@ import java.util.List;
 import sys.storage.harness.scenarios.history.Operation;
 
 /**
- * How long the clients waited for any write to be acknowledged: the gaps between acknowledgements.
- * A gap belongs to every window that it touches, in its whole length, so that a pause which begins
- * in one step and ends in the next is not halved.
+ * The gaps between acknowledgements of writes, over all clients. A gap counts with its full length
+ * in every window that it overlaps. A pause that begins in one step and ends in the next is
+ * therefore not split in two.
  */
 public final class Pauses {
 
@@ -27,8 +27,8 @@ public final class Pauses {
   }
 
   /**
-   * The longest gap that touches the window, in nanoseconds. Before the first acknowledgement and
-   * after the last, the window's own ends bound the gap.
+   * Returns the longest gap that overlaps the window, in nanoseconds. A gap before the first
+   * acknowledgement or after the last one ends at the edge of the window.
    */
   public long longestNanos(Window window) {
     int next = Arrays.binarySearch(acknowledgedAtNanos, window.fromNanos());

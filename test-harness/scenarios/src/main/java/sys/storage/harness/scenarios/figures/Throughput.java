@@ -8,7 +8,7 @@ public final class Throughput {
 
   private Throughput() {}
 
-  /** Acknowledged writes per second within the window; 0 for an empty one. */
+  /** Returns the acknowledged writes per second within the window, or 0 for an empty window. */
   public static double acknowledgedPerSecond(List<Operation> operations, Window window) {
     if (window.nanos() == 0) {
       return 0;
@@ -22,8 +22,8 @@ public final class Throughput {
   }
 
   /**
-   * The same for each of {@code buckets} equal parts of the window, in order: what a small picture
-   * of the run is drawn from.
+   * Splits the window into {@code buckets} equal parts, and returns the acknowledged writes per
+   * second of each part, in order. Charts of a run are drawn from this series.
    */
   public static double[] series(List<Operation> operations, Window window, int buckets) {
     var counts = new double[buckets];

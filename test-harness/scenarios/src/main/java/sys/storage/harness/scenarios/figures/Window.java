@@ -1,6 +1,6 @@
 package sys.storage.harness.scenarios.figures;
 
-/** A stretch of time on the history's clock, from its first nanosecond to its last. */
+/** A time interval on the history's clock. Both ends are inclusive. */
 public record Window(long fromNanos, long toNanos) {
 
   public Window {

@@ -1,6 +1,4 @@
-/**
- * Numbers out of a history: latency percentiles, throughput, pauses; and targets to hold them to.
- */
+/** Statistics of a history (latency percentiles, throughput and pauses), and their targets. */
 @NullMarked
 package sys.storage.harness.scenarios.figures;
 

@@ -16,12 +16,12 @@ import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 
 /**
- * Records the operations of all clients, in memory and in a file of {@link JsonLines}. The call is
- * written before the request leaves and the answer after it came, both stamped by one monotonic
- * clock, so that the recorded interval always contains the true one. A client has at most one
- * operation in flight.
+ * Records the operations of all clients, in memory and in a {@link JsonLines} file. A call is
+ * recorded before the request is sent, and its result after the response has arrived. Both times
+ * come from one monotonic clock, so the recorded interval always contains the real one. A client
+ * may have at most one operation in flight.
  *
- * <p>Any thread may call. Times count from the creation of the recorder.
+ * <p>Thread-safe. Times are relative to the creation of the recorder.
  */
 public final class HistoryRecorder implements Closeable {
 
@@ -33,7 +33,7 @@ public final class HistoryRecorder implements Closeable {
   private long acknowledgedPuts;
   private long answered;
 
-  /** Starts a history in {@code file}, replacing what was there. */
+  /** Starts a history in {@code file}, overwriting any existing content. */
   public HistoryRecorder(Path file) throws IOException {
     this.file = file;
     this.writer = Files.newBufferedWriter(file);
@@ -43,12 +43,12 @@ public final class HistoryRecorder implements Closeable {
     return file;
   }
 
-  /** Nanoseconds since the recorder was made. */
+  /** Returns the nanoseconds since the recorder was created. */
   public long nowNanos() {
     return System.nanoTime() - originNanos;
   }
 
-  /** The client is about to ask. */
+  /** Records that the client is about to send a request. */
   public synchronized void invoke(int client, Input input) {
     long now = nowNanos();
     long id = history.invoke(String.valueOf(client), input, now);
@@ -56,10 +56,10 @@ public final class HistoryRecorder implements Closeable {
   }
 
   /**
-   * The client was answered.
+   * Records the client's response.
    *
-   * @param revision of a write that took effect: its own; of a get: the revision that wrote the
-   *     value; 0 when there is none
+   * @param revision for a write that took effect, the write's revision; for a get, the revision
+   *     that wrote the value; otherwise 0
    */
   public synchronized void ok(int client, Output output, long revision) {
     history.ok(
@@ -71,22 +71,23 @@ public final class HistoryRecorder implements Closeable {
     acknowledgedPuts += writeAnswer(client).acknowledgedPut() ? 1 : 0;
   }
 
-  /** The operation certainly had no effect. */
+  /** Records that the client's operation definitely had no effect. */
   public synchronized void fail(int client, String reason) {
     history.fail(String.valueOf(client), reason, nowNanos());
     writeAnswer(client);
   }
 
-  /** The client does not know what became of its operation. */
+  /** Records that the outcome of the client's operation is unknown. */
   public synchronized void info(int client, String reason) {
     history.info(String.valueOf(client), reason, nowNanos());
     writeAnswer(client);
   }
 
   /**
-   * Something beside the operations begins now, such as a fault.
+   * Records the start of an event other than an operation, such as a fault.
    *
-   * @return what {@link #end} ends; without that it lasts to the end of the history
+   * @return the note to pass to {@link #end}; a note that is never ended lasts until the end of the
+   *     history
    */
   public synchronized Note begin(String lane, String text) {
     var note = new Note(++lastNote, nowNanos(), lane, text);
@@ -98,7 +99,7 @@ public final class HistoryRecorder implements Closeable {
     write(JsonLines.end(nowNanos(), begun));
   }
 
-  /** Everything that has ended so far, in the order of the answers. */
+  /** Returns the operations that have ended so far, in the order in which they ended. */
   public synchronized List<Operation> operations() {
     return history.ended().stream().map(Operation::new).toList();
   }

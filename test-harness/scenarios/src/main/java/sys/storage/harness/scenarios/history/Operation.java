@@ -4,9 +4,9 @@ import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 
 /**
- * An operation as the checker knows it, with the questions that figures and reports ask of it.
+ * Wraps an operation of the checker, and adds the queries that statistics and reports need.
  *
- * @param recorded times are nanoseconds on the history's clock
+ * @param recorded the operation, with times in nanoseconds on the history's clock
  */
 public record Operation(
     sys.storage.harness.linearizability.history.Operation<Input, Output> recorded) {
@@ -14,16 +14,13 @@ public record Operation(
   /** How an operation ended for its client. */
   public sealed interface Outcome {
 
-    /** The operation took effect between its call and its answer. */
+    /** The operation took effect between its call and its response. */
     record Ok() implements Outcome {}
 
-    /**
-     * The answer that nothing was to be done: the condition did not hold, or there was no key to
-     * delete.
-     */
+    /** The store changed nothing, because the condition was false or there was no key to delete. */
     record NotApplied() implements Outcome {}
 
-    /** The operation certainly had no effect. */
+    /** The operation definitely had no effect. */
     record Failed() implements Outcome {}
 
     /** A write that may take effect at any time after its call, or never. */
@@ -44,7 +41,7 @@ public record Operation(
         .orElseGet(Outcome.Failed::new);
   }
 
-  /** What the client was told of its place in the order of the store; 0: nothing. */
+  /** Returns the revision in the response, or 0 if there is none. */
   public long revision() {
     return recorded.revision().orElse(0);
   }

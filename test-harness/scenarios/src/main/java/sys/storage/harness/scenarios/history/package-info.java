@@ -1,4 +1,4 @@
-/** Records what clients do and see, by the types and in the format of the checker. */
+/** Records the clients' requests and responses, in the types and the format of the checker. */
 @NullMarked
 package sys.storage.harness.scenarios.history;
 

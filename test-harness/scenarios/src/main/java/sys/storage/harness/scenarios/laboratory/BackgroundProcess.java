@@ -14,9 +14,9 @@ import sys.storage.harness.kubernetes.machine.RecordedStart;
 import sys.storage.harness.kubernetes.machine.WholeFile;
 
 /**
- * A process that may outlive the program that started it. Its output goes to {@code NAME.log}; its
- * pid and start time are kept in {@code NAME.pid}, so that a later program finds it, and never
- * takes another process with a reused pid for it.
+ * A process that may outlive the program that started it. Its output goes to {@code NAME.log}. Its
+ * pid and start time are stored in {@code NAME.pid}, so that a later program can find the process.
+ * The start time guards against a reused pid.
  */
 public final class BackgroundProcess {
 
@@ -31,9 +31,9 @@ public final class BackgroundProcess {
   }
 
   /**
-   * Starts {@code command}, which a Ctrl-C meant for the laboratory does not reach.
+   * Starts {@code command} so that a Ctrl-C meant for the laboratory does not reach it.
    *
-   * @param environment added to that of this process
+   * @param environment variables to add to the environment of this process
    */
   static BackgroundProcess start(
       Path directory, String name, List<String> command, Map<String, String> environment) {
@@ -58,9 +58,10 @@ public final class BackgroundProcess {
   }
 
   /**
-   * The process that the pid file in {@code directory} names, if it is alive; where the file is
-   * missing or damaged, or the clock by which one of version 0.1.0 tells the start has been set
-   * since, the one that writes to the log, as far as the system tells.
+   * Finds the live process that the pid file in {@code directory} names. Falls back to the process
+   * that writes to the log, if the operating system reveals it. The fallback covers a missing or
+   * damaged pid file. It also covers a pid file of version 0.1.0, whose start time no longer
+   * matches once the wall clock has been set.
    */
   public static Optional<BackgroundProcess> find(Path directory, String name) {
     return recorded(directory.resolve(name + ".pid"))
@@ -101,13 +102,13 @@ public final class BackgroundProcess {
     return directory.resolve(name + ".log");
   }
 
-  /** SIGKILL: the process has no chance to say goodbye. Returns when it is gone. */
+  /** Sends SIGKILL, and waits up to five seconds for the process to exit. */
   public void kill() {
     handle.destroyForcibly();
     await(Duration.ofSeconds(5));
   }
 
-  /** SIGTERM, and SIGKILL when the process is still there after {@code grace}. */
+  /** Sends SIGTERM, and then SIGKILL if the process is still alive after {@code grace}. */
   void stop(Duration grace) {
     handle.destroy();
     if (!await(grace)) {
@@ -115,7 +116,7 @@ public final class BackgroundProcess {
     }
   }
 
-  /** The end of its log, for an error message. */
+  /** Returns the last lines of the log, for an error message. */
   String logTail(int lines) {
     try {
       List<String> all = Files.readAllLines(log());

@@ -10,22 +10,22 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 
-/** Makes blank nodes the voters of a new cluster, by the steps that an operator takes. */
+/** Forms a new cluster from blank members, with the same steps as the operator. */
 public final class ClusterFormation {
 
   static final long EPOCH = 1;
 
-  /** A call waits that long for learners, and is then repeated. */
+  /** How long one call waits for the learners to catch up before the call is repeated. */
   private static final long CATCH_UP_MILLIS = 5_000;
 
   private ClusterFormation() {}
 
   /**
-   * Blocks until all of them vote.
+   * Forms the cluster, and blocks until all members are voters.
    *
-   * @param founder the first of the members, which leads until then
-   * @param limit for learners to catch up
-   * @throws LaboratoryException when a step fails
+   * @param founder the admin API of the first member, which is the leader throughout
+   * @param limit the time allowed for the learners to catch up
+   * @throws LaboratoryException if a step fails
    */
   public static void form(UUID cluster, AdminApi founder, List<Member> members, Duration limit) {
     done(founder.bootstrap(new AdminRequest.Bootstrap(cluster, EPOCH, members.getFirst())));
@@ -51,7 +51,7 @@ public final class ClusterFormation {
     return done(leader.status(true)).configuration().index();
   }
 
-  /** What the node answered to a call that must succeed. */
+  /** Returns the result of an admin call that must succeed. */
   static <T> T done(Answer<T> answer) {
     return switch (answer) {
       case Answer.Ok<T>(T value) -> value;

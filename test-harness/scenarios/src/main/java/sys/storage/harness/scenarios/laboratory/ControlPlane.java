@@ -33,24 +33,25 @@ final class ControlPlane {
     return process().isPresent() && Files.exists(home.kubeconfig());
   }
 
-  /** Whether its process is there, serving or not. */
+  /** Returns whether the process exists, even if it is not serving. */
   boolean alive() {
     return process().isPresent();
   }
 
   /**
-   * Starts it unless it serves, and waits until it has written the kubeconfig: then it does.
+   * Starts the control plane unless it is already serving. Waits for the kubeconfig, which the
+   * control plane writes once it is serving.
    *
-   * @param environment of the control plane; its pods inherit what a kubelet of this machine passes
-   *     on
+   * @param environment variables for the control plane; its pods inherit those that the local
+   *     kubelet passes on
    */
   void start(Map<String, String> environment) {
     if (running()) {
       return;
     }
-    // One that does not serve: still starting when its starter was killed, or without its file.
+    // A process may exist but not serve: its starter was killed early, or its kubeconfig is gone.
     process().ifPresent(running -> running.stop(STOP_GRACE));
-    home.removeKubeconfig(); // Of one that was killed: its port may be another's now.
+    home.removeKubeconfig(); // A stale file may name a port that has been reused.
     BackgroundProcess process =
         launcher.start(NAME, programs.controlPlane(home.controlPlaneData()), environment);
     Waiting.until("control plane", process, START_LIMIT, () -> Files.exists(home.kubeconfig()));
@@ -61,9 +62,10 @@ final class ControlPlane {
   }
 
   /**
-   * Ends it with all its pods, also those that it could not end itself because it was killed.
+   * Stops the control plane and all its pods, including pods that a killed control plane left
+   * behind.
    *
-   * @return how many processes, as far as they are known
+   * @return the number of processes known to have been stopped
    */
   int stop() {
     Optional<BackgroundProcess> process = process();
@@ -76,7 +78,7 @@ final class ControlPlane {
     }
   }
 
-  /** Containers are processes of this machine; their id says which. */
+  /** Maps pods to local processes. The container ID of a pod contains the pid. */
   PodProcesses processes() {
     return pod ->
         containerId(pod)

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import sys.storage.harness.scenarios.cluster.Await;
 
-/** The operator as somebody deployed it into the cluster: {@code make deploy-operator}. */
+/** An operator that is deployed in the cluster, as by {@code make deploy-operator}. */
 final class DeployedOperator {
 
   private static final String NAME_LABEL = "app.kubernetes.io/name";
@@ -30,7 +30,7 @@ final class DeployedOperator {
     this.name = deployment.getMetadata().getName();
   }
 
-  /** Empty also when we may not look into all namespaces. */
+  /** Finds the operator. Also returns empty if listing all namespaces is forbidden. */
   static Optional<DeployedOperator> find(KubernetesClient kubernetes) {
     try {
       return kubernetes
@@ -55,7 +55,7 @@ final class DeployedOperator {
     return namespace;
   }
 
-  /** Whether as many of its pods are ready as are wanted, and one at least. */
+  /** Returns whether all desired pods are ready, and there is at least one. */
   boolean running() {
     Deployment deployment = deployment().get();
     if (deployment == null || deployment.getStatus() == null) {
@@ -67,7 +67,7 @@ final class DeployedOperator {
         && pods().stream().noneMatch(pod -> pod.getMetadata().getDeletionTimestamp() != null);
   }
 
-  /** Brings it back when it was stopped, and waits until it is ready. */
+  /** Scales the operator up again if it was stopped, and waits until it is ready. */
   void start() {
     if (deployment().require().getSpec().getReplicas() == 0) {
       deployment().scale(1);
@@ -75,18 +75,18 @@ final class DeployedOperator {
     Await.until("the operator is ready", START_LIMIT, this::running, this::described);
   }
 
-  /** Ends its pods without grace; Kubernetes starts others. */
+  /** Deletes the operator's pods with no grace period. Kubernetes starts new ones. */
   void kill() {
     pods().forEach(pod -> kubernetes.resource(pod).withGracePeriod(0).delete());
   }
 
-  /** Ends its pods; none is started until {@link #start}. */
+  /** Scales the operator to zero pods, until {@link #start} is called. */
   void stop() {
     deployment().scale(0);
     Await.until("the operator has ended", STOP_LIMIT, () -> pods().isEmpty(), () -> described());
   }
 
-  /** What a user would type for {@link #kill}. */
+  /** Returns the user command that is equivalent to {@link #kill}. */
   String killCommand() {
     return "kubectl -n %s delete pod -l %s=%s --grace-period=0 --force"
         .formatted(namespace, NAME_LABEL, NAME);

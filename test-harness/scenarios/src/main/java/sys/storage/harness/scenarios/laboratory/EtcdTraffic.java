@@ -51,10 +51,10 @@ final class EtcdTraffic {
   }
 
   /**
-   * Sends it, one request at a time.
+   * Sends the requests, one at a time.
    *
-   * @param address of the member's port for clients of etcd
-   * @throws LaboratoryException when a request fails
+   * @param address the address of the member's etcd API
+   * @throws LaboratoryException if a request fails
    */
   static void send(URI address) {
     ManagedChannel member =
@@ -85,7 +85,7 @@ final class EtcdTraffic {
       long revision =
           kv.range(RangeRequest.newBuilder().setKey(KEY).build()).getKvs(0).getModRevision();
       if (round % 4 == 0) {
-        // As Kubernetes writes an object, and as it lists them.
+        // The requests with which Kubernetes updates an object and lists objects.
         kv.txn(overwrite(put.toBuilder().setLease(lease).build(), revision));
         kv.range(
             RangeRequest.newBuilder()
@@ -157,7 +157,7 @@ final class EtcdTraffic {
         .build();
   }
 
-  /** Waits for what a stream tells. */
+  /** Waits until a stream has delivered enough responses or events. */
   private static final class Answers<T> implements StreamObserver<T> {
 
     final CompletableFuture<Void> enough = new CompletableFuture<>();

@@ -6,28 +6,28 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for processes that must be told theirs. They are below those that systems give to outgoing
- * connections: one of these could take a port between the look and the use.
+ * Finds ports for processes that must be given a port in advance. The ports are below the ephemeral
+ * range, because an outgoing connection could take an ephemeral port between the check and the use.
  */
 public final class FreePorts {
 
   private static final int FIRST = 20_000;
   private static final int COUNT = 10_000;
 
-  /** Processes that look at the same time begin at different places. */
+  /** Starts at a random offset, so that concurrent processes try different ports. */
   private static final AtomicInteger NEXT =
       new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 
   private FreePorts() {}
 
-  /** Finds one that is free on all addresses, and was not given before. */
+  /** Returns a port that is free on all addresses, and that was not returned before. */
   public static int next() {
     for (int looked = 0; looked < COUNT; looked++) {
       int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
       try (var _ = new ServerSocket(port)) {
         return port;
       } catch (IOException _) {
-        // Taken.
+        // The port is in use.
       }
     }
     throw new IllegalStateException(

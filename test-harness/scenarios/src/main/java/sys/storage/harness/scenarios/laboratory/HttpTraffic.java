@@ -9,7 +9,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
-/** What people and programs ask of one member by plain HTTP. */
+/** The plain HTTP requests of the training run, which resemble those of users and programs. */
 final class HttpTraffic {
 
   private static final int ROUNDS = 200;
@@ -19,10 +19,10 @@ final class HttpTraffic {
   private HttpTraffic() {}
 
   /**
-   * Sends it, one request at a time.
+   * Sends the requests, one at a time.
    *
-   * @param api address of the member's HTTP API
-   * @throws LaboratoryException when a request is not answered with success
+   * @param api the address of the member's HTTP API
+   * @throws LaboratoryException if a request fails
    */
   static void send(URI api) {
     URI key = api.resolve("/kv/training");

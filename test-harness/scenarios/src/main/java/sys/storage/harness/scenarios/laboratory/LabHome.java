@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 import sys.storage.harness.kubernetes.machine.DirectoryLock;
 
 /**
- * The directory that holds everything of one running laboratory: pid files, logs, the kubeconfig
- * and the data of the pods. The file of its lock marks it: no other directory is ever emptied.
+ * The directory that holds all files of one laboratory: pid files, logs, the kubeconfig and the
+ * pods' data. The lock file marks a directory as a laboratory's, and no other directory is ever
+ * emptied.
  */
 public record LabHome(Path directory) {
 
@@ -21,12 +22,12 @@ public record LabHome(Path directory) {
     directory = directory.toAbsolutePath().normalize();
   }
 
-  /** Volumes, logs of the pods and kubeconfig of the embedded control plane. */
+  /** Returns the directory for the embedded control plane's volumes, pod logs and kubeconfig. */
   Path controlPlaneData() {
     return directory.resolve("kubernetes");
   }
 
-  /** Written by the control plane once it serves. */
+  /** Returns the kubeconfig file, which the control plane writes once it is serving. */
   public Path kubeconfig() {
     return controlPlaneData().resolve("kubeconfig");
   }
@@ -40,10 +41,11 @@ public record LabHome(Path directory) {
   }
 
   /**
-   * Makes the directory where there is none, and keeps every other command out of it until the lock
-   * is closed, or this process has ended.
+   * Creates the directory if necessary, and locks out all other commands until the lock is closed
+   * or this process exits.
    *
-   * @throws LaboratoryException when another command is at work in it, or it holds something else
+   * @throws LaboratoryException if another command holds the lock, or the directory contains
+   *     unrelated files
    */
   public DirectoryLock lock() {
     create();
@@ -54,7 +56,7 @@ public record LabHome(Path directory) {
     }
   }
 
-  /** Makes the directory where there is none. */
+  /** Creates the directory if it does not exist. */
   public void create() {
     if (isForeign()) {
       throw foreign();
@@ -75,17 +77,17 @@ public record LabHome(Path directory) {
     return Files.isDirectory(directory);
   }
 
-  /** Whether there is anything of a laboratory in it, running or not. */
+  /** Returns whether the directory contains files of a laboratory, running or not. */
   boolean isUsed() {
     return exists() && !isForeign() && !contents().isEmpty();
   }
 
-  /** Removes what is in it, but the lock. */
+  /** Removes all contents except the lock file. */
   void clear() {
     contents().forEach(LabHome::removeTree);
   }
 
-  /** Removes the directory with all that is in it. */
+  /** Removes the directory and all its contents. */
   public void remove() {
     if (!exists()) {
       return;
@@ -97,8 +99,9 @@ public record LabHome(Path directory) {
   }
 
   /**
-   * Whether the directory was removed under a laboratory, whose pods have begun to write into it
-   * again. It is the laboratory's only if one runs.
+   * Returns whether the directory looks as if it was removed while a laboratory was running, and
+   * the pods then recreated parts of it. Such a directory belongs to the laboratory only if the
+   * laboratory is still running.
    */
   public boolean isRemnant() {
     if (!isForeign() || !contents().equals(List.of(controlPlaneData()))) {
@@ -107,7 +110,7 @@ public record LabHome(Path directory) {
     try (Stream<Path> listed = Files.list(controlPlaneData())) {
       return listed.allMatch(path -> path.endsWith("node") || path.endsWith("volumes"));
     } catch (IOException e) {
-      return false; // It is removed at this very moment, or is no directory.
+      return false; // It is being removed right now, or is not a directory.
     }
   }
 

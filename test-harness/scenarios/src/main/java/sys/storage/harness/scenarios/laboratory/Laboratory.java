@@ -23,15 +23,17 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.KubeClients;
 
 /**
- * A place to run clusters in: a Kubernetes API, embedded or the user's own, with the resource
- * installed, and an operator: a process of this machine, or what is deployed in the user's own
- * cluster already. One thread drives it; {@link #close} may come from another.
+ * An environment for running RaftClusters: a Kubernetes API with the CRDs installed, and an
+ * operator. The API is either the embedded control plane or the user's own cluster. The operator is
+ * a local process, unless one is already deployed in the user's cluster.
+ *
+ * <p>One thread drives the laboratory, but another thread may call {@link #close}.
  */
 public final class Laboratory implements AutoCloseable {
 
-  /** Which Kubernetes. */
+  /** Which Kubernetes cluster the laboratory uses. */
   public enum Ground {
-    /** The control plane of this project, as a process of this machine. */
+    /** This project's own control plane, which runs as a local process. */
     EMBEDDED,
     /** The current context of the user's kubeconfig. */
     CURRENT
@@ -63,12 +65,12 @@ public final class Laboratory implements AutoCloseable {
     return ground;
   }
 
-  /** Whether all of it runs already. */
+  /** Returns whether both the API server and the operator are running. */
   public boolean running() {
     return reachable() && deployed().map(DeployedOperator::running).orElseGet(operator::running);
   }
 
-  /** Whether there is an API server to ask. */
+  /** Returns whether there is an API server to send requests to. */
   public boolean reachable() {
     return switch (ground) {
       case EMBEDDED -> controlPlane.running();
@@ -76,42 +78,42 @@ public final class Laboratory implements AutoCloseable {
     };
   }
 
-  /** Whether any of its own processes runs. */
+  /** Returns whether the embedded control plane or the local operator is running. */
   public boolean anythingRuns() {
     return controlPlane.running() || operator.running();
   }
 
-  /** Whether an earlier control plane in the same home has ended without being stopped. */
+  /** Returns whether an earlier control plane in this home has exited without being stopped. */
   public boolean wasKilled() {
     return !reachable() && home.isUsed();
   }
 
-  /** Whether the control plane runs, and nobody can reach it. */
+  /** Returns whether the control plane is running, but its kubeconfig is missing. */
   public boolean lostKubeconfig() {
     return !reachable() && controlPlane.alive();
   }
 
-  /** Whether its operator was started and has ended since. */
+  /** Returns whether the local operator was started and has since exited. */
   public boolean lostOperator() {
     return !operator.running() && Files.exists(operator.log());
   }
 
-  /** Log of the operator, for a person. */
+  /** Returns the operator's log file, for messages to the user. */
   public Path operatorLog() {
     return operator.log();
   }
 
   /**
-   * Ends and removes what an earlier laboratory in the same home left when it was killed. Objects
-   * of the control plane are in its memory: without it the rest is of no use.
+   * Stops and removes whatever a killed laboratory left behind in this home. The control plane
+   * keeps its objects in memory, so the remains are useless without it.
    *
-   * @return what was there, for a person; empty when there was nothing, or it runs
+   * @return a description for the user; empty if nothing was left or the laboratory is running
    */
   public Optional<String> clearKilled() {
     return reachable() ? Optional.empty() : clear();
   }
 
-  /** As {@link #clearKilled}, also what runs. */
+  /** Like {@link #clearKilled}, but also clears a laboratory that is running. */
   public Optional<String> clear() {
     int ended = end();
     if (!home.isUsed()) {
@@ -130,18 +132,19 @@ public final class Laboratory implements AutoCloseable {
   }
 
   /**
-   * Starts what does not run yet and waits until it is healthy.
+   * Starts whatever is not running yet, and waits until it is healthy.
    *
-   * @param progress is told what is being done
-   * @throws LaboratoryException when something does not come up
+   * @param progress receives a description of each step
+   * @throws LaboratoryException if a component does not start
    */
   public void start(Consumer<String> progress) {
     start(progress, Map.of());
   }
 
   /**
-   * As {@link #start(Consumer)}, and nodes on the embedded control plane take faults, unless their
-   * resource says otherwise: {@code bin/lab partition} and its like.
+   * Like {@link #start(Consumer)}, but enables fault injection, which {@code bin/lab partition} and
+   * similar commands need. This applies only to members on the embedded control plane, and a
+   * RaftCluster can override the setting.
    */
   public void startForFaults(Consumer<String> progress) {
     start(progress, Map.of("RAFT_FAULT_INJECTION", "true"));
@@ -165,7 +168,7 @@ public final class Laboratory implements AutoCloseable {
     startOperator();
   }
 
-  /** A client for its API server. Closed with the laboratory. */
+  /** Returns a client for the API server. The client is closed with the laboratory. */
   public synchronized KubernetesClient kubernetes() {
     if (client.isEmpty()) {
       client = Optional.of(KubeClients.of(newConfig()));
@@ -174,9 +177,9 @@ public final class Laboratory implements AutoCloseable {
   }
 
   /**
-   * Looks whether the pods of somebody's own cluster can run an image.
+   * Checks whether pods on the user's own Kubernetes cluster can run an image.
    *
-   * @return why not, for a person; empty when they can, or nothing is known against it
+   * @return a message for the user if the image appears to be missing; otherwise empty
    */
   public Optional<String> missingImage(String image) {
     return switch (ground) {
@@ -185,7 +188,7 @@ public final class Laboratory implements AutoCloseable {
     };
   }
 
-  /** How this program gets to the nodes. The caller closes it. */
+  /** Returns a way to connect to the members. The caller closes it. */
   public NodeReach reach() {
     return switch (ground) {
       case EMBEDDED -> new DirectReach();
@@ -200,7 +203,7 @@ public final class Laboratory implements AutoCloseable {
     };
   }
 
-  /** Kills a pod's process without warning, or what comes nearest to that. */
+  /** Kills a pod's local process with SIGKILL, or else deletes the pod with no grace period. */
   public void kill(Pod pod) {
     Optional<ProcessHandle> process = processes().of(pod);
     if (process.isPresent()) {
@@ -210,7 +213,7 @@ public final class Laboratory implements AutoCloseable {
     }
   }
 
-  /** The command that a user would type for {@link #kill}. */
+  /** Returns the user command that is equivalent to {@link #kill}. */
   public String killCommand(Pod pod) {
     return processes()
         .of(pod)
@@ -220,22 +223,22 @@ public final class Laboratory implements AutoCloseable {
                 .formatted(pod.getMetadata().getName()));
   }
 
-  /** A deployed one comes back by itself. */
+  /** Kills the operator. Kubernetes restarts a deployed operator, but a local one stays down. */
   public void killOperator() {
     deployed().ifPresentOrElse(DeployedOperator::kill, operator::kill);
   }
 
-  /** From here on nobody acts until {@link #startOperator}. */
+  /** Stops the operator until {@link #startOperator} is called. */
   public void stopOperator() {
     deployed().ifPresentOrElse(DeployedOperator::stop, operator::kill);
   }
 
-  /** Returns when the operator is healthy. */
+  /** Starts the operator if necessary, and waits until it is healthy. */
   public void startOperator() {
     deployed().ifPresentOrElse(DeployedOperator::start, operator::start);
   }
 
-  /** The command that a user would type for {@link #killOperator}. */
+  /** Returns the user command that is equivalent to {@link #killOperator}. */
   public String killOperatorCommand() {
     return deployed()
         .map(DeployedOperator::killCommand)
@@ -258,7 +261,7 @@ public final class Laboratory implements AutoCloseable {
     return parse(text(file));
   }
 
-  /** The manifest in a file, as its author wrote it. */
+  /** Returns the unparsed text of a manifest file. */
   public String text(Path file) {
     try {
       return Files.readString(projectRoot.resolve(file));
@@ -267,7 +270,7 @@ public final class Laboratory implements AutoCloseable {
     }
   }
 
-  /** The text of {@code raftcluster.yaml} beside a class. */
+  /** Returns the text of the {@code raftcluster.yaml} resource in the package of a class. */
   public static String definitionBeside(Class<?> scenario) {
     try (InputStream file = scenario.getResourceAsStream("raftcluster.yaml")) {
       if (file == null) {
@@ -285,10 +288,10 @@ public final class Laboratory implements AutoCloseable {
   }
 
   /**
-   * Stops everything, also what an earlier program has started; nothing is started after it. The
-   * home stays. Does nothing when nothing runs. Any thread may call.
+   * Stops all processes, including those that an earlier program started, and prevents further
+   * starts. Keeps the home directory. Does nothing if nothing is running. Thread-safe.
    *
-   * @return how many processes, as far as they are known
+   * @return the number of processes known to have been stopped
    */
   public int stop() {
     launcher.close();
@@ -299,7 +302,7 @@ public final class Laboratory implements AutoCloseable {
     return operator.stop() + controlPlane.stop() + OrphanedProcesses.end(home);
   }
 
-  /** As {@link #stop}, but only what this object has started. */
+  /** Like {@link #stop}, but stops only what this object has started. */
   public void abandon() {
     launcher.close();
     if (operator.startedHere()) {
@@ -316,7 +319,7 @@ public final class Laboratory implements AutoCloseable {
     client = Optional.empty();
   }
 
-  /** How a client reaches its API server; another object each time. */
+  /** Returns a new client configuration for the API server. */
   public Config newConfig() {
     Optional<Path> file = kubeconfig();
     Config config = file.map(Laboratory::parsed).orElseGet(() -> Config.autoConfigure(null));
@@ -340,7 +343,7 @@ public final class Laboratory implements AutoCloseable {
     }
   }
 
-  /** The embedded control plane's; empty: the user's own. */
+  /** Returns the embedded control plane's kubeconfig, or empty if the user's own is used. */
   private Optional<Path> kubeconfig() {
     return switch (ground) {
       case EMBEDDED -> Optional.of(home.kubeconfig());

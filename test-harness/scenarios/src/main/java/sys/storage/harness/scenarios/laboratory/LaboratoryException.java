@@ -3,8 +3,8 @@ package sys.storage.harness.scenarios.laboratory;
 import java.io.Serial;
 
 /**
- * Something that the laboratory needs is not there or did not come up. The message is for the user:
- * it says what happened and what to do.
+ * A prerequisite of the laboratory is missing or did not start. The message tells the user what
+ * happened and what to do.
  */
 public final class LaboratoryException extends RuntimeException {
 

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Starts background processes until it is closed. A Ctrl-C comes at any time, in another thread:
- * what has been started by then is on record, and nothing is started after it.
+ * Starts background processes until it is closed. A Ctrl-C handler may close the launcher at any
+ * time, from another thread. Every process started before that has been recorded, and none is
+ * started afterwards.
  */
 public final class Launcher {
 
@@ -20,7 +21,9 @@ public final class Launcher {
   }
 
   /**
-   * @throws LaboratoryException when it is closed, or the process cannot be started
+   * Starts a process.
+   *
+   * @throws LaboratoryException if the launcher is closed, or the process cannot be started
    */
   public synchronized BackgroundProcess start(
       String name, List<String> command, Map<String, String> environment) {
@@ -32,12 +35,12 @@ public final class Launcher {
     return BackgroundProcess.start(home.directory(), name, command, environment);
   }
 
-  /** Whether this program, and not an earlier one, has started the process of that name. */
+  /** Returns whether this program, rather than an earlier one, started the named process. */
   synchronized boolean hasStarted(String name) {
     return started.contains(name);
   }
 
-  /** Nothing is started from now on. */
+  /** Prevents any further process from being started. */
   public synchronized void close() {
     closed = true;
   }

@@ -17,8 +17,8 @@ import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;
 
 /**
- * Members on loopback addresses that no operator looks after: three of them, or one where the
- * machine has a single loopback address.
+ * A cluster on loopback addresses that runs without an operator. It has three members, or one if
+ * the machine has only one loopback address.
  */
 public final class LocalMembers implements AutoCloseable {
 
@@ -30,7 +30,7 @@ public final class LocalMembers implements AutoCloseable {
   /**
    * One member.
    *
-   * @param etcd its port for clients of etcd
+   * @param etcd the address of the member's etcd API
    */
   public record Node(BackgroundProcess process, URI api, URI etcd, AdminClient admin) {}
 
@@ -41,8 +41,10 @@ public final class LocalMembers implements AutoCloseable {
   private final List<Node> nodes = new ArrayList<>();
 
   /**
-   * @param command what starts a node
-   * @param home for data and logs; removed at the end
+   * Prepares the cluster without starting it.
+   *
+   * @param command the command that starts a member
+   * @param home the directory for data and logs, which {@link #close} removes
    */
   public LocalMembers(List<String> command, LabHome home) {
     this.command = List.copyOf(command);
@@ -51,9 +53,9 @@ public final class LocalMembers implements AutoCloseable {
   }
 
   /**
-   * Starts the members; all of them vote when it returns, and the first one leads.
+   * Starts the members. On return, all of them are voters and the first one is the leader.
    *
-   * @param founder environment of the first one alone
+   * @param founder environment variables for the first member only
    */
   public List<Node> start(Map<String, String> founder) throws IOException {
     home.create();
@@ -67,7 +69,7 @@ public final class LocalMembers implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
-  /** Ends them without a goodbye, and removes their data. Any thread may call. */
+  /** Kills the members with SIGKILL, and removes their data. Thread-safe. */
   @Override
   public void close() {
     launcher.close();
@@ -121,7 +123,7 @@ public final class LocalMembers implements AutoCloseable {
       return new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next());
     }
 
-    /** Whether the machine has that address at all: macOS has 127.0.0.1 alone. */
+    /** Returns whether the machine has the address at all. macOS has only 127.0.0.1. */
     boolean areFreeOn(String address) {
       try (var socket = new ServerSocket()) {
         socket.bind(new InetSocketAddress(address, api));

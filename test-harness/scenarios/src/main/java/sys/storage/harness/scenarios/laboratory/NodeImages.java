@@ -7,10 +7,10 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 
-/** The images that the nodes of a cluster have, as far as they list them. */
+/** Checks which images the Kubernetes nodes list in their status. */
 final class NodeImages {
 
-  /** Images of this name are in no registry: a node has them, or cannot run them. */
+  /** Images with this prefix are in no registry, so a Kubernetes node must already have them. */
   private static final String LOCAL = "local/";
 
   private static final String DEFAULT_REGISTRY = "docker.io/";
@@ -21,7 +21,7 @@ final class NodeImages {
     this.kubernetes = kubernetes;
   }
 
-  /** A sentence when the image can come from nowhere. */
+  /** Returns an explanation if the image is in no registry and on no Kubernetes node. */
   Optional<String> missing(String image) {
     return image.startsWith(LOCAL) && nodes().stream().noneMatch(node -> has(node, image))
         ? Optional.of(

@@ -23,7 +23,7 @@ final class OperatorProcess {
   private final Programs programs;
   private final Launcher launcher;
 
-  /** The embedded control plane's file; empty: the user's own configuration. */
+  /** The embedded control plane's kubeconfig; empty if the user's own is used. */
   private final Optional<Path> kubeconfig;
 
   OperatorProcess(LabHome home, Programs programs, Launcher launcher, Optional<Path> kubeconfig) {
@@ -37,7 +37,7 @@ final class OperatorProcess {
     return process().isPresent();
   }
 
-  /** Starts it unless it runs, and waits until it is healthy. */
+  /** Starts the operator and waits until it is healthy. Does nothing if it is already running. */
   void start() {
     if (running()) {
       return;
@@ -45,7 +45,7 @@ final class OperatorProcess {
     Map<String, String> environment = new HashMap<>(programs.operatorEnvironment());
     kubeconfig.ifPresent(file -> environment.put("KUBECONFIG", file.toString()));
     int port = FreePorts.next();
-    // On the user's own cluster another operator may run: only the Lease tells who acts.
+    // Another operator may run on the user's own cluster, so use leader election there.
     BackgroundProcess process =
         launcher.start(NAME, programs.operator(port, kubeconfig.isEmpty()), environment);
     URI health = URI.create("http://127.0.0.1:" + port + "/health");
@@ -62,19 +62,19 @@ final class OperatorProcess {
     return launcher.hasStarted(NAME);
   }
 
-  /** Its log, for a person. */
+  /** Returns the operator's log file. */
   Path log() {
     return home.directory().resolve(NAME + ".log");
   }
 
-  /** Ends it; returns how many processes that were: one or none. */
+  /** Stops the operator, and returns the number of processes stopped: 0 or 1. */
   int stop() {
     Optional<BackgroundProcess> process = process();
     process.ifPresent(running -> running.stop(STOP_GRACE));
     return process.isPresent() ? 1 : 0;
   }
 
-  /** Its pid, for the command that a user would type; empty when it does not run. */
+  /** Returns the pid, for display in a user command, or empty if the operator is not running. */
   Optional<Long> pid() {
     return process().map(BackgroundProcess::pid);
   }
@@ -88,7 +88,7 @@ final class OperatorProcess {
       var request = HttpRequest.newBuilder(health).timeout(HEALTH_TIMEOUT).build();
       return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
     } catch (IOException e) {
-      return false; // It does not listen yet.
+      return false; // The operator is not listening yet.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;

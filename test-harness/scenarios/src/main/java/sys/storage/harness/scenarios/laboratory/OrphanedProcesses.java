@@ -8,22 +8,23 @@ import sys.storage.harness.kubernetes.machine.ProcessEnd;
 import sys.storage.harness.kubernetes.machine.ProcessOutput;
 
 /**
- * Processes of a laboratory that no record leads to: the pid file is damaged, or somebody removed
- * the whole directory under them. Where there is a {@code /proc}, the logs that they write to tell.
+ * Finds processes of a laboratory that have no usable pid file, because the file is damaged or the
+ * whole directory was removed. On a system with {@code /proc}, the processes are identified by the
+ * log files that they write to.
  */
 final class OrphanedProcesses {
 
   private static final Duration GRACE = Duration.ofSeconds(10);
 
-  /** A control plane that is ending may just have started a pod. */
+  /** Several rounds are needed, because a stopping control plane may just have started a pod. */
   private static final int ROUNDS = 3;
 
   private OrphanedProcesses() {}
 
   /**
-   * Ends them: SIGTERM, and SIGKILL after a grace.
+   * Stops the processes with SIGTERM, followed by SIGKILL after a grace period.
    *
-   * @return how many
+   * @return the number of processes stopped
    */
   static int end(LabHome home) {
     int ended = 0;
@@ -51,7 +52,7 @@ final class OrphanedProcesses {
     }
   }
 
-  /** Only by the logs that the laboratory itself gives out: users may write beside them. */
+  /** Matches only the laboratory's own logs, because a user's process may write next to them. */
   private static List<ProcessHandle> of(LabHome home) {
     Path directory = real(home.directory());
     Path pods = directory.resolve(home.directory().relativize(home.controlPlaneData()));
@@ -67,7 +68,7 @@ final class OrphanedProcesses {
         .toList();
   }
 
-  /** Without symbolic links, as the system names files; the directory itself may be gone. */
+  /** Resolves symbolic links, as {@code /proc} does. The directory itself need not exist. */
   private static Path real(Path directory) {
     try {
       return directory.toRealPath();

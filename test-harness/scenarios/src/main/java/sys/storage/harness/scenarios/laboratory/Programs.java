@@ -7,26 +7,28 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Command lines of the product's programs. Node and operator are started by their own scripts in
- * {@code bin}, which know the JVM's flags and what was built last.
+ * The command lines of the product's programs. Members and the operator are started through their
+ * scripts in {@code bin}, which know the JVM flags and find the latest build.
  *
- * @param projectRoot where {@code bin} is
+ * @param projectRoot the directory that contains {@code bin}
  */
 public record Programs(Path projectRoot) {
 
-  /** The image of a node of this release. */
+  /** The member image of this release. */
   public static final String NODE_IMAGE = "local/raft-node:latest";
 
   /** The system property that names a built checkout of an earlier release. */
   public static final String EARLIER_RELEASE = "earlier.release";
 
-  /** The image of a node of that release, where there is one. */
+  /** The member image of the earlier release, if one is configured. */
   public static final String EARLIER_IMAGE = "local/raft-node:earlier";
 
   private static final String CONTROL_PLANE_MAIN = "sys.storage.harness.kubernetes.Main";
 
   /**
-   * @param data directory for everything of the control plane
+   * Returns the command that starts the embedded control plane.
+   *
+   * @param data the directory for all files of the control plane
    */
   List<String> controlPlane(Path data) {
     var words =
@@ -52,8 +54,11 @@ public record Programs(Path projectRoot) {
   }
 
   /**
-   * @param healthPort of its health page on 127.0.0.1
-   * @param leaderElection act only while holding the Lease: where another operator may run
+   * Returns the command that starts the operator.
+   *
+   * @param healthPort the port of the health endpoint on 127.0.0.1
+   * @param leaderElection whether the operator acts only while it holds the Lease; needed if
+   *     another operator may be running
    */
   List<String> operator(int healthPort, boolean leaderElection) {
     return List.of(
@@ -62,12 +67,12 @@ public record Programs(Path projectRoot) {
         "--leader-election=" + leaderElection);
   }
 
-  /** What {@link #operator} needs to know, beside the kubeconfig. */
+  /** Returns the environment variables that {@link #operator} needs, apart from the kubeconfig. */
   Map<String, String> operatorEnvironment() {
     return Map.of("RAFT_JAVA_HOME", javaHome());
   }
 
-  /** What starts a node as a pod; the control plane fills in the braces. */
+  /** Returns the command that starts a member as a pod. The control plane fills in the braces. */
   public List<String> node() {
     return node(projectRoot);
   }
@@ -76,7 +81,7 @@ public record Programs(Path projectRoot) {
     return List.of(
         "/usr/bin/env",
         "RAFT_JAVA_HOME=" + javaHome(),
-        "JAVA_OPTS=-Djdk.net.hosts.file={hosts}", // Cluster names come from it, not from DNS.
+        "JAVA_OPTS=-Djdk.net.hosts.file={hosts}", // Resolves cluster names without DNS.
         checkout.resolve("bin/raft-node").toString(),
         "--bind-address={ip}"); // Pods share this machine.
   }

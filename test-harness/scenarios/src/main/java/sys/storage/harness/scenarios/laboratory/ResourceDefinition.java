@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sys.storage.harness.patience.Patience;
 
-/** The definitions of the resources in {@code manifests/crd}. */
+/** Installs the CRDs in {@code manifests/crd}. */
 public final class ResourceDefinition {
 
   private static final List<Path> FILES =
@@ -30,7 +30,7 @@ public final class ResourceDefinition {
     this.projectRoot = projectRoot;
   }
 
-  /** {@code kubectl apply --server-side -f FILE}, and waits until the API server serves them. */
+  /** Applies the CRDs like {@code kubectl apply --server-side}, and waits until they are served. */
   void install(KubernetesClient kubernetes) {
     FILES.forEach(file -> install(kubernetes, projectRoot.resolve(file)));
   }
@@ -50,9 +50,10 @@ public final class ResourceDefinition {
   }
 
   /**
-   * Whether the API server serves the type.
+   * Returns whether the API server serves the resource type.
    *
-   * @param definition absent as null; a fresh one has a status, and null for its conditions
+   * @param definition null if the CRD does not exist; a new CRD has a status whose conditions are
+   *     null
    */
   public static boolean isEstablished(@Nullable CustomResourceDefinition definition) {
     return Optional.ofNullable(definition)

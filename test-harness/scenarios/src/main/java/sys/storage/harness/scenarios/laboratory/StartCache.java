@@ -13,23 +13,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Makes the node's cache of loaded and linked classes and of what the compilers learned about its
- * methods (JEP 483 and 515) by a training run: the founder of a small cluster keeps the record,
- * first as its leader and then as a follower. {@code bin/raft-node} uses the cache when it is
- * there, and so does the image. A node then starts in half of the time and needs half of the
- * processor time for its first thousands of requests, which several JVMs that start at once on a
- * small machine need.
+ * Creates the members' start cache, which holds loaded and linked classes and method profiles (JEP
+ * 483 and 515). The cache is recorded in a training run by the founder of a small cluster, first as
+ * the leader and then as a follower. {@code bin/raft-node} uses the cache if it exists, and so does
+ * the image.
+ *
+ * <p>With the cache, a member starts in half the time, and needs half the CPU time for its first
+ * few thousand requests. That matters when several JVMs start at once on a small machine.
  */
 public final class StartCache {
 
   private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
-  /** By the wall clock: a build is not to wait for it any longer, however busy the machine is. */
+  /** A fixed wall-clock limit: a build must not wait longer, however busy the machine is. */
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /**
-   * A tenth of the usual thresholds, and profiles also while the compilers are busy: the record is
-   * whole after a short run.
+   * Lowers the compile thresholds to a tenth, and keeps profiling while the compilers are busy, so
+   * that a short run records complete profiles.
    */
   private static final String RECORD =
       "-XX:CompileThresholdScaling=0.1 -XX:Tier3DelayOn=1000 -XX:AOTCacheOutput=";
@@ -37,7 +38,10 @@ public final class StartCache {
   private final TrainingCluster cluster;
 
   /**
-   * @param command what starts a node: the cache is for these JVM options and this class path
+   * Prepares the training run.
+   *
+   * @param command the command that starts a member; the cache is valid for its JVM options and
+   *     class path
    */
   public StartCache(List<String> command) throws IOException {
     this.cluster =
@@ -45,9 +49,9 @@ public final class StartCache {
   }
 
   /**
-   * Writes {@code file}, in the place of an older one.
+   * Writes the cache to {@code file}, replacing an existing one.
    *
-   * @throws LaboratoryException when the training run fails, or takes longer than three minutes
+   * @throws LaboratoryException if the training run fails, or takes longer than three minutes
    */
   public void write(Path file) throws IOException {
     Files.deleteIfExists(file);
@@ -92,7 +96,7 @@ public final class StartCache {
     }
   }
 
-  /** Ends the training run and leaves nothing of it. Any thread may call. */
+  /** Stops the training run and removes its temporary files. Thread-safe. */
   public void abandon() {
     cluster.close();
   }

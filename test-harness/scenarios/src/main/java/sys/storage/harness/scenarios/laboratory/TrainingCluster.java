@@ -24,18 +24,18 @@ import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
 import sys.storage.raftcluster.operator.tls.MemberFiles;
 
-/** Members that do for some seconds what members do, so that the JVM of one can learn from it. */
+/** A cluster that runs a typical workload for a few seconds, so that one JVM can record it. */
 final class TrainingCluster implements AutoCloseable {
 
   private static final int CLIENTS = 8;
 
-  /** Enough that the way of a request is worth compiling, at the leader and at a follower. */
+  /** Enough writes to get the request path compiled, both on the leader and on a follower. */
   private static final int WRITES_PER_CLIENT = 200;
 
-  /** Number of writes that loads all that TLS needs. */
+  /** Enough writes to load all the classes that TLS needs. */
   private static final int WRITES_OVER_TLS = 50;
 
-  /** The name that the founder's certificate holds. */
+  /** The host name in the founder's certificate. */
   private static final String FOUNDER = "localhost";
 
   private final LocalMembers members;
@@ -43,7 +43,9 @@ final class TrainingCluster implements AutoCloseable {
   private List<LocalMembers.Node> nodes = List.of();
 
   /**
-   * @param command what starts a node
+   * Prepares the cluster without starting it.
+   *
+   * @param command the command that starts a member
    */
   TrainingCluster(List<String> command, LabHome scratch) {
     this.members = new LocalMembers(command, scratch);
@@ -52,8 +54,8 @@ final class TrainingCluster implements AutoCloseable {
   }
 
   /**
-   * Starts the members and returns the founder, which has {@code environment} alone, and takes TLS
-   * as well as plain text.
+   * Starts the members and returns the founder. Only the founder gets {@code environment}, and it
+   * accepts both TLS and plain text.
    */
   BackgroundProcess start(Map<String, String> environment) throws IOException {
     var founder = new HashMap<>(environment);
@@ -73,7 +75,7 @@ final class TrainingCluster implements AutoCloseable {
     return files;
   }
 
-  /** Writes and reads by several clients, and again under another leader. */
+  /** Writes and reads with several clients, then transfers leadership and repeats the load. */
   void exercise() throws IOException {
     load();
     loadOverTls();
@@ -104,7 +106,7 @@ final class TrainingCluster implements AutoCloseable {
     }
   }
 
-  /** Uses each API at each member, so that the founder also passes requests on and gets some. */
+  /** Uses each API on each member, so that the founder both forwards and receives requests. */
   private void load() {
     loadByStream();
     for (LocalMembers.Node node : nodes) {

@@ -13,10 +13,11 @@ public final class Waiting {
   private Waiting() {}
 
   /**
-   * Returns when it is healthy.
+   * Returns once the process is healthy.
    *
-   * @param limit what is enough on a machine that does nothing else ({@link Patience})
-   * @throws LaboratoryException with the end of the process's log, when it ends or takes longer
+   * @param limit the timeout for an idle machine, which {@link Patience} extends on a busy one
+   * @throws LaboratoryException if the process exits or the timeout expires; the message includes
+   *     the last lines of the log
    */
   public static void until(
       String what, BackgroundProcess process, Duration limit, BooleanSupplier healthy) {

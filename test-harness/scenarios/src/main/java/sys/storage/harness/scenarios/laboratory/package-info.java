@@ -1,6 +1,6 @@
 /**
- * The processes of the laboratory: the embedded control plane and the operator, started in the
- * background, found again and stopped. What runs in them is not known here.
+ * Starts, finds and stops the laboratory's background processes: the embedded control plane and the
+ * operator. This package does not know which experiments run on them.
  */
 @NullMarked
 package sys.storage.harness.scenarios.laboratory;

@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
 
 /**
- * What a page is answered.
+ * An HTTP response to the page.
  *
- * @param type its media type
- * @param body closed when it was sent, or when the page has gone
- * @param bytes length of the body; empty where it has no end: then it is sent as it comes
+ * @param type the media type
+ * @param body closed once it has been sent, or when the browser disconnects
+ * @param bytes the length of the body; empty for an endless body, which is streamed
  */
 record Answer(int status, String type, InputStream body, OptionalLong bytes) {
 
@@ -31,7 +31,7 @@ record Answer(int status, String type, InputStream body, OptionalLong bytes) {
         OptionalLong.of(bytes.length));
   }
 
-  /** Words for a person. */
+  /** Returns a plain-text message for the user. */
   static Answer text(int status, String text) {
     return of(status, "text/plain", text + "\n");
   }

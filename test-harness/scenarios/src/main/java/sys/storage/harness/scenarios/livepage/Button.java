@@ -3,30 +3,30 @@ package sys.storage.harness.scenarios.livepage;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What a reader can do to both clusters. */
+/** An action that the user can apply to both clusters. */
 sealed interface Button {
 
-  /** Members that the page has room for: 0 to 4. */
+  /** The page has room for the members 0 to 4. */
   int MOST_MEMBERS = 5;
 
-  /** As the page writes them. */
+  /** The syntax in which the page sends a button. */
   Pattern FORM =
       Pattern.compile(
           "write|read|start|kill-leader|scale [1-5]|wipe [0-4]|cut( 1)?( 2)?( 3)?( 4)?");
 
-  /** A client on each side of the cuts writes a value of its own. */
+  /** A client on each side of the partition writes a different value. */
   record Write() implements Button {}
 
-  /** A client on each side of the cuts reads. */
+  /** A client on each side of the partition reads. */
   record Read() implements Button {}
 
-  /** The user wants another number of members. */
+  /** The user changes the number of members. */
   record Scale(int members) implements Button {}
 
   /**
-   * The network is cut in these places and whole in all others.
+   * The network is partitioned at these gaps, and healed everywhere else.
    *
-   * @param gaps 1 is between the members 0 and 1; in order
+   * @param gaps in ascending order; gap 1 lies between members 0 and 1
    */
   record Cut(List<Integer> gaps) implements Button {
     public Cut {
@@ -37,16 +37,16 @@ sealed interface Button {
   /** The process of each leader is killed. */
   record KillLeader() implements Button {}
 
-  /** Whatever was killed starts again. */
+  /** All killed members are restarted. */
   record Start() implements Button {}
 
   /** The disk of a member is lost. */
   record Wipe(int member) implements Button {}
 
   /**
-   * Reads a button as the page writes it, for example {@code scale 5} or {@code cut 2}.
+   * Parses a button as the page sends it, for example {@code scale 5} or {@code cut 2}.
    *
-   * @throws IllegalArgumentException when there is no such button
+   * @throws IllegalArgumentException if there is no such button
    */
   static Button parse(String text) {
     if (!FORM.matcher(text).matches()) {

@@ -21,13 +21,13 @@ import sys.storage.harness.scenarios.fault.FaultFailed;
 import sys.storage.harness.scenarios.fault.Network;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 
-/** Does to a real cluster what a button says, one after the other. */
+/** Applies button presses to a real cluster, one at a time. */
 final class ButtonActions implements AutoCloseable {
 
-  /** Ends a cut that the user has left behind by closing the page. */
+  /** A partition expires after this time, in case the user closes the page without healing it. */
   private static final Duration CUT_TTL = Duration.ofMinutes(10);
 
-  /** A leader without a majority answers no write; the page should say so soon. */
+  /** Short, so that the page soon reports a write that a leader without a majority leaves open. */
   private static final Duration WRITE_LIMIT = Duration.ofSeconds(3);
 
   private static final int LETTERS = 26;
@@ -48,15 +48,15 @@ final class ButtonActions implements AutoCloseable {
     this.http = http;
   }
 
-  /** Where the network is cut: 1 is between the members 0 and 1. */
+  /** Returns the gaps at which the network is partitioned. Gap 1 lies between members 0 and 1. */
   synchronized List<Integer> cuts() {
     return cuts;
   }
 
   /**
-   * Does it, and says what came of it.
+   * Carries out a button's action, and returns a description of the result.
    *
-   * @throws FaultFailed when the nodes take no faults, or do not answer
+   * @throws FaultFailed if the members do not accept injected faults, or do not respond
    */
   synchronized String press(Button button) {
     return switch (button) {
@@ -80,7 +80,7 @@ final class ButtonActions implements AutoCloseable {
     return cluster.name() + "-" + ordinal;
   }
 
-  /** Groups of pods that hear each other, also those that are still to come. */
+  /** Returns the groups of pods that can reach each other, including pods that do not exist yet. */
   private List<List<String>> sides(List<Integer> gaps) {
     var sides = new ArrayList<List<String>>();
     int from = 0;
@@ -124,7 +124,7 @@ final class ButtonActions implements AutoCloseable {
     return "Killed: " + leaders.stream().map(MemberView::name).collect(Collectors.joining(", "));
   }
 
-  /** What a client asks of one member, which must answer by itself. */
+  /** A client's request to one member, which must answer without forwarding. */
   private interface Request {
     String send(URI member, String name) throws IOException, InterruptedException;
   }

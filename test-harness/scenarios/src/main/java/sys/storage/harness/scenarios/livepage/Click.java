@@ -1,8 +1,8 @@
 package sys.storage.harness.scenarios.livepage;
 
 /**
- * A button that a reader has pressed.
+ * A button that the user has pressed.
  *
- * @param atNanos in the virtual time of the clusters
+ * @param atNanos the time of the click, in the clusters' virtual time
  */
 record Click(long atNanos, Button button) {}

@@ -25,12 +25,13 @@ import sys.storage.raft.node.page.Frame;
 import sys.storage.raft.node.page.Frame.Claim;
 
 /**
- * The clients of one cluster. Each asks for one thing, at the leader of its side of the cuts, and
- * asks again until it is answered: after a while, or when there is another leader.
+ * The clients of one simulated cluster. Each client sends one request to the leader on its side of
+ * the partition, and retries until it gets a response. A client retries after a delay, or when the
+ * leader changes.
  */
 final class Clients {
 
-  /** The key that everybody writes and reads. */
+  /** The key that all clients write and read. */
   private static final int KEY = 1;
 
   private static final String UNWRITTEN = "0";
@@ -44,10 +45,10 @@ final class Clients {
   private Optional<Boolean> linearizable = Optional.of(true);
   private long values;
 
-  /** Orders what clients see: much of it happens at one moment of virtual time. */
+  /** A logical clock for the history, needed because many events share the same virtual time. */
   private long clock;
 
-  /** Where a client has asked. */
+  /** The leader that a client last sent its request to. */
   private record Asked(int leader, long term) {}
 
   private static final class Client {
@@ -69,7 +70,9 @@ final class Clients {
   }
 
   /**
-   * @param steps carries out what clients do
+   * Starts with no clients.
+   *
+   * @param steps executes the clients' steps
    */
   Clients(Player player, Camera camera, Consumer<Step> steps) {
     this.player = player;
@@ -77,7 +80,7 @@ final class Clients {
     this.steps = steps;
   }
 
-  /** A client on each side writes a value that nobody has written before. */
+  /** Adds a client on each side that writes a new, unique value. */
   void write(Frame now) {
     for (SortedSet<Integer> side : now.sides()) {
       long value = ++values;
@@ -87,7 +90,7 @@ final class Clients {
     }
   }
 
-  /** A client on each side reads. */
+  /** Adds a client on each side that reads. */
   void read(Frame now) {
     for (SortedSet<Integer> side : now.sides()) {
       var client = new Client("reader-" + (clients.size() + 1), place(side, now), false, 0);
@@ -96,7 +99,7 @@ final class Clients {
     }
   }
 
-  /** Beside a leader, where there is one. */
+  /** Places a client next to the side's leader or electable member, or else its first member. */
   private static int place(SortedSet<Integer> side, Frame now) {
     return now.claims().stream()
         .filter(claim -> side.contains(claim.member()))
@@ -105,7 +108,7 @@ final class Clients {
         .orElseGet(() -> Collections.min(side));
   }
 
-  /** Whether a client has got an answer, or has waited for long enough to ask again. */
+  /** Returns whether a client has a new response, or is due to retry. */
   boolean areDue(long nowNanos) {
     return clients.stream().anyMatch(it -> it.answeredBy.isEmpty() && isDue(it, nowNanos));
   }
@@ -124,7 +127,7 @@ final class Clients {
         .orElse(false);
   }
 
-  /** They look at their answers, and ask again where that makes sense. */
+  /** Records new responses, and sends or retries the requests that are due. */
   void look(Frame now) {
     boolean answered = false;
     for (Client client : clients) {
@@ -189,7 +192,7 @@ final class Clients {
   }
 
   private static Optional<Asked> leader(int side, Frame now) {
-    // The member may have been removed: its clients go wherever somebody leads.
+    // If the client's member has been removed, the client uses a leader on any side.
     boolean gone = now.sides().stream().noneMatch(it -> it.contains(side));
     return now.sides().stream()
         .filter(it -> gone || it.contains(side))
@@ -213,7 +216,7 @@ final class Clients {
     return linearizable;
   }
 
-  /** What came of everything that was asked. */
+  /** Returns all requests so far, with their outcomes. */
   List<Request> requests(Frame now) {
     return clients.stream()
         .map(
@@ -228,7 +231,7 @@ final class Clients {
             .allMatch(it -> camera.indexOf(pod(it.number()), client.value).isEmpty());
   }
 
-  /** What each client has been told: a scenario can ask for it. */
+  /** Returns the outcome that each client has seen, so that a scenario can assert it. */
   List<Told> told() {
     return clients.stream()
         .flatMap(it -> player.outcome(it.name).stream().map(outcome -> new Told(it.name, outcome)))

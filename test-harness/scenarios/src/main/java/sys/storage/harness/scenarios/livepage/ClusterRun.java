@@ -27,8 +27,8 @@ import sys.storage.raft.node.page.Frame.Claim;
 import sys.storage.raft.node.page.Frame.Part;
 
 /**
- * One of the two clusters: a scenario that grows by what a reader presses, and what was to be seen
- * at each moment of it.
+ * One of the two simulated clusters. Each click extends the cluster's scenario, and every visible
+ * state of the run is recorded.
  */
 final class ClusterRun implements AutoCloseable {
 
@@ -39,7 +39,7 @@ final class ClusterRun implements AutoCloseable {
 
       """;
 
-  /** Three members, of which 2 leads. Times are those of a network between cities. */
+  /** Starts three members with member 2 as the leader. The timing models an inter-city network. */
   private static final String BEGINNING =
       """
       seed 1
@@ -56,7 +56,7 @@ final class ClusterRun implements AutoCloseable {
 
   private static final Set<Part> JOINING = Set.of(Part.BLANK, Part.LEARNER);
 
-  /** Later than all that. */
+  /** A time by which the setup in {@link #BEGINNING} has finished. */
   private static final long BEGIN_NANOS = 10_000_000_000L;
 
   private final Timeline timeline = new Timeline();
@@ -84,7 +84,7 @@ final class ClusterRun implements AutoCloseable {
     look();
   }
 
-  /** When the reader's time begins. */
+  /** Returns the virtual time from which the user can act. */
   long beginNanos() {
     return BEGIN_NANOS;
   }
@@ -93,12 +93,12 @@ final class ClusterRun implements AutoCloseable {
     return timeline.nowNanos();
   }
 
-  /** When something was to be seen for the last time. */
+  /** Returns the time of the latest visible change. */
   long lastChangeNanos() {
     return moments.getLast().frame().atNanos();
   }
 
-  /** Whether the operator has nothing to do, every member that runs votes, and no client waits. */
+  /** Returns whether the operator is idle, no member is still joining, and no client is waiting. */
   boolean isSettled() {
     Moment now = moments.getLast();
     return player.holds(new Fact.Settled())
@@ -106,7 +106,7 @@ final class ClusterRun implements AutoCloseable {
         && now.requests().stream().allMatch(it -> it.answeredBy().isPresent());
   }
 
-  /** Everything happens that is to happen until then, that moment included. */
+  /** Runs the simulation up to and including the given time. */
   void playUntil(long nanos) {
     while (timeline.nextNanos() <= nanos) {
       timeline.step();
@@ -137,7 +137,7 @@ final class ClusterRun implements AutoCloseable {
     player.perform(timed, "step " + steps.size());
   }
 
-  /** A button is pressed, now or later. */
+  /** Advances to the time of a click, which must not be in the past, and applies the click. */
   void press(Click click) {
     playUntil(click.atNanos());
     switch (click.button()) {
@@ -194,7 +194,9 @@ final class ClusterRun implements AutoCloseable {
     return List.copyOf(moments);
   }
 
-  /** The run as a file that {@code make simulate SCRIPT=file} plays, up to now. */
+  /**
+   * Returns the run so far as a scenario file that {@code make simulate SCRIPT=file} can replay.
+   */
   String scenario() {
     var all = new ArrayList<>(beginning.steps());
     all.addAll(steps);
@@ -202,7 +204,7 @@ final class ClusterRun implements AutoCloseable {
     return INTRODUCTION + Printer.print(new Scenario(beginning.setting(), all));
   }
 
-  /** What was to be seen at the end must be seen again. */
+  /** Returns steps that assert that a replay ends with the same outcomes. */
   private List<Step> expected() {
     var facts = new ArrayList<Fact>();
     clients.told().forEach(it -> facts.add(new Fact.OutcomeIs(it.client(), it.outcome())));

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who may ask a server on 127.0.0.1. Any page that a browser shows can send requests there, and
- * with a name of its own that resolves to 127.0.0.1 it could read the answers as well (DNS
- * rebinding). So the address has a secret in it, and {@code Host} and {@code Origin} must be those
- * of the page.
+ * Access control for the server on 127.0.0.1. Any web page can send requests to that address. With
+ * a host name that resolves to 127.0.0.1, the page could also read the responses (DNS rebinding).
+ * The server's address therefore contains a secret, and the {@code Host} and {@code Origin} headers
+ * must match that address.
  *
- * @param secret the first part of every path
+ * @param secret the first segment of every path
  */
 record Gate(int port, String secret) {
 
@@ -27,19 +27,19 @@ record Gate(int port, String secret) {
   /** Why a request is refused. */
   record Refusal(int status, String why) {}
 
-  /** With a new secret. */
+  /** Creates a gate with a new random secret. */
   static Gate onPort(int port) {
     byte[] secret = new byte[SECRET_BYTES];
     new SecureRandom().nextBytes(secret);
     return new Gate(port, Base64.getUrlEncoder().withoutPadding().encodeToString(secret));
   }
 
-  /** Of the page. */
+  /** Returns the address of the page, including the secret. */
   URI address() {
     return URI.create("http://127.0.0.1:%d/%s/".formatted(port, secret));
   }
 
-  /** Empty for a request of the page, or for the page. */
+  /** Returns why a request is refused, or empty if the request loads the page or comes from it. */
   Optional<Refusal> refuse(Headers headers, URI request) {
     Set<String> hosts = Set.of("127.0.0.1:" + port, "localhost:" + port);
     List<String> host = headers.getOrDefault("Host", List.of());
@@ -65,7 +65,7 @@ record Gate(int port, String secret) {
             secret.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** What is asked for behind the secret. */
+  /** Returns the part of the path that follows the secret. */
   String file(URI request) {
     return request.getRawPath().substring(secret.length() + 2);
   }

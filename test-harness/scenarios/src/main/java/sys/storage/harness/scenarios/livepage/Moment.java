@@ -5,11 +5,11 @@ import java.util.Optional;
 import sys.storage.raft.node.page.Frame;
 
 /**
- * One cluster and its clients, from this moment until the next one of the list.
+ * The state of one cluster and its clients, valid until the next moment in the list.
  *
- * @param requests of all clients so far, in the order in which they asked
- * @param linearizable whether some order of the operations explains all answers so far; empty when
- *     the checker could not decide
+ * @param requests the requests of all clients so far, in the order in which they were made
+ * @param linearizable whether the history so far is linearizable; empty if the checker could not
+ *     decide
  */
 record Moment(Frame frame, List<Request> requests, Optional<Boolean> linearizable) {
 
@@ -24,14 +24,14 @@ record Moment(Frame frame, List<Request> requests, Optional<Boolean> linearizabl
   }
 
   /**
-   * What a client has asked for.
+   * A client's request and its outcome.
    *
-   * @param write whether it writes {@code value}; else it reads, and {@code value} is the answer
-   * @param value 0 before a read is answered, and where nothing was ever written
-   * @param side the member beside which the client stands: it reaches whom that one reaches
-   * @param answeredBy empty while it waits
-   * @param index of a write that was acknowledged, in the log of who acknowledged it
-   * @param lost it was acknowledged, and no log has it any longer
+   * @param write true for a write of {@code value}; false for a read whose result is {@code value}
+   * @param value 0 for a read that has no response yet, or if the key was never written
+   * @param side the member that the client is next to; the client can reach the same members
+   * @param answeredBy the member that responded; empty while the client is waiting
+   * @param index the index of an acknowledged write in the log of the member that acknowledged it
+   * @param lost whether the write was acknowledged but is no longer in any log
    */
   record Request(
       boolean write,

@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves a page on 127.0.0.1 to whoever has its address. */
+/** Serves a page on 127.0.0.1 to anyone who knows its secret address. */
 public final class PageServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(PageServer.class);
@@ -29,11 +29,11 @@ public final class PageServer implements AutoCloseable {
   private final Show show;
 
   /**
-   * Starts to listen.
+   * Starts listening.
    *
-   * @param port 0 for any free one
+   * @param port 0 for any free port
    * @param show closed with this server
-   * @throws IOException when the port is taken
+   * @throws IOException if the port is in use
    */
   public PageServer(int port, Show show) throws IOException {
     this.show = show;
@@ -55,7 +55,7 @@ public final class PageServer implements AutoCloseable {
     }
   }
 
-  /** Where the page is. Whoever knows this address may use it. */
+  /** Returns the address of the page. Anyone who knows this address can use the page. */
   public URI address() {
     return gate.address();
   }

@@ -22,9 +22,9 @@ import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.raft.node.page.WebPage;
 
 /**
- * A real cluster, as one of its members shows it, with buttons. {@code GET events} passes on what
- * that member tells, {@code POST press} presses a button, {@code GET cuts} says where the network
- * is cut.
+ * Shows a real cluster as one of its members sees it, and adds buttons. {@code GET events} relays
+ * that member's events. {@code POST press} presses a button. {@code GET cuts} returns where the
+ * network is partitioned.
  */
 public final class RealShow implements Show {
 
@@ -43,6 +43,8 @@ public final class RealShow implements Show {
               + WebPage.resources(RealShow.class, "press.js"));
 
   /**
+   * Creates the show for an existing cluster.
+   *
    * @param laboratory where the cluster runs; the caller closes it
    */
   public RealShow(Laboratory laboratory, Cluster cluster) {
@@ -88,7 +90,7 @@ public final class RealShow implements Show {
     }
   }
 
-  /** Passes on the events of the leader, or of another member where no leader answers. */
+  /** Relays the leader's events, or those of another member if no leader responds. */
   private Answer events() {
     List<MemberView> present =
         members.observe().stream()
@@ -115,14 +117,14 @@ public final class RealShow implements Show {
       }
       answer.body().close();
     } catch (IOException e) {
-      // Another one may answer.
+      // The caller tries the next member.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     return Optional.empty();
   }
 
-  /** Heals the network; the cluster stays. */
+  /** Heals the network, and leaves the cluster running. */
   @Override
   public void close() {
     try {

@@ -2,16 +2,15 @@ package sys.storage.harness.scenarios.livepage;
 
 import sys.storage.raft.node.page.WebPage;
 
-/** Clusters that stand behind a page, simulated or real. Any thread may call. */
+/** The back end of a page: simulated clusters or a real one. Thread-safe. */
 public interface Show extends AutoCloseable {
 
-  /** The page itself. */
   WebPage page();
 
   /**
-   * Answers what the page asks.
+   * Handles a request from the page.
    *
-   * @param what method and path, for example {@code POST play}
+   * @param what the method and the path, for example {@code POST play}
    */
   Answer answer(String what, byte[] body);
 

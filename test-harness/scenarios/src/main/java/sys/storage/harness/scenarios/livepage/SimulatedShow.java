@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.page.WebPage;
 
-/** Two simulated clusters side by side. {@code POST play} plays clicks. */
+/** Two simulated clusters side by side. {@code POST play} simulates a list of clicks. */
 public final class SimulatedShow implements Show {
 
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedShow.class);
@@ -33,10 +33,10 @@ public final class SimulatedShow implements Show {
           WebPage.resources(SimulatedShow.class, "end.html"),
           WebPage.resources(SimulatedShow.class, "tour.js", "page.js"));
 
-  /** What the page asks for. */
+  /** The body of a {@code POST play} request. */
   record Ask(List<Press> clicks, long until) {
 
-    /** Fails where there is none. */
+    /** Rejects a null list or a null click. */
     Ask {
       clicks = List.copyOf(clicks);
     }
@@ -44,7 +44,7 @@ public final class SimulatedShow implements Show {
 
   record Press(long at, String press) {}
 
-  /** The clusters start while the browser does. */
+  /** Starts the clusters in the background, so that they start while the browser does. */
   public SimulatedShow() {
     Thread.ofVirtual().name("first-play").start(() -> stage.play(List.of(), 0));
   }

@@ -8,18 +8,19 @@ import sys.storage.harness.simulation.script.play.ScenarioFailure;
 import sys.storage.raft.core.SafetyMode;
 
 /**
- * Plays both clusters. The same clicks always give the same run: where clicks follow those of the
- * last run, it goes on; else it is played again from the beginning. Any thread may call.
+ * Simulates both clusters. The same clicks always produce the same run. If the clicks extend those
+ * of the previous call, the run continues. Otherwise the run is replayed from the beginning.
+ * Thread-safe.
  */
 final class Stage implements AutoCloseable {
 
-  /** Enough for a long afternoon, and played again within seconds. */
+  /** Enough clicks for a long session, but few enough to replay within seconds. */
   static final int MOST_CLICKS = 500;
 
   private static final long SECOND = 1_000_000_000;
   private static final long LONGEST_NANOS = 900 * SECOND;
 
-  /** After the last click time goes on until there is nothing to be seen any more, or so long. */
+  /** After the last click, the run continues until nothing changes, but at most for this long. */
   private static final long LONGEST_WAIT_NANOS = 15 * SECOND;
 
   private static final long QUIET_NANOS = 4 * SECOND;
@@ -29,7 +30,10 @@ final class Stage implements AutoCloseable {
   private List<ClusterRun> runs = List.of();
   private List<Click> pressed = List.of();
 
-  /** No protocol survives the loss of more disks than a minority: the simulator stops there. */
+  /**
+   * The simulator stopped because more than a minority of the disks was lost. No protocol can
+   * survive that.
+   */
   static final class DiskNeeded extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -42,28 +46,28 @@ final class Stage implements AutoCloseable {
   }
 
   /**
-   * What is to be seen of both.
+   * The runs of both clusters.
    *
-   * @param endNanos time was played up to here
+   * @param endNanos the virtual time that the simulation has reached
    */
   record Played(long beginNanos, long endNanos, List<Cluster> clusters) {}
 
   /**
-   * One of the two.
+   * The run of one cluster.
    *
-   * @param mode its safety mode
-   * @param scenario the run as a file for the simulator
-   * @param hash of everything that has happened: the simulator prints the same one
+   * @param mode the cluster's safety mode
+   * @param scenario the run as a scenario file for the simulator
+   * @param hash the hash of all events; the simulator prints the same hash for the scenario
    */
   record Cluster(String mode, List<Moment> moments, String scenario, @JsonIgnore long hash) {}
 
   /**
-   * Plays clicks, and what follows from them.
+   * Simulates clicks and their consequences.
    *
-   * @param clicks in the order of their times
-   * @param untilNanos time goes on at least until then
-   * @throws IllegalArgumentException when they are too many, out of order or too late
-   * @throws DiskNeeded when more disks are lost than a cluster survives
+   * @param clicks sorted by time
+   * @param untilNanos the simulation runs at least until this time
+   * @throws IllegalArgumentException if the clicks are too many, out of order or too late
+   * @throws DiskNeeded if more disks are lost than a cluster can survive
    */
   synchronized Played play(List<Click> clicks, long untilNanos) {
     check(clicks, untilNanos);
@@ -79,7 +83,7 @@ final class Stage implements AutoCloseable {
         runs.forEach(run -> run.playUntil(run.nowNanos() + SLICE_NANOS));
       }
     } catch (RuntimeException failure) {
-      close(); // Whatever it was, the next clicks begin anew.
+      close(); // After any failure, the next call starts from the beginning.
       throw isViolation(failure) && clicks.stream().anyMatch(Stage::losesDisk)
           ? new DiskNeeded(failure)
           : failure;
@@ -128,7 +132,7 @@ final class Stage implements AutoCloseable {
             .allMatch(click -> click.atNanos() >= runs.getFirst().nowNanos());
   }
 
-  /** Both begin at the same time, so that the same clicks meet them in the same state. */
+  /** Starts both clusters at the same time, so that a click finds both in the same state. */
   private void begin() {
     close();
     var begun = new ArrayList<ClusterRun>();

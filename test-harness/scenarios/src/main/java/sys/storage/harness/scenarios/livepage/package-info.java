@@ -1,6 +1,6 @@
 /**
- * The page "What does joint consensus buy you?": two simulated clusters side by side, which a
- * reader drives with the same buttons.
+ * The page "What does joint consensus buy you?": two simulated clusters side by side, which the
+ * user controls with one set of buttons.
  */
 @NullMarked
 package sys.storage.harness.scenarios.livepage;

@@ -21,7 +21,7 @@ public final class CountingWatches implements AutoCloseable {
   private volatile String failure = "no watch has failed";
 
   /**
-   * Asks for one watch for each key, and spreads the watches evenly over the members.
+   * Creates one watch for each key, and spreads the watches evenly over the members.
    *
    * @param members {@code http://host:8080} of each member
    */

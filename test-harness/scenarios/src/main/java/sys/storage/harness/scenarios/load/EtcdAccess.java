@@ -31,14 +31,15 @@ import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.etcd.GrpcTls;
 
 /**
- * The protocol of etcd, which knows no sessions: a write that may have happened is not repeated.
+ * Access through the etcd API. That API has no client sessions, so a write that may have taken
+ * effect is not retried.
  */
 final class EtcdAccess implements KvAccess {
 
-  /** The port on a cluster, where each member has one address for all its ports. */
+  /** The etcd API port of a pod. A member in a pod has the same address for all its ports. */
   static final int PORT = 2379;
 
-  /** How much higher a revision is than that of the other protocols. */
+  /** The offset to add to a revision of the other protocols to get the revision of the etcd API. */
   static final long AHEAD = 1;
 
   private static final long PAUSE_MILLIS = 20;
@@ -46,13 +47,15 @@ final class EtcdAccess implements KvAccess {
   private final KvClientOptions options;
   private final List<ManagedChannel> channels;
 
-  /** The member that answered last. */
+  /** Selects the member to use. Moves on to the next member after a failure. */
   private final AtomicInteger current = new AtomicInteger();
 
   /**
-   * @param options as of the project's own client
-   * @param tls for endpoints that begin with {@code https}
-   * @param port in place of that of the endpoints
+   * Creates a channel for each endpoint.
+   *
+   * @param options the same options as for the project's own client
+   * @param tls used for endpoints that begin with {@code https}
+   * @param port replaces the port of the endpoints
    */
   EtcdAccess(KvClientOptions options, SSLContext tls, int port) {
     this.options = options;
@@ -163,7 +166,7 @@ final class EtcdAccess implements KvAccess {
     return ask(call, done, false);
   }
 
-  /** Asks one member after the other while nothing can have happened. */
+  /** Tries the members in turn until the deadline. Retries a write only if it had no effect. */
   private <A, T> Outcome<T> ask(
       Function<KVGrpc.KVBlockingStub, A> call, Function<A, T> done, boolean isRead) {
     long deadline = System.nanoTime() + options.deadline().toNanos();

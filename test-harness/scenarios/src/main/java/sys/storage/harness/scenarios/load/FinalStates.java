@@ -13,21 +13,21 @@ import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.cluster.StepFailed;
 
 /**
- * The state of the store after the last operation, and that of each member.
+ * The state of the store after the last operation, and the state of each member.
  *
- * @param reference read linearizably
- * @param members by name, read locally
+ * @param reference the result of a linearizable read
+ * @param members the result of a local read at each member, by member name
  */
 public record FinalStates(FinalState reference, SortedMap<String, FinalState> members) {
 
   private static final Duration CONVERGENCE_LIMIT = Duration.ofSeconds(15);
 
   /**
-   * Reads both once every member has applied the same.
+   * Reads the reference, and then reads each member once all have applied the same revision.
    *
-   * @param keys number of keys that were in use
-   * @throws StepFailed when a member does not come so far
-   * @throws UnreadableStateException when the store does not give its state out
+   * @param keys the number of keys that were used
+   * @throws StepFailed if a member does not reach that revision in time
+   * @throws UnreadableStateException if a read fails
    */
   public static FinalStates read(Cluster cluster, Members members, int keys) {
     FinalState reference = StateReader.ofCluster(members.tls(), members.apiAddresses());

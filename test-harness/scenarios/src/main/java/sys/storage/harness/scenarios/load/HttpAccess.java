@@ -7,7 +7,7 @@ import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.client.kv.Outcome;
 
-/** The project's own client. */
+/** Access through the project's own client. */
 final class HttpAccess implements KvAccess {
 
   private final KvClient client;

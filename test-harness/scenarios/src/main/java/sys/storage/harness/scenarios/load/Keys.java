@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The keys in use. After a number of operations another key takes the place of a key, so that the
- * history of each is bounded: what decides it grows with its length. Any thread.
+ * The keys in use. Each key is replaced by a new one after a number of operations. This bounds the
+ * history of each key, because checking a longer history costs more. Thread-safe.
  */
 final class Keys {
 
@@ -24,7 +24,7 @@ final class Keys {
     }
   }
 
-  /** The key for one more operation. */
+  /** Picks a random key for the next operation. */
   synchronized String draw(Random random) {
     int place = random.nextInt(numbers.length);
     if (operations[place] == operationsPerKey) {
@@ -35,7 +35,7 @@ final class Keys {
     return Load.key(numbers[place]);
   }
 
-  /** All that were ever in use. */
+  /** Returns all keys that were ever in use. */
   synchronized List<String> all() {
     var names = new ArrayList<String>();
     for (int number = 0; number < next; number++) {

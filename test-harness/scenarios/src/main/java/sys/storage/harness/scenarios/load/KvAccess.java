@@ -5,17 +5,17 @@ import sys.storage.raft.client.kv.Condition;
 import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.client.kv.Outcome;
 
-/** One of the protocols by which clients read and write keys. Any thread may call. */
+/** One of the protocols with which clients read and write keys. Thread-safe. */
 interface KvAccess extends AutoCloseable {
 
   Outcome<KvReply.Written> put(String key, byte[] value, Condition condition);
 
   Outcome<KvReply.Deleted> delete(String key, Condition condition);
 
-  /** Linearizable. */
+  /** Reads a key linearizably. */
   Outcome<Optional<KvReply.Value>> get(String key);
 
-  /** Ends what was begun. */
+  /** Closes the connections. */
   @Override
   void close();
 }

@@ -11,7 +11,7 @@ import sys.storage.harness.scenarios.history.HistoryRecorder;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
-/** A running load: starts with its clients and ends with {@link #close}. */
+/** A running load. The clients start when the load is created, and stop on {@link #close}. */
 public final class Load implements AutoCloseable {
 
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
@@ -23,13 +23,13 @@ public final class Load implements AutoCloseable {
   private final Keys keys;
   private volatile Accesses accesses;
 
-  /** With addresses that have changed since; what was begun with them ends with them. */
+  /** Accesses with outdated addresses. They stay open so that their operations can finish. */
   private final List<Accesses> former = new ArrayList<>();
 
   private final List<LoadClient> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  /** The protocols, with the addresses that the nodes have. */
+  /** The access for each protocol, for one set of member addresses. */
   private record Accesses(KvAccess http, Optional<KvAccess> etcd) {
 
     Accesses(LoadOptions options, SSLContext tls, List<URI> endpoints) {
@@ -69,8 +69,10 @@ public final class Load implements AutoCloseable {
   }
 
   /**
-   * @param tls for nodes that speak it
-   * @param endpoints {@code http://host:8080}, or with {@code https}, of some nodes, at least one
+   * Starts the clients.
+   *
+   * @param tls used for members that have TLS
+   * @param endpoints {@code http://host:8080} or {@code https://host:8080} of at least one member
    */
   public static Load start(
       LoadOptions options, HistoryRecorder history, SSLContext tls, List<URI> endpoints) {
@@ -79,29 +81,28 @@ public final class Load implements AutoCloseable {
     return load;
   }
 
-  /** Tells the clients that the nodes have other addresses now. One thread at a time. */
+  /** Gives the clients the members' new addresses. Only one thread may call at a time. */
   public void endpoints(List<URI> now) {
     former.add(accesses);
     accesses = new Accesses(options, tls, now);
   }
 
-  /** How many clients there are. */
   public int clients() {
     return options.clients();
   }
 
-  /** Name of the key with this number, from 0. */
+  /** Returns the name of the key with this zero-based number. */
   public static String key(int number) {
     return "%s%04d".formatted(PREFIX, number);
   }
 
-  /** Common beginning of all keys. */
+  /** The common prefix of all keys. */
   public static final String PREFIX = "key-";
 
   /**
-   * Reads every key that was ever in use, as one more client of the history.
+   * Reads every key that was ever in use, and records the reads as those of an additional client.
    *
-   * @return the keys that gave no answer
+   * @return the keys that could not be read
    */
   public List<String> readAll() {
     var reader = new RecordedClient(options.clients() + 1, history, () -> accesses.http());
@@ -113,7 +114,7 @@ public final class Load implements AutoCloseable {
     return keys.all().size();
   }
 
-  /** Ends the load: each client finishes the operation that it is at. */
+  /** Stops the load, and waits until each client has finished its current operation. */
   public void stop() {
     clients.forEach(LoadClient::stop);
     Patience patience = Patience.of(options.deadline().plus(Duration.ofSeconds(5)));

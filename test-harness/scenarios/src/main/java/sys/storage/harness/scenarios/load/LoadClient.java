@@ -8,10 +8,10 @@ import sys.storage.harness.scenarios.history.HistoryRecorder;
 import sys.storage.harness.scenarios.load.RecordedClient.Ending;
 import sys.storage.harness.scenarios.load.RecordedClient.Seen;
 
-/** One client: asks, waits for the answer, asks again, until it is told to stop. */
+/** One client, which sends one request at a time until it is stopped. */
 final class LoadClient implements Runnable {
 
-  /** A refused operation came back at once: the next one would as well. */
+  /** Avoids a busy loop: a refusal returns at once, and the next request would be refused too. */
   private static final long PAUSE_AFTER_REFUSAL_NANOS = 20_000_000;
 
   private final int number;
@@ -22,7 +22,7 @@ final class LoadClient implements Runnable {
   private final String padding;
   private long written;
 
-  /** What the operation before left, as far as the client knows: what conditions are about. */
+  /** The key and value that the previous operation saw, if known. Conditions are based on them. */
   private Optional<Seen> latest = Optional.empty();
 
   private volatile boolean stopped;
@@ -54,7 +54,7 @@ final class LoadClient implements Runnable {
       if (ending.refused()) {
         pause(PAUSE_AFTER_REFUSAL_NANOS);
       }
-      // What was missed while an answer was late is not made up for.
+      // Operations that were missed during a slow response are not made up later.
       dueNanos = Math.max(dueNanos + options.interval().toNanos(), System.nanoTime());
       pause(dueNanos - System.nanoTime());
     }
@@ -75,7 +75,7 @@ final class LoadClient implements Runnable {
     };
   }
 
-  /** Names its writer and the number of the write: unique in the history. */
+  /** Returns a value that is unique in the history: the client's number and a write counter. */
   private String value() {
     String name = "c" + number + "-" + ++written;
     return name + padding.substring(Math.min(name.length(), padding.length()));

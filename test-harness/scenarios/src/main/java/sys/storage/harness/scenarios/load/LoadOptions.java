@@ -3,16 +3,17 @@ package sys.storage.harness.scenarios.load;
 import java.time.Duration;
 
 /**
- * @param clients each with one operation in flight, 1 to 256
- * @param keys how many keys are in use at a time, 1 to 100,000
- * @param operationsPerKey after so many operations, at least 1, another key takes the place of a
- *     key
- * @param mix of operations
- * @param valueBytes length of each value, 16 to 1 MiB; values are unique
- * @param deadline of one operation, with the client's own repetitions
- * @param interval between the beginnings of two operations of a client; zero: the next begins when
- *     the last is answered
- * @param speaksEtcd whether every second client speaks the protocol of etcd
+ * The options of a load.
+ *
+ * @param clients the number of clients, 1 to 256; each has one operation in flight
+ * @param keys the number of keys in use at a time, 1 to 100,000
+ * @param operationsPerKey the number of operations after which a key is replaced, at least 1
+ * @param mix the share of each kind of operation
+ * @param valueBytes the size of each value, 16 bytes to 1 MiB; values are unique
+ * @param deadline the timeout of one operation, including the client's retries
+ * @param interval the time between the starts of a client's operations; with zero, an operation
+ *     starts as soon as the previous one ends
+ * @param speaksEtcd whether every second client uses the etcd API
  */
 public record LoadOptions(
     int clients,
@@ -24,12 +25,10 @@ public record LoadOptions(
     Duration interval,
     boolean speaksEtcd) {
 
-  /** Keys stay in use to the end. */
+  /** The number of operations per key at which keys are never replaced. */
   public static final long FOR_EVER = Long.MAX_VALUE;
 
-  /**
-   * Eight clients, 200 keys, one read in ten, values of 100 bytes, ten seconds for an operation.
-   */
+  /** Eight clients, 200 keys, 10 % reads, 100-byte values and a deadline of ten seconds. */
   public static final LoadOptions STEADY =
       new LoadOptions(
           8,
@@ -48,7 +47,7 @@ public record LoadOptions(
     within("valueBytes", valueBytes, 16, 1 << 20);
   }
 
-  /** The same with so many clients. */
+  /** Returns a copy with a different number of clients. */
   public LoadOptions withClients(int count) {
     return new LoadOptions(
         count, keys, operationsPerKey, mix, valueBytes, deadline, interval, speaksEtcd);

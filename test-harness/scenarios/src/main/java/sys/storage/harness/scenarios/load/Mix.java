@@ -1,13 +1,14 @@
 package sys.storage.harness.scenarios.load;
 
 /**
- * How many of a hundred operations are of which kind; the rest are puts. A condition is about what
- * the client's operation before has left; where it does not know that, it reads instead.
+ * The percentage of each kind of operation. The remaining operations are puts. A conditional write
+ * is based on what the client's previous operation saw. If that is unknown, the client reads
+ * instead.
  *
  * @param gets linearizable reads
- * @param deletes without a condition
- * @param conditionalPuts on that value, or on the key's absence
- * @param conditionalDeletes on that value
+ * @param deletes unconditional deletes
+ * @param conditionalPuts puts that require the value last seen, or the key's absence
+ * @param conditionalDeletes deletes that require the value last seen
  */
 public record Mix(int gets, int deletes, int conditionalPuts, int conditionalDeletes) {
 
@@ -21,7 +22,9 @@ public record Mix(int gets, int deletes, int conditionalPuts, int conditionalDel
   }
 
   /**
-   * @param readPercent share of linearizable reads, 0 to 100
+   * Returns a mix of only reads and puts.
+   *
+   * @param readPercent the share of linearizable reads, 0 to 100
    */
   public static Mix readsAndPuts(int readPercent) {
     return new Mix(readPercent, 0, 0, 0);
@@ -37,6 +40,8 @@ public record Mix(int gets, int deletes, int conditionalPuts, int conditionalDel
   }
 
   /**
+   * Maps a random number to a kind of operation.
+   *
    * @param percent 0 to 99
    */
   Choice at(int percent) {

@@ -13,8 +13,9 @@ import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.client.kv.Outcome;
 
 /**
- * Operations of one client, each recorded with what the client was told. A condition is sent as a
- * revision, and recorded as the value that the client saw with it: values are unique.
+ * Runs the operations of one client, and records each with its response. A condition is sent as a
+ * revision, but recorded as the value that the client saw at that revision. The two are equivalent
+ * because values are unique.
  */
 final class RecordedClient {
 
@@ -31,7 +32,7 @@ final class RecordedClient {
   /**
    * What a key held when an operation took effect.
    *
-   * @param held empty: the key was absent
+   * @param held empty if the key was absent
    */
   record Seen(String key, Optional<Held> held) {
 
@@ -44,16 +45,14 @@ final class RecordedClient {
     }
   }
 
-  /**
-   * @param revision that wrote the value
-   */
+  /** A value and the revision that wrote it. */
   record Held(String value, long revision) {}
 
   /**
    * How an operation ended for the client.
    *
-   * @param refused certainly without an effect, though nothing was wrong with it
-   * @param seen empty when it did not learn what the key holds
+   * @param refused whether a valid request was refused, and so definitely had no effect
+   * @param seen empty if the client did not learn what the key holds
    */
   record Ending(boolean refused, Optional<Seen> seen) {}
 
@@ -66,7 +65,7 @@ final class RecordedClient {
         written -> written(new Output.Done(), value, written));
   }
 
-  /** Puts where a key still is as it was seen. */
+  /** Puts a value if the key is unchanged since the client saw it. */
   Ending putIf(Seen seen, String value) {
     String key = seen.key();
     history.invoke(number, new Input.PutIf(key, seen.held().map(Held::value), value));
@@ -88,7 +87,7 @@ final class RecordedClient {
     return end(client.get().delete(key, new Condition.Always()), RecordedClient::deleted);
   }
 
-  /** Deletes a key where it still holds what was seen. */
+  /** Deletes a key if it still holds the value that the client saw. */
   Ending deleteIf(String key, Held held) {
     history.invoke(number, new Input.DeleteIf(key, held.value()));
     return end(
@@ -102,7 +101,7 @@ final class RecordedClient {
         Seen.absent(reply.key()));
   }
 
-  /** Linearizable. */
+  /** Reads a key linearizably. */
   Ending get(String key) {
     history.invoke(number, new Input.Get(key));
     return end(

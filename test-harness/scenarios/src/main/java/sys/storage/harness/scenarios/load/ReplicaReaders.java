@@ -34,7 +34,7 @@ public final class ReplicaReaders implements AutoCloseable {
   /**
    * Starts the clients.
    *
-   * @param load gives the number of keys and the pause between two reads
+   * @param load supplies the number of keys and the pause between two reads
    * @param replicas {@code http://host:8080} of each replica
    */
   public ReplicaReaders(

@@ -11,10 +11,10 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Set;
 
-/** Notes of one call whether its request has left: what has not cannot have had an effect. */
+/** Tracks whether a gRPC call has sent its request. An unsent request cannot have had an effect. */
 final class SentMark implements ClientInterceptor {
 
-  /** Answers of a member that has not acted. */
+  /** Status codes that mean that the member did not execute the request. */
   private static final Set<Status.Code> REFUSALS =
       Set.of(Status.Code.RESOURCE_EXHAUSTED, Status.Code.INVALID_ARGUMENT);
 
@@ -43,7 +43,7 @@ final class SentMark implements ClientInterceptor {
             }));
   }
 
-  /** Whether a call that failed has certainly changed nothing. */
+  /** Returns whether a failed call definitely changed nothing. */
   boolean isUntouched(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
     return !sent

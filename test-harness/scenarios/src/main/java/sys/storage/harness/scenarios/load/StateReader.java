@@ -15,19 +15,19 @@ import sys.storage.raft.client.kv.KvClientOptions;
 import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.client.kv.Outcome;
 
-/** Reads the whole state of the load's keys. An {@link UnreadableStateException} says why not. */
+/** Reads all keys of the load. Throws {@link UnreadableStateException} if a read fails. */
 public final class StateReader {
 
   private static final int PAGE_LIMIT = 1000;
 
-  /** A busy machine takes its time; a store that is not there says so at once. */
+  /** Generous, to allow for a busy machine. A connection to a stopped member fails at once. */
   private static final Duration DEADLINE = Duration.ofMinutes(1);
 
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
   private StateReader() {}
 
-  /** Linearizable: every page at the revision of the first. */
+  /** Reads the state linearizably, with every page at the revision of the first page. */
   public static FinalState ofCluster(SSLContext tls, List<URI> endpoints) {
     try (KvClient client =
         new KvClient(new KvClientOptions(endpoints, DEADLINE, ATTEMPT_TIMEOUT), tls)) {
@@ -48,9 +48,9 @@ public final class StateReader {
   }
 
   /**
-   * What one member has applied, whatever the others hold.
+   * Reads the state that one member has applied, regardless of the other members.
    *
-   * @param revision that the member says it is at
+   * @param revision the revision that the member reports
    */
   public static FinalState ofMember(SSLContext tls, URI endpoint, int keys, long revision) {
     try (KvClient client =

@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios.load;
 
 import java.io.Serial;
 
-/** The store, or one of its members, did not give its state out. */
+/** The state of the store, or of one of its members, could not be read. */
 public final class UnreadableStateException extends RuntimeException {
 
   @Serial private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class UnreadableStateException extends RuntimeException {
     this.reason = reason;
   }
 
-  /** What was read, and what came instead. */
+  /** Describes the read and how it failed. */
   public String reason() {
     return reason;
   }

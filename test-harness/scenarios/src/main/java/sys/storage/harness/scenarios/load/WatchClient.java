@@ -24,8 +24,9 @@ import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 
 /**
- * One client that follows some keys by watches of the etcd API: each at another member, broken off
- * after some seconds, and resumed behind the last revision that the client knows.
+ * A client that follows some keys with watches of the etcd API. Each watch goes to a random member,
+ * and is closed after at most a few seconds. The next watch resumes after the last revision that
+ * the client has seen.
  */
 final class WatchClient implements Runnable {
 
@@ -33,7 +34,7 @@ final class WatchClient implements Runnable {
   private static final int MOST_MILLIS = 5_000;
   private static final long LOOK_MILLIS = 100;
 
-  /** A member that is not there says so at once: the next one may be gone as well. */
+  /** Avoids a busy loop: a stopped member fails at once, and the next one may be stopped too. */
   private static final long PAUSE_MILLIS = 50;
 
   private static final WatchRequest PROGRESS_REQUEST =
@@ -46,7 +47,7 @@ final class WatchClient implements Runnable {
   private final ResumingWatch following;
   private final Random random;
 
-  /** The client ends when it knows all up to there. */
+  /** The client stops once it has seen all events up to this revision. */
   private volatile long last = Long.MAX_VALUE;
 
   private volatile boolean stopped;
@@ -58,7 +59,7 @@ final class WatchClient implements Runnable {
     this.random = new Random(number);
   }
 
-  /** An answer, or empty for the end of the stream. */
+  /** Queues the responses of a stream. An empty element marks the end of the stream. */
   private static final class Inbox implements ClientResponseObserver<WatchRequest, WatchResponse> {
 
     private final BlockingQueue<Optional<WatchResponse>> answers = new LinkedBlockingQueue<>();
@@ -82,12 +83,12 @@ final class WatchClient implements Runnable {
     }
   }
 
-  /** Ends when it knows that nothing else has happened up to a revision of the etcd API. */
+  /** Makes the client stop once it has seen all events up to a revision of the etcd API. */
   void endAt(long revision) {
     last = revision;
   }
 
-  /** Ends soon, whatever it knows. */
+  /** Makes the client stop soon, even if it has not seen all events. */
   void stop() {
     stopped = true;
   }
@@ -115,7 +116,7 @@ final class WatchClient implements Runnable {
   }
 
   private void watch(ManagedChannel channel, String member) throws InterruptedException {
-    // A member that is cut off ends the stream.
+    // With this header, a member that has lost its leader ends the stream.
     var needsLeader = new Metadata();
     needsLeader.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
     var inbox = new Inbox();
@@ -142,12 +143,12 @@ final class WatchClient implements Runnable {
     following.end();
   }
 
-  /** All its watches, when it has ended. */
+  /** Returns all watches of this client. Call only after the client has stopped. */
   List<Watched> watched() {
     return following.watched();
   }
 
-  /** The first revision of which it knows nothing, for people. */
+  /** Returns the first revision that the client has not seen yet, for error messages. */
   long next() {
     return following.next();
   }

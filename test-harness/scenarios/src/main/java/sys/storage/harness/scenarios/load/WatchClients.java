@@ -10,7 +10,7 @@ import sys.storage.harness.scenarios.cluster.StepFailed;
 import sys.storage.harness.simulation.watch.Watched;
 import sys.storage.harness.simulation.watch.WatchedKeys;
 
-/** Clients that follow the keys of a load at the same time. */
+/** Clients that watch the keys of a load while the load runs. */
 public final class WatchClients implements AutoCloseable {
 
   private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -23,7 +23,7 @@ public final class WatchClients implements AutoCloseable {
   private WatchClients(int count, SSLContext tls, List<URI> endpoints) {
     this.endpoints = endpoints;
     for (int number = 1; number <= count; number++) {
-      // Half of them follow the first hundred keys alone, of which there is no news after a while.
+      // Half of the clients watch only the first hundred keys, which stop changing after a while.
       WatchedKeys keys = WatchedKeys.withPrefix(number % 4 < 2 ? Load.PREFIX : Load.PREFIX + "00");
       var client = new WatchClient(number, keys, tls, () -> this.endpoints);
       clients.add(client);
@@ -32,7 +32,9 @@ public final class WatchClients implements AutoCloseable {
   }
 
   /**
-   * @param endpoints {@code http://host:8080}, or with {@code https}, of some nodes, at least one
+   * Starts the clients.
+   *
+   * @param endpoints {@code http://host:8080} or {@code https://host:8080} of at least one member
    */
   public static WatchClients start(int count, SSLContext tls, List<URI> endpoints) {
     var clients = new WatchClients(count, tls, endpoints);
@@ -40,17 +42,17 @@ public final class WatchClients implements AutoCloseable {
     return clients;
   }
 
-  /** Tells the clients that the nodes have other addresses now. */
+  /** Gives the clients the members' new addresses. */
   public void endpoints(List<URI> now) {
     endpoints = now;
   }
 
   /**
-   * Waits until all clients know what happened up to a revision, and ends them.
+   * Waits until all clients have seen all events up to a revision, and stops the clients.
    *
-   * @param revision of the load's history
-   * @return all their watches
-   * @throws StepFailed when a client is not told so much
+   * @param revision a revision of the load's history, not of the etcd API
+   * @return the watches of all clients
+   * @throws StepFailed if a client does not reach the revision in time
    */
   public List<Watched> upTo(long revision) {
     clients.forEach(client -> client.endAt(revision + EtcdAccess.AHEAD));

@@ -1,4 +1,4 @@
-/** Clients that write and read without pause and record what they were told. */
+/** Clients that write and read continuously, and record the responses. */
 @NullMarked
 package sys.storage.harness.scenarios.load;
 

@@ -3,7 +3,7 @@ package sys.storage.harness.scenarios.picture;
 import java.util.List;
 import sys.storage.harness.linearizability.picture.Svg;
 
-/** Figures below each other: a bar for the median, a line from the least to the most. */
+/** A horizontal bar chart. Each bar shows a median, with a line from the minimum to the maximum. */
 public final class Bars {
 
   private static final int LEFT = 320;
@@ -14,10 +14,10 @@ public final class Bars {
   private static final int FOOT = 28;
 
   /**
-   * One figure.
+   * One bar.
    *
-   * @param group bars of one group have one colour, 0 to 2
-   * @param text the figure with its unit
+   * @param group 0 to 2; bars of the same group have the same colour
+   * @param text the value with its unit
    */
   public record Bar(
       String name, int group, double least, double median, double most, String text) {}
@@ -25,8 +25,10 @@ public final class Bars {
   private Bars() {}
 
   /**
-   * @param bars of one unit, at least one
-   * @param footer what the figures depend on
+   * Returns the chart as SVG.
+   *
+   * @param bars at least one bar, all in the same unit
+   * @param footer the environment of the measurement
    */
   public static String draw(String title, List<Bar> bars, String footer) {
     Svg svg = Chart.begin(title, footer, TOP + ROW * bars.size() + FOOT);

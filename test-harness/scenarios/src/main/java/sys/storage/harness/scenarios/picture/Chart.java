@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios.picture;
 
 import sys.storage.harness.linearizability.picture.Svg;
 
-/** What all charts share: their look, which follows the reader's choice of light or dark. */
+/** The style that all charts share. It follows the viewer's light or dark colour scheme. */
 public final class Chart {
 
   /** Style of text and axes. */
@@ -25,7 +25,7 @@ public final class Chart {
 
   private Chart() {}
 
-  /** A chart with its title above and a remark below. */
+  /** Starts a chart with a title and a footer. */
   static Svg begin(String title, String footer, int height) {
     var svg = new Svg(WIDTH, height, title, CSS + SERIES);
     svg.text("title", 8, 18, title);

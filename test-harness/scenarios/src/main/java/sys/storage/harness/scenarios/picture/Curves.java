@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import sys.storage.harness.linearizability.picture.Svg;
 
-/** How one or two figures follow from a third. */
+/** A line chart with one or two curves. */
 public final class Curves {
 
   private static final int LEFT = 56;
@@ -18,16 +18,18 @@ public final class Curves {
   /** One measured point. */
   public record Point(double x, double y) {}
 
-  /** A curve and its name, which stands at its end. */
+  /** A curve and its name, which is drawn at the end of the curve. */
   public record Curve(String name, List<Point> points) {}
 
   private Curves() {}
 
   /**
-   * @param across what the horizontal axis counts, from 0
-   * @param up what the vertical axis counts, from 0
-   * @param curves one or two, each with at least one point, in the order of {@code x}
-   * @param footer what the figures depend on
+   * Returns the chart as SVG.
+   *
+   * @param across the label of the horizontal axis, which starts at 0
+   * @param up the label of the vertical axis, which starts at 0
+   * @param curves one or two curves, each with at least one point, sorted by {@code x}
+   * @param footer the environment of the measurement
    */
   public static String draw(
       String title, String across, String up, List<Curve> curves, String footer) {

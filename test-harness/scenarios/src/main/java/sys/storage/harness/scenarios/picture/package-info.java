@@ -1,4 +1,4 @@
-/** Charts as SVG that need nothing beside themselves. */
+/** Draws charts as self-contained SVG. */
 @NullMarked
 package sys.storage.harness.scenarios.picture;
 

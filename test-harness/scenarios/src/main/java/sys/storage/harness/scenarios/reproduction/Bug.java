@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios.reproduction;
 
 import java.util.List;
 
-/** What can be reproduced. */
+/** The bugs that can be reproduced. */
 public enum Bug {
   BUG1,
   BUG2,
@@ -18,7 +18,7 @@ public enum Bug {
     };
   }
 
-  /** Names of the steps that the schedule cannot do without. */
+  /** Returns the names of the steps without which the bug does not occur. */
   public List<String> steps() {
     return schedule().deeds().stream().map(Script.Deed::name).toList();
   }

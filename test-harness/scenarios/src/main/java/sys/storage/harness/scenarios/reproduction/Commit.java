@@ -3,10 +3,10 @@ package sys.storage.harness.scenarios.reproduction;
 import java.util.List;
 
 /**
- * What some members hold as committed at an index.
+ * An entry that some members consider committed.
  *
- * @param value what the entry says, in words
- * @param members that hold it
+ * @param value a description of the entry's content
+ * @param members the members that have the entry
  */
 record Commit(long index, long term, String value, List<String> members) {
 

@@ -7,8 +7,8 @@ import java.util.Set;
 import sys.storage.harness.scenarios.reproduction.Script.Deed;
 
 /**
- * Two empty members vote at once, and give a member that lacks an acknowledged write the majority:
- * leader completeness (Raft paper, section 5.4) is broken.
+ * Bug 1: two new members with empty logs vote immediately, and elect a member that lacks an
+ * acknowledged write. This violates leader completeness (Raft paper, section 5.4).
  */
 final class EarlyVote implements Schedule {
 
@@ -58,8 +58,8 @@ final class EarlyVote implements Schedule {
         script.see(2).lastIndex() == index[0] - 1,
         "member 2 should lack only the write, but its log ends at %d and the write is at %d"
             .formatted(script.see(2).lastIndex(), index[0]));
-    // At this end already now: whatever 3 and 4 say as soon as they run is not heard, nor do they
-    // hear anything.
+    // Cut the links at 0 and 1 before 3 and 4 start, so that the two groups never exchange a
+    // message.
     if (!script.isLeftOut(CUT)) {
       scene.cutAt(HERE, THERE);
       script.timeline().cut(scene, HERE, THERE);
@@ -146,7 +146,7 @@ final class EarlyVote implements Schedule {
             WATCH,
             () -> THERE.stream().anyMatch(it -> scene.look(it).filter(Seen::leads).isPresent()));
     script.get(2, KEY);
-    // Under load 1 may lead in place of 0: either has the write.
+    // On a busy machine, 1 may be the leader instead of 0. Both have the write.
     script.await(
         "a leader of {0,1} that answers GET k",
         () ->

@@ -1,10 +1,10 @@
 package sys.storage.harness.scenarios.reproduction;
 
 /**
- * What an unsafe run has shown.
+ * The violation that an unsafe run has demonstrated.
  *
  * @param first the commit that was acknowledged first
- * @param second the one that contradicts it
- * @param loss what a user lost, in a sentence
+ * @param second the commit that contradicts the first
+ * @param loss one sentence that says what a user lost
  */
 record Evidence(Commit first, Commit second, String loss) {}

@@ -8,8 +8,8 @@ import java.util.UUID;
 import sys.storage.harness.scenarios.reproduction.Script.Deed;
 
 /**
- * A voter loses its disk and comes back under its old name: it votes a second time, without the
- * entry that it had helped to commit.
+ * Bug 3: a voter loses its disk and restarts with its old identity. The voter then votes again,
+ * although it no longer has an entry that it helped to commit.
  */
 final class IdentityReuse implements Schedule {
 

@@ -29,10 +29,10 @@ import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** A real cluster that the operator makes, on the laboratory's control plane. */
+/** A scene on a real cluster, which the operator creates on the laboratory's control plane. */
 final class LiveScene implements Scene, AutoCloseable {
 
-  /** Longer than a run takes on the busiest machine: the cluster is gone before. */
+  /** Longer than a run takes on the busiest machine, so that no fault expires during a run. */
   private static final Duration TTL = Duration.ofMinutes(30);
 
   private static final Duration READY_LIMIT = Duration.ofSeconds(60);
@@ -50,7 +50,7 @@ final class LiveScene implements Scene, AutoCloseable {
           .build();
   private final PinnedClient client = new PinnedClient(http);
 
-  /** From here on a cluster of that name is this scene's own. */
+  /** Set once this scene has created the cluster. From then on, the scene may delete it. */
   private volatile boolean created;
 
   LiveScene(Laboratory laboratory, Cluster cluster, RaftCluster resource) {
@@ -89,7 +89,7 @@ final class LiveScene implements Scene, AutoCloseable {
             .map(NodeStatus.Peer::member)
             .filter(member -> member.name().equals(name(to)))
             .findFirst();
-    // Refused while the heir is behind: the caller looks, and asks again.
+    // The leader refuses while the target lags behind. The caller checks the result and retries.
     var _ =
         admin(from)
             .transferLeader(
@@ -241,7 +241,7 @@ final class LiveScene implements Scene, AutoCloseable {
         .orElseThrow(() -> silent(member));
   }
 
-  /** What the nodes remember of elections since a time, on the clock of the timeline. */
+  /** Returns the members' recorded vote messages since a given time, on the timeline's clock. */
   List<Moment.Ballot> ballots(int members, long originEpochMicros) {
     var ballots = new ArrayList<Moment.Ballot>();
     for (int member = 0; member < members; member++) {
@@ -259,7 +259,10 @@ final class LiveScene implements Scene, AutoCloseable {
     return ballots;
   }
 
-  /** Each message at one end: questions where they are sent, answers where they arrive. */
+  /**
+   * Selects each message once: a request at its sender, and a response at its receiver. A response
+   * that the sender dropped is selected at the sender.
+   */
   private static boolean isShown(ElectionTrace.Event event) {
     boolean sent = event.direction() == FaultRule.Direction.SEND;
     return event.kind() == FaultRule.MessageKind.VOTE_REQUEST
@@ -292,7 +295,7 @@ final class LiveScene implements Scene, AutoCloseable {
           return true;
         }
       } catch (KubernetesClientException e) {
-        // An API server that does not answer has not said no: look again.
+        // A failed request to the API server says nothing about the condition, so poll again.
         if (patience.isExhausted()) {
           throw e;
         }
@@ -309,7 +312,7 @@ final class LiveScene implements Scene, AutoCloseable {
     }
   }
 
-  /** Deletes the cluster that it has created, and waits until its pods are gone. */
+  /** Deletes the cluster if this scene created it, and waits until its pods are gone. */
   @Override
   public void close() {
     if (created) {

@@ -5,10 +5,10 @@ import java.util.Set;
 import sys.storage.raft.client.Member;
 
 /**
- * A set of voters that a member needs a majority of, and those of them that the member reaches.
+ * A set of voters in which a member needs a majority, and the voters that the member can reach.
  *
- * @param kind {@code voters}; in a joint configuration {@code old voters} or {@code new voters}
- * @param voters names of the members
+ * @param kind {@code voters}; in a joint configuration, {@code old voters} or {@code new voters}
+ * @param voters the names of the members
  */
 record Majority(String kind, List<String> voters, List<String> reached) {
 
@@ -18,9 +18,9 @@ record Majority(String kind, List<String> voters, List<String> reached) {
   }
 
   /**
-   * Counts by the configuration that one member uses. A joint configuration has two majorities.
+   * Returns the majorities of the configuration that a member uses. A joint configuration has two.
    *
-   * @param side the members on its side of the cut, itself included
+   * @param side the members on the same side of the partition, including the member itself
    */
   static List<Majority> neededBy(Seen member, Set<Member> side) {
     return member.joint()

@@ -6,8 +6,9 @@ import java.util.Set;
 import sys.storage.harness.scenarios.reproduction.Script.Deed;
 
 /**
- * The configuration goes from three voters to five in one step: {0,1} is a majority of the old
- * three, {2,3,4} of the new five, and each commits by itself (Raft paper, section 6 and figure 10).
+ * Bug 2: the configuration changes from three voters to five in one step. {0,1} is a majority of
+ * the old three, and {2,3,4} is a majority of the new five. Each group therefore commits on its own
+ * (Raft paper, section 6 and figure 10).
  */
 final class NoJoint implements Schedule {
 
@@ -23,14 +24,16 @@ final class NoJoint implements Schedule {
   private static final Set<Integer> THERE = Set.of(2, 3, 4);
   private static final Set<Integer> ALL = Set.of(0, 1, 2, 3, 4);
 
-  /** A multiple of the interval at which nodes keep the hash of their state. */
+  /** A multiple of the interval at which members record the hash of their state. */
   private static final long COMPARED_INDEX = 256;
 
   private final boolean sameTerm;
 
   /**
-   * @param sameTerm whether both leaders lead in one term, so that their logs match and their
-   *     states differ for ever
+   * Creates the schedule.
+   *
+   * @param sameTerm whether both leaders have the same term, so that their logs appear to match
+   *     while their states differ permanently
    */
   NoJoint(boolean sameTerm) {
     this.sameTerm = sameTerm;
@@ -65,7 +68,7 @@ final class NoJoint implements Schedule {
     script.step(
         LEARNERS,
         () -> {
-          // 4 does not catch up: the operator waits until this is lifted.
+          // Keep 4 from catching up, so that the operator waits until this rule is replaced.
           scene.dropEntries(2, Set.of(4));
           scene.scale(5);
         },
@@ -175,7 +178,10 @@ final class NoJoint implements Schedule {
         .orElseThrow(() -> new NotReproduced("the leader of {0,1} stepped down at once"));
   }
 
-  /** Each transfer is an election, in the next term: until it is the term of the other side. */
+  /**
+   * Transfers leadership within {2,3,4} until that side reaches the given term. Each transfer
+   * causes an election, which raises the term by one.
+   */
   private static int leaderThereIn(Script script, long term) {
     Scene scene = script.scene();
     script.await(
@@ -195,7 +201,7 @@ final class NoJoint implements Schedule {
     return leader;
   }
 
-  /** Writes another key on the side with the shorter log until both end at the same index. */
+  /** Writes another key on the side with the shorter log until both logs end at the same index. */
   private static void level(Script script, int a, int b) {
     for (int i = 0; i < 20; i++) {
       long atA = script.see(a).lastIndex();
@@ -208,7 +214,7 @@ final class NoJoint implements Schedule {
     throw new NotReproduced("the logs of both sides do not reach the same length");
   }
 
-  /** Members compare the hashes of their states at round indexes: there must be one. */
+  /** Extends the log to an index at which members compare state hashes, and awaits the mismatch. */
   private static void compareStates(Script script) {
     Scene scene = script.scene();
     script.await(

@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios.reproduction;
 
 import java.io.Serial;
 
-/** A precondition of a schedule did not hold: whatever the run shows, it proves nothing. */
+/** A precondition of a schedule did not hold, so the run proves nothing. */
 final class NotReproduced extends RuntimeException {
 
   @Serial private static final long serialVersionUID = 1L;

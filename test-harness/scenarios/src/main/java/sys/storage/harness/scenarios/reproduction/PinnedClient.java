@@ -15,10 +15,10 @@ import java.util.Optional;
 import sys.storage.raft.client.Exchange;
 import sys.storage.raft.client.Problem;
 
-/** A client of one member, which must answer by itself: nothing is forwarded, nothing retried. */
+/** A client that talks to one member only. Requests are neither forwarded nor retried. */
 final class PinnedClient {
 
-  /** A member without a majority says so long before. */
+  /** Generous: a member without a majority responds with an error much sooner. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private static final long MAX_ANSWER_BYTES = 1 << 20;

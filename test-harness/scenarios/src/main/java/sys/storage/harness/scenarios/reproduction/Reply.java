@@ -2,26 +2,28 @@ package sys.storage.harness.scenarios.reproduction;
 
 import java.util.Optional;
 
-/** What a client was told by the one member that it asked. */
+/** The response of the one member that a client asked. */
 sealed interface Reply {
 
   /**
    * The write is committed and executed.
    *
-   * @param index of its log entry
-   * @param revision its place in the member's order of writes
+   * @param index the index of the write's log entry
+   * @param revision the revision that the member assigned to the write
    */
   record Written(long index, long revision) implements Reply {}
 
   /**
-   * @param value empty: there is none
-   * @param revision that wrote it; 0 when there is none
+   * The result of a read.
+   *
+   * @param value empty if the key does not exist
+   * @param revision the revision that wrote the value; 0 if the key does not exist
    */
   record Read(Optional<String> value, long revision) implements Reply {}
 
-  /** It certainly had no effect. */
+  /** The request definitely had no effect. */
   record Refused(String why) implements Reply {}
 
-  /** A write that may still take effect; a read of which nothing is known. */
+  /** The outcome is unknown. A write may still take effect. */
   record Unknown(String why) implements Reply {}
 }

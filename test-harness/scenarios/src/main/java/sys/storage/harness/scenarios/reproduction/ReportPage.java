@@ -13,15 +13,17 @@ import sys.storage.harness.linearizability.picture.Svg;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
 /**
- * A pair of runs as one HTML page that loads nothing: what happened in space and time, the
- * conflict, and the checker's page of the history.
+ * Renders an unsafe run and its control as one self-contained HTML page. The page shows the
+ * conflict, the space-time diagrams, and the checker's view of the history.
  */
 final class ReportPage {
 
   private ReportPage() {}
 
   /**
-   * @param control of the same schedule, where there is one
+   * Returns the page.
+   *
+   * @param control the run of the same schedule in safe mode, if there is one
    */
   static String of(Schedule schedule, RunResult run, Optional<RunResult> control)
       throws IOException {

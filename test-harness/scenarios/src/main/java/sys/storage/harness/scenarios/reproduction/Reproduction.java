@@ -18,7 +18,9 @@ import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.harness.scenarios.terminal.Ink;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Plays a schedule again and again, each time unsafe and then safe, and tells what came of it. */
+/**
+ * Runs a schedule repeatedly, each time in the unsafe and the safe mode, and reports the results.
+ */
 public final class Reproduction {
 
   private static final int MOST_ATTEMPTS = 3;
@@ -38,9 +40,9 @@ public final class Reproduction {
   }
 
   /**
-   * Runs it on a laboratory that runs.
+   * Runs the reproduction. The laboratory must already be running.
    *
-   * @return whether every unsafe run was violated and every control was clean
+   * @return whether every unsafe run showed a violation and every control was clean
    */
   public boolean run() throws IOException {
     Files.createDirectories(options.directory());
@@ -56,14 +58,14 @@ public final class Reproduction {
     return summary();
   }
 
-  /** Deletes the cluster of the run that is being played. The operator must run. Any thread. */
+  /** Deletes the cluster of the current run. The operator must be running. Thread-safe. */
   public void withdraw() {
     open.ifPresent(LiveScene::close);
   }
 
   /**
-   * A run in which a precondition did not hold shows nothing, for example because the busy machine
-   * made the members elect another leader: it is played again.
+   * Runs the schedule, and retries if a precondition does not hold. That can happen on a busy
+   * machine, for example when the members elect a different leader.
    */
   private RunResult play(int number, boolean unsafe) throws IOException {
     RunResult result = once(number, unsafe, 1);
@@ -130,7 +132,7 @@ public final class Reproduction {
     }
   }
 
-  /** Of the first run, and of every run that is not as claimed. */
+  /** Writes a report for the first run, and for every run with an unexpected result. */
   private void report(int number, RunResult unsafe, RunResult control) throws IOException {
     if (number > 1 && unsafe.asClaimed() && control.asClaimed()) {
       return;

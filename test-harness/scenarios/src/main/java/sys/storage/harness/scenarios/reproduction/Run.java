@@ -17,7 +17,7 @@ import sys.storage.harness.scenarios.check.Judgement;
 import sys.storage.harness.scenarios.cluster.Cluster;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 
-/** Plays a schedule once, on a cluster of its own, which is gone afterwards. */
+/** Runs a schedule once, on a new cluster that is deleted afterwards. */
 final class Run {
 
   private static final String SAFE = "safe";
@@ -30,9 +30,11 @@ final class Run {
   private final Consumer<LiveScene> open;
 
   /**
-   * @param leftOut name of a step whose deed is not done
-   * @param told hears every line while it happens
-   * @param open is given the scene, for whoever has to end the run early
+   * Prepares the run.
+   *
+   * @param leftOut the name of a step whose action is skipped
+   * @param told receives each line of progress immediately
+   * @param open receives the scene, so that the caller can end the run early
    */
   Run(
       Laboratory laboratory,
@@ -50,8 +52,10 @@ final class Run {
   }
 
   /**
-   * @param name of the cluster
-   * @param history file to record into
+   * Runs the schedule and checks its history.
+   *
+   * @param name the name of the cluster
+   * @param history the file that the history is written to
    */
   RunResult play(String name, boolean unsafe, Path history) {
     long startNanos = System.nanoTime();

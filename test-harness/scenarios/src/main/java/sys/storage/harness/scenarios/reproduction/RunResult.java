@@ -9,10 +9,10 @@ import sys.storage.harness.linearizability.model.KeyValue.Output;
 import sys.storage.harness.linearizability.verdict.Verdict;
 
 /**
- * A run that has ended.
+ * The result of a completed run.
  *
- * @param failure a precondition that did not hold: then the rest proves nothing
- * @param verdict of the checker on the history; empty when the history could not be judged
+ * @param failure a precondition that did not hold; if present, the run proves nothing
+ * @param verdict the checker's verdict; empty if the history could not be checked
  */
 record RunResult(
     boolean unsafe,
@@ -29,7 +29,7 @@ record RunResult(
     members = List.copyOf(members);
   }
 
-  /** What the run amounts to. */
+  /** The overall outcome of a run. */
   enum Kind {
     VIOLATED("violated"),
     CLEAN("clean"),
@@ -47,7 +47,10 @@ record RunResult(
     }
   }
 
-  /** Only what is proved twice, by the conflict and by the checker, counts as violated. */
+  /**
+   * Classifies the run. An unsafe run counts as violated only if there is both a conflict and a
+   * violation found by the checker.
+   */
   Kind kind() {
     if (failure.isPresent() || verdict.isEmpty()) {
       return Kind.NOT_REPRODUCED;
@@ -61,7 +64,7 @@ record RunResult(
     };
   }
 
-  /** Whether it is what the demonstration claims. */
+  /** Returns whether the outcome is as expected: violated if unsafe, and clean for the control. */
   boolean asClaimed() {
     return kind() == (unsafe ? Kind.VIOLATED : Kind.CLEAN);
   }

@@ -6,67 +6,66 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * What a schedule does to a cluster, and sees of it. Members are named by their ordinals. A fault
- * that cannot be made, or a call that no node answers, is a {@link NotReproduced}.
+ * The actions and observations that a schedule can make on a cluster. Members are identified by
+ * their ordinals. A call throws {@link NotReproduced} if a fault cannot be injected or no member
+ * responds.
  */
 interface Scene {
 
-  /** The pod's name of an ordinal. */
+  /** Returns the pod name for an ordinal. */
   String name(int member);
 
   /** Creates the cluster with three voters, and returns when they are ready. */
   void create();
 
-  /** Moves leadership; may take several calls until it is seen. */
+  /** Requests a leadership transfer. Several calls may be needed before the transfer happens. */
   void transferLeadership(int from, int to);
 
-  /** What a member says; empty while it does not answer. */
+  /** Returns a member's status, or empty if the member does not respond. */
   Optional<Seen> look(int member);
 
-  /** Cuts all ways between two sides, at both ends; takes the place of what was cut before. */
+  /** Blocks all links between two sides, at both ends. Replaces these members' previous cuts. */
   void cut(Set<Integer> left, Set<Integer> right);
 
-  /** The same at the left end alone: the right one need not exist yet. */
+  /** Like {@link #cut}, but only at the left side's members. The right side need not exist yet. */
   void cutAt(Set<Integer> left, Set<Integer> right);
 
   /**
-   * Tries every way between two sides by a message each.
+   * Probes every link between two sides with one message.
    *
-   * @return a way that is open; empty when all are cut
+   * @return a description of an open link; empty if all links are cut
    */
   Optional<String> openWay(Set<Integer> left, Set<Integer> right);
 
-  /**
-   * How many messages of one member another has taken in, since the process of the latter began.
-   */
+  /** Returns how many messages {@code by} has received from {@code from} since it last started. */
   long heard(int by, int from);
 
-  /** Lets nothing that carries entries go from one to the others; heartbeats pass. */
+  /** Drops the messages with entries that one member sends to the others. Heartbeats still pass. */
   void dropEntries(int from, Set<Integer> to);
 
-  /** How many messages that carry entries were lost so. */
+  /** Returns how many messages {@link #dropEntries} has dropped. */
   long entriesDropped(int from);
 
-  /** Ends all cuts, and returns when every way is open. */
+  /** Removes all faults, and returns once every link works again. */
   void heal();
 
-  /** Asks the operator for so many members. */
+  /** Asks the operator to scale to the given number of members. */
   void scale(int replicas);
 
-  /** Takes a member's disk and kills it: it comes back with its name and an empty disk. */
+  /** Deletes a member's disk and kills the member. It restarts with its name and an empty disk. */
   void wipe(int member);
 
   Reply put(int at, String key, String value);
 
-  /** Writes another key so many times; what comes of each does not matter. */
+  /** Writes another key the given number of times, and ignores the outcomes. */
   void fill(int at, int writes);
 
   /** A linearizable read. */
   Reply get(int at, String key);
 
   /**
-   * Waits until it holds, but no longer than the limit, which a busy machine stretches; says
-   * whether it does.
+   * Waits for a condition, and returns whether it became true in time. The limit grows on a busy
+   * machine.
    */
   boolean within(Duration limit, BooleanSupplier holds);
 }

@@ -5,33 +5,33 @@ import java.util.Optional;
 import java.util.Set;
 import sys.storage.harness.scenarios.reproduction.Script.Deed;
 
-/** What is done to a cluster, in which order, to show what a rule of the protocol is for. */
+/** A fixed sequence of steps on a cluster that shows why a rule of the protocol is needed. */
 interface Schedule {
 
   String KEY = "k";
 
-  /** Such as {@code bug1}. */
+  /** Returns a short name, such as {@code bug1}. */
   String name();
 
-  /** What it shows, in a sentence. */
+  /** Returns one sentence that says what the schedule demonstrates. */
   String title();
 
-  /** The mode that is violated. */
+  /** Returns the unsafe mode in which the bug occurs. */
   String unsafeMode();
 
-  /** Steps that matter: without any of them the run must show nothing. */
+  /** Returns the essential steps. If any one of them is skipped, the bug must not be reproduced. */
   List<Deed> deeds();
 
   /**
-   * Plays it. What clients did is in the history afterwards, for the checker.
+   * Runs the schedule, and records the clients' operations in the history for the checker.
    *
-   * @param unsafe whether the cluster runs in the unsafe mode; else this is the control
-   * @return the conflict, of an unsafe run; empty of the control
-   * @throws NotReproduced when a precondition does not hold
+   * @param unsafe whether the cluster runs in the unsafe mode; otherwise this run is the control
+   * @return the conflict in an unsafe run; empty for a clean control
+   * @throws NotReproduced if a precondition does not hold
    */
   Optional<Evidence> play(Script script, boolean unsafe);
 
-  /** Nothing is left out of a step that proves itself by being answered. */
+  /** Returns the result of a successful verification: nothing is missing. */
   static Optional<String> proved() {
     return Optional.empty();
   }
@@ -57,7 +57,7 @@ interface Schedule {
                 : Optional.of(scene.name(member) + " does not lead"));
   }
 
-  /** The member that leads in the highest term. */
+  /** Returns the leader with the highest term among the given members. */
   static Optional<Integer> leaderAmong(Scene scene, Set<Integer> members) {
     record Leader(int member, long term) {}
     return members.stream()
@@ -69,7 +69,7 @@ interface Schedule {
         .map(Leader::member);
   }
 
-  /** Cuts two sides off from each other. */
+  /** Partitions two sides from each other. */
   static void cut(Script script, Deed deed, Set<Integer> left, Set<Integer> right) {
     Scene scene = script.scene();
     script.step(

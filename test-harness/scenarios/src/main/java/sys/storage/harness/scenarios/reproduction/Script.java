@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 import sys.storage.raft.client.Member;
 
 /**
- * Plays the steps of a schedule. A step is a deed and the proof that it had its effect; the proof
- * is looked for also when the deed was left out, which is how one sees that a proof can fail.
+ * Runs the steps of a schedule. A step consists of an action and a verification of its effect. The
+ * verification also runs if the action is skipped, which shows that the verification can fail.
  */
 final class Script {
 
-  /** On a cluster of somebody else, where pods wait for volumes and for their turn. */
+  /** Long enough for a real Kubernetes cluster, where pods wait for volumes and for scheduling. */
   static final Duration PATIENCE = Duration.ofSeconds(45);
 
   private final Scene scene;
@@ -24,8 +24,10 @@ final class Script {
   private final Optional<String> leftOut;
 
   /**
-   * @param patience how long the effect of a step is waited for
-   * @param leftOut name of a step whose deed is not done
+   * Creates a script for one run.
+   *
+   * @param patience how long to wait for the effect of a step
+   * @param leftOut the name of a step whose action is skipped
    */
   Script(Scene scene, Timeline timeline, Duration patience, Optional<String> leftOut) {
     this.scene = scene;
@@ -42,14 +44,14 @@ final class Script {
     return timeline;
   }
 
-  /** Names a step, for {@link #step}; those that a test leaves out. */
+  /** The name and description of a {@link #step}. A run can skip a step by its name. */
   record Deed(String name, String text) {}
 
   /**
-   * Does it, and waits for its effect.
+   * Runs the action of a step, and waits for its effect.
    *
-   * @param proof empty when the effect is there, else what is missing
-   * @throws NotReproduced when the effect is not there in time
+   * @param proof returns empty once the effect is visible, and otherwise describes what is missing
+   * @throws NotReproduced if the effect is not visible in time
    */
   void step(Deed deed, Runnable action, Supplier<Optional<String>> proof) {
     long startNanos = timeline.now();
@@ -76,32 +78,35 @@ final class Script {
     return leftOut.filter(deed.name()::equals).isPresent();
   }
 
-  /** A precondition that holds, or the run shows nothing. */
+  /** Throws {@link NotReproduced} unless a precondition holds. */
   void require(boolean holds, String otherwise) {
     if (!holds) {
       throw new NotReproduced(otherwise);
     }
   }
 
-  /** What a member says now. */
+  /** Returns a member's current status. */
   Seen see(int member) {
     return scene
         .look(member)
         .orElseThrow(() -> new NotReproduced(scene.name(member) + " does not answer"));
   }
 
-  /** Waits until a member's own words fulfil a condition. */
+  /** Waits for a condition, and throws {@link NotReproduced} on a timeout. */
   void await(String what, BooleanSupplier holds) {
     require(
         scene.within(patience, holds), "%s: not within %d s".formatted(what, patience.toSeconds()));
   }
 
-  /** Watches that something does not happen for a while; says whether it stayed away. */
+  /** Observes a condition for the given time, and returns true if it never held. */
   boolean never(Duration watch, BooleanSupplier happens) {
     return !scene.within(watch, happens);
   }
 
-  /** Explains the next answer of a member: during a cut, only the voters on its side count. */
+  /**
+   * Records the majorities that explain a member's next response. During a partition, only the
+   * voters on the member's side count.
+   */
   private void countMajorities(int at) {
     var side = new HashSet<Member>();
     for (int member : timeline.sideOf(at)) {
@@ -116,13 +121,13 @@ final class Script {
     }
   }
 
-  /** A write at one member, in the history. */
+  /** Writes at one member, and records the write in the history. */
   Reply put(int at, String key, String value) {
     countMajorities(at);
     return timeline.put(scene.name(at), key, value, () -> scene.put(at, key, value));
   }
 
-  /** A write that must be acknowledged; gives the index of its entry. */
+  /** Makes a write that must be acknowledged, and returns the index of its entry. */
   long acknowledged(int at, String key, String value) {
     return switch (put(at, key, value)) {
       case Reply.Written(long index, long _) -> index;
@@ -138,13 +143,13 @@ final class Script {
         "PUT %s=%s at %s was not acknowledged: %s".formatted(key, value, scene.name(at), why));
   }
 
-  /** A linearizable read at one member, in the history. */
+  /** Reads linearizably at one member, and records the read in the history. */
   Reply get(int at, String key) {
     countMajorities(at);
     return timeline.get(scene.name(at), key, () -> scene.get(at, key));
   }
 
-  /** A read that must be answered; gives the value. */
+  /** Makes a read that must succeed, and returns the value. */
   Optional<String> answered(int at, String key) {
     return switch (get(at, key)) {
       case Reply.Read(Optional<String> value, long _) -> value;
@@ -160,7 +165,7 @@ final class Script {
         "GET %s at %s was not answered: %s".formatted(key, scene.name(at), why));
   }
 
-  /** Reads at a member again and again until it answers. */
+  /** Retries a read at one member until the read succeeds. */
   Optional<String> answeredInTime(int at, String key) {
     var answers = new ArrayList<Optional<String>>();
     await(

@@ -6,14 +6,14 @@ import java.util.UUID;
 import sys.storage.raft.client.Member;
 
 /**
- * What a member says of itself.
+ * The status that a member reports.
  *
- * @param blank whether it belongs to no cluster yet
- * @param incarnation the identity of its disk
- * @param lastIndex last entry of its log, durable or not
- * @param configurationIndex index of the configuration that it goes by
+ * @param blank whether the member belongs to no cluster yet
+ * @param incarnation the identity of the member's disk
+ * @param lastIndex the index of the last log entry, durable or not
+ * @param configurationIndex the index of the configuration that the member uses
  * @param outgoing the old voters of a joint configuration
- * @param violations what it saw that must never be
+ * @param violations the protocol violations that the member has detected
  */
 record Seen(
     boolean blank,

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import sys.storage.harness.linearizability.picture.Svg;
 
 /**
- * A space-time diagram as SVG: a line for each member, time downwards, a row for each thing that
- * happened. Rows keep the order of time and not its distances, so that every text fits.
+ * Draws a space-time diagram as SVG, with a vertical line for each member and a row for each event.
+ * Time runs downwards. Rows are evenly spaced and not to scale, so that every label fits.
  */
 final class SpaceTime {
 
@@ -25,7 +25,7 @@ final class SpaceTime {
   private static final int COLUMN = 120;
   private static final int NODE_RADIUS = 6;
 
-  /** The page of a report holds two diagrams beside other pictures: these rules are theirs. */
+  /** The rules are scoped by class, because a report holds two diagrams and other pictures. */
   private static final String CSS =
       """
       <style>
@@ -56,7 +56,7 @@ final class SpaceTime {
   private final Svg svg;
   private final Map<String, Integer> columns = new HashMap<>();
 
-  /** Where the cut of the moment stands. */
+  /** The x coordinate of the current partition's wall. */
   private OptionalInt wall = OptionalInt.empty();
 
   private SpaceTime(List<String> members, int rows) {
@@ -73,13 +73,13 @@ final class SpaceTime {
     }
   }
 
-  /** An SVG element, which is also a document of its own. */
+  /** Returns an SVG element that is also valid as a standalone document. */
   static String of(RunResult run) {
     List<Moment> rows = rows(run.moments());
     return new SpaceTime(run.members(), rows.size()).draw(rows);
   }
 
-  /** Cuts are drawn between the rows; a ballot that repeats itself is drawn once. */
+  /** Returns the events that get a row. A repeated vote message is drawn only once. */
   private static List<Moment> rows(List<Moment> moments) {
     var rows = new ArrayList<Moment>();
     var seen = new HashSet<String>();
@@ -144,7 +144,7 @@ final class SpaceTime {
     }
   }
 
-  /** A frame around the voters, with a full dot for each voter that the member reaches. */
+  /** Draws a frame around the voters, with a filled dot for each voter that the member reaches. */
   private void majority(Moment.Counted counted, int y) {
     Majority majority = counted.majority();
     String style = majority.holds() ? "majority" : "minority";
@@ -193,12 +193,12 @@ final class SpaceTime {
     svg.circle(style, from, y, NODE_RADIUS);
   }
 
-  /** The ways that are cut: a red wall between the columns of the two sides. */
+  /** Draws a partition as a red wall between the columns of the two sides. */
   private void band(Moment.Cut cut, int fromY, int toY) {
     walls(cut).forEach(at -> svg.line("cut", at, fromY, at, toY));
   }
 
-  /** Between which columns no message passes. */
+  /** Returns the x coordinates between adjacent columns that the partition separates. */
   private IntStream walls(Moment.Cut cut) {
     return IntStream.range(0, members.size() - 1)
         .filter(i -> parts(cut, members.get(i), members.get(i + 1)))
@@ -214,7 +214,7 @@ final class SpaceTime {
     return members.stream().map(SpaceTime::shown).sorted().collect(Collectors.joining(", "));
   }
 
-  /** Its number, as the steps of the schedule name it. */
+  /** Returns the member's ordinal, which is how the schedule's steps refer to the member. */
   private static String shown(String member) {
     return member.substring(member.lastIndexOf('-') + 1);
   }

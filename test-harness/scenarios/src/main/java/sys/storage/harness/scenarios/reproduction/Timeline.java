@@ -18,7 +18,7 @@ import sys.storage.harness.linearizability.model.KeyValue.Input;
 import sys.storage.harness.linearizability.model.KeyValue.Output;
 import sys.storage.harness.scenarios.history.HistoryRecorder;
 
-/** What happened in a run: the history for the checker, and the moments for people. One thread. */
+/** Records a run: the history for the checker, and the events for the report. Not thread-safe. */
 final class Timeline implements Closeable {
 
   private final HistoryRecorder history;
@@ -29,8 +29,10 @@ final class Timeline implements Closeable {
   private Optional<Note> cut = Optional.empty();
 
   /**
-   * @param file to record the history into
-   * @param told hears every line while it happens
+   * Starts recording.
+   *
+   * @param file the file that the history is written to
+   * @param told receives each line of progress immediately
    */
   Timeline(Path file, Consumer<String> told) throws IOException {
     this.history = new HistoryRecorder(file);
@@ -45,7 +47,7 @@ final class Timeline implements Closeable {
     return history.file();
   }
 
-  /** In the order of time. */
+  /** Returns the events in chronological order. */
   List<Moment> moments() {
     return List.copyOf(moments);
   }
@@ -94,7 +96,7 @@ final class Timeline implements Closeable {
     tell(now, "%s leads in term %d".formatted(member, term));
   }
 
-  /** The members on the same side of the cut; empty while the network is whole. */
+  /** Returns the members on the same side of the partition; empty if there is no partition. */
   Set<Integer> sideOf(int member) {
     return sides.stream().filter(side -> side.contains(member)).findFirst().orElse(Set.of());
   }
@@ -161,7 +163,7 @@ final class Timeline implements Closeable {
     return reply;
   }
 
-  /** A client for each member, which is the one that it asks. */
+  /** Returns the client number for a member. Client n sends all requests to member n. */
   private static int client(String member) {
     return Integer.parseInt(member.substring(member.lastIndexOf('-') + 1));
   }

@@ -1,7 +1,7 @@
 /**
- * The unsafe modes shown at work: a schedule for each, the same for the safe mode as its control. A
- * schedule proves each of its preconditions; a run in which one does not hold shows nothing, and
- * says so.
+ * Reproduces the bugs of the unsafe modes. Each mode has a schedule, which also runs in safe mode
+ * as a control. A schedule verifies each of its preconditions. If one does not hold, the run is
+ * reported as not reproduced.
  */
 @NullMarked
 package sys.storage.harness.scenarios.reproduction;

@@ -1,9 +1,9 @@
 package sys.storage.harness.scenarios.soak;
 
 /**
- * A fault that has its effect.
+ * A fault that has taken effect.
  *
- * @param text whom it hits, for people
- * @param end ends it; returns when what it did is over
+ * @param text describes the affected members, for the output
+ * @param end removes the fault, and returns once its effect is over
  */
 record ActiveFault(String text, Runnable end) {}

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The plan: faults in an order drawn from a seed, a shuffled deck after the other, so that each
- * kind comes once before any comes again. Not thread safe.
+ * The fault plan, which is derived from a seed. The kinds of fault are drawn like cards from a
+ * shuffled deck, so that every kind occurs once before any kind repeats. Not thread-safe.
  */
 final class Deck {
 
@@ -25,9 +25,11 @@ final class Deck {
   }
 
   /**
-   * @param holdMillis for how long it lasts
-   * @param restMillis without a fault afterwards
-   * @param choice seed of whom it hits, among those who are there then
+   * One planned fault.
+   *
+   * @param holdMillis how long the fault lasts
+   * @param restMillis the time without a fault afterwards
+   * @param choice the seed for choosing the victims among the members that respond at that time
    */
   record Card(FaultKind kind, int holdMillis, int restMillis, long choice) {}
 

@@ -6,10 +6,10 @@ import sys.storage.harness.linearizability.format.Note;
 import sys.storage.harness.scenarios.cluster.Await;
 import sys.storage.harness.scenarios.fault.FaultFailed;
 
-/** Plays the deck: one fault after the other, each proved, held, ended and recorded. */
+/** Injects the deck's faults one at a time. Each is verified, held, removed and recorded. */
 final class Disturbance {
 
-  /** A moment without a leader, or with too few members, passes: the card is not thrown away. */
+  /** A fault is retried because the lack of a leader or of enough members is usually brief. */
   private static final int TRIES = 8;
 
   private static final long BEFORE_NEXT_TRY_MILLIS = 1_000;
@@ -25,9 +25,9 @@ final class Disturbance {
   }
 
   /**
-   * Goes on while it is wanted; ends with no fault in force.
+   * Injects faults while {@code wanted} is true. No fault is active on return.
    *
-   * @throws sys.storage.harness.scenarios.cluster.StepFailed when the cluster does not recover
+   * @throws sys.storage.harness.scenarios.cluster.StepFailed if the cluster does not recover
    */
   void run(BooleanSupplier wanted) {
     while (wanted.getAsBoolean()) {

@@ -11,7 +11,7 @@ import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
 
-/** Leadership that is handed on again and again. */
+/** Forces elections by transferring leadership repeatedly. */
 final class Elections {
 
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -23,7 +23,7 @@ final class Elections {
     this.members = members;
   }
 
-  /** Returns when somebody leads in a later term, so many times. */
+  /** Transfers leadership several times, and waits each time for a leader in a later term. */
   ActiveFault handOn() {
     List<String> leaders = new ArrayList<>();
     for (int time = 0; time < TIMES; time++) {
@@ -39,7 +39,7 @@ final class Elections {
     return new ActiveFault("to " + String.join(", ", leaders), () -> {});
   }
 
-  /** Whoever leads after the one before; asks that one again where it is still the same. */
+  /** Returns the leader if its term is later. Otherwise asks the leader again for a transfer. */
   private Optional<MemberView> afterTransfer(MemberView before) {
     Optional<MemberView> leader = members.leader();
     if (leader.isEmpty() || leader.get().term() > before.term()) {
@@ -49,7 +49,7 @@ final class Elections {
       var request =
           new AdminRequest.TransferLeader(
               status.clusterId().orElseThrow(), status.operatorEpoch(), Optional.empty());
-      // Refused while it hands on already, or while nobody has caught up.
+      // The leader refuses if a transfer is in progress, or if no follower has caught up.
       var _ = members.admin(leader.get().pod()).map(admin -> admin.transferLeader(request));
     }
     return Optional.empty();

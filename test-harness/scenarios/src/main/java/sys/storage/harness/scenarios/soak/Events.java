@@ -10,8 +10,8 @@ import sys.storage.harness.scenarios.history.HistoryRecorder;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
 /**
- * What was done to the cluster: told at once, noted in the history, and counted. Only what had its
- * effect counts. Any thread.
+ * Prints the faults and scaling steps, records them in the history, and counts them. Only those
+ * that took effect are counted. Thread-safe.
  */
 final class Events {
 
@@ -41,7 +41,7 @@ final class Events {
     tell(begun);
   }
 
-  /** A fault that could not be made, or had no effect. */
+  /** Records a fault that could not be injected, or had no effect. */
   void ineffective(FaultKind kind, String why) {
     synchronized (this) {
       ineffective.add(kind + ": " + why);

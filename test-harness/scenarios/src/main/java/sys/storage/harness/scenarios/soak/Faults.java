@@ -6,7 +6,7 @@ import sys.storage.harness.scenarios.cluster.Cluster;
 import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 
-/** Makes each kind of fault. One thread. */
+/** Injects each kind of fault. Not thread-safe. */
 final class Faults {
 
   private final Members members;
@@ -16,7 +16,9 @@ final class Faults {
   private final Elections elections;
 
   /**
-   * @param scaling held while the number of members changes
+   * Creates the injector for one cluster.
+   *
+   * @param scaling the lock that is held while the cluster is being scaled
    */
   Faults(Laboratory laboratory, Cluster cluster, Members members, Lock scaling) {
     this.members = members;
@@ -27,10 +29,11 @@ final class Faults {
   }
 
   /**
-   * Makes the fault of a card, and returns when it is proved to have its effect.
+   * Injects the fault of a card, and returns once its effect is verified.
    *
-   * @throws sys.storage.harness.scenarios.fault.FaultFailed when it has not, or cannot be made now
-   * @throws sys.storage.harness.scenarios.cluster.StepFailed the same, after a time
+   * @throws sys.storage.harness.scenarios.fault.FaultFailed if the fault has no effect, or cannot
+   *     be injected now
+   * @throws sys.storage.harness.scenarios.cluster.StepFailed if the wait for the effect times out
    */
   ActiveFault begin(Deck.Card card) {
     var victims = Victims.among(members, card.choice());

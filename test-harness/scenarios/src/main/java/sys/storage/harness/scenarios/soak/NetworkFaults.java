@@ -7,7 +7,7 @@ import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.fault.Impairment;
 import sys.storage.harness.scenarios.fault.Network;
 
-/** Faults of the ways between members. They end by themselves should nobody end them. */
+/** Faults of the links between members, and slow fsyncs. They expire if they are not removed. */
 final class NetworkFaults {
 
   private static final Duration TTL = Duration.ofSeconds(20);

@@ -16,7 +16,7 @@ import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.NodeStatus;
 
-/** Faults of what Kubernetes gives: the operator, pods, disks. */
+/** Faults at the Kubernetes level: the operator, pods and disks. */
 final class PlatformFaults {
 
   private static final Duration EFFECT_LIMIT = Duration.ofSeconds(30);
@@ -29,7 +29,9 @@ final class PlatformFaults {
   private final Lock scaling;
 
   /**
-   * @param scaling held while the number of members changes
+   * Creates the injector for one cluster.
+   *
+   * @param scaling the lock that is held while the cluster is being scaled
    */
   PlatformFaults(
       Laboratory laboratory,
@@ -49,7 +51,7 @@ final class PlatformFaults {
     return new ActiveFault("the operator", laboratory::startOperator);
   }
 
-  /** Returns when another pod has its name. */
+  /** Deletes a member's pod, and returns once the old pod is gone. */
   ActiveFault killPod(MemberView victim) {
     String uid = victim.pod().getMetadata().getUid();
     cluster.deletePodNow(victim.name());
@@ -69,10 +71,10 @@ final class PlatformFaults {
   }
 
   /**
-   * Takes the disk of one of the first three members, while the number of members is at rest and
-   * all are well: two disks lost at once are more than three members can bear. Returns when the
-   * member is back with another identity; ends when the operator has put it into the old one's
-   * place.
+   * Wipes the disk of one of the first three members. This happens only while the cluster is not
+   * being scaled and all members are healthy, because three members cannot survive losing two disks
+   * at once. Returns once the member has restarted with a new identity. Ending the fault waits
+   * until the operator has replaced the old voter with the new member.
    */
   ActiveFault wipe(Victims victims) {
     scaling.lock();

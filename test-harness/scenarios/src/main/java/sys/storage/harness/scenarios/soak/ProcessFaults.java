@@ -15,7 +15,7 @@ import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.FaultRule;
 
-/** Faults of the processes that members are. */
+/** Faults of the members' processes. */
 final class ProcessFaults {
 
   private static final Duration EFFECT_LIMIT = Duration.ofSeconds(5);
@@ -33,7 +33,7 @@ final class ProcessFaults {
     this.network = new Network(members);
   }
 
-  /** SIGKILL of all of them at once; returns when they are dead. */
+  /** Sends SIGKILL to all victims at once, and returns when they have exited. */
   ActiveFault kill(List<MemberView> victims) {
     List<ProcessHandle> processes = victims.stream().map(this::process).toList();
     processes.forEach(ProcessHandle::destroyForcibly);
@@ -42,7 +42,7 @@ final class ProcessFaults {
     return new ActiveFault(String.join(",", names), () -> awaitReturn(names));
   }
 
-  /** SIGSTOP; returns when the node does not answer any more. */
+  /** Sends SIGSTOP, and returns once the member no longer responds. */
   ActiveFault pause(MemberView victim) {
     ProcessHandle process = process(victim);
     AdminClient admin =
@@ -62,7 +62,7 @@ final class ProcessFaults {
         });
   }
 
-  /** Threads stop one by one: what is asked at once may still be answered. */
+  /** Checks several times, because threads stop one by one and an early request may succeed. */
   private static boolean fallsSilent(AdminClient admin) {
     for (int look = 0; look < LOOKS; look++) {
       if (!(admin.status(false) instanceof Answer.Ok<?>)) {
@@ -72,7 +72,7 @@ final class ProcessFaults {
     return false;
   }
 
-  /** The node's next fsync fails; returns when the node has stopped for it. */
+  /** Makes the member's next fsync fail, and returns once the member has exited as a result. */
   ActiveFault failFsync(MemberView victim) {
     ProcessHandle process = process(victim);
     network.inject(victim.name(), TOKEN, List.of(FaultRule.failFsync()), EFFECT_LIMIT);
@@ -104,7 +104,7 @@ final class ProcessFaults {
     }
   }
 
-  /** Those of them that are still to exist answer again. */
+  /** Waits until the named members respond again, ignoring those whose pods no longer exist. */
   void awaitReturn(List<String> names) {
     Await.until(
         "%s back".formatted(names),

@@ -8,13 +8,13 @@ import sys.storage.harness.linearizability.format.Note;
 import sys.storage.harness.scenarios.cluster.Await;
 import sys.storage.harness.scenarios.cluster.Cluster;
 
-/** Scales 3 -> 5 -> 3 again and again; now and then the user changes the mind on the way. */
+/** Scales from three members to five and back, repeatedly. Sometimes reverts a change midway. */
 final class Scaling {
 
   static final int FEW = 3;
   static final int MANY = 5;
 
-  /** The faults go on meanwhile, and some leave no quorum. */
+  /** Generous, because faults continue during scaling and some of them leave no quorum. */
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private static final int ONE_IN = 4;
@@ -25,7 +25,9 @@ final class Scaling {
   private final Random random;
 
   /**
-   * @param lock held while the number of members changes
+   * Prepares the scaling steps.
+   *
+   * @param lock the lock to hold while the cluster is being scaled
    */
   Scaling(Cluster cluster, Events events, Lock lock, long seed) {
     this.cluster = cluster;
@@ -35,9 +37,9 @@ final class Scaling {
   }
 
   /**
-   * Goes on while it is wanted, and ends with three.
+   * Scales while {@code wanted} is true, and finishes with three members.
    *
-   * @throws sys.storage.harness.scenarios.cluster.StepFailed when a change does not complete
+   * @throws sys.storage.harness.scenarios.cluster.StepFailed if a change does not complete
    */
   void run(BooleanSupplier wanted) {
     int replicas = FEW;
@@ -50,7 +52,7 @@ final class Scaling {
     }
   }
 
-  /** Returns how many members there are then. */
+  /** Makes one change, and returns the resulting number of members. */
   private int change(int from) {
     int to = from == FEW ? MANY : FEW;
     boolean backAgain = random.nextInt(ONE_IN) == 0;

@@ -30,9 +30,9 @@ import sys.storage.harness.scenarios.terminal.Terminal;
 import sys.storage.harness.simulation.watch.Watched;
 
 /**
- * One run: a cluster, its load, its faults, its scaling; then everything is healed, read back and
- * judged. Whatever goes wrong on the way is part of the result, and what the clients were told up
- * to then is checked all the same.
+ * One soak run. It puts a cluster under load, faults and scaling, then heals all faults, reads the
+ * data back and checks it. A failed step becomes part of the result. The responses that the clients
+ * received before the failure are still checked.
  */
 public final class Soak {
 
@@ -42,14 +42,14 @@ public final class Soak {
   private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(60);
   private static final long OPERATIONS_AFTERWARDS = 100;
 
-  /** Each keeps all that it is told. */
+  /** Few, because each watcher keeps all the events that it receives. */
   private static final int WATCHERS = 4;
 
   private final Laboratory laboratory;
   private final Terminal terminal;
   private final SoakOptions options;
 
-  /** Of this thread and of those that disturb. */
+  /** Written by this thread and by the fault and scaling threads. */
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
   public Soak(Laboratory laboratory, Terminal terminal, SoakOptions options) {
@@ -58,7 +58,7 @@ public final class Soak {
     this.options = options;
   }
 
-  /** Runs it. The caller stops the laboratory. */
+  /** Runs the soak test. The caller stops the laboratory. */
   public SoakResult run() throws IOException {
     Files.createDirectories(options.directory());
     terminal.line(
@@ -134,7 +134,7 @@ public final class Soak {
         failures);
   }
 
-  /** Faults and scaling, each in a thread of its own, until the time is over or one fails. */
+  /** Runs faults and scaling in separate threads, until the time is up or either one fails. */
   private void disturb(Cluster cluster, Members members, Events events, Watch watch) {
     long endNanos = System.nanoTime() + options.duration().toNanos();
     BooleanSupplier wanted = () -> System.nanoTime() < endNanos && failures.isEmpty();
@@ -164,7 +164,7 @@ public final class Soak {
             });
   }
 
-  /** Everything works again, and within a bound the cluster does. */
+  /** Removes all faults, and requires that the cluster serves clients again within a timeout. */
   private void recover(Cluster cluster, Members members, HistoryRecorder history, Watch watch) {
     laboratory.startOperator();
     new Network(members).heal();

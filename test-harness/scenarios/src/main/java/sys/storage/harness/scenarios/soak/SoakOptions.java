@@ -6,28 +6,36 @@ import sys.storage.harness.scenarios.load.LoadOptions;
 import sys.storage.harness.scenarios.load.Mix;
 
 /**
- * @param duration of the load with faults
- * @param seed of the plan of faults and of scaling
- * @param clients 1 to 256
- * @param directory for the history and the page of a violation
+ * The options of a soak run.
+ *
+ * @param duration how long the load and the faults run
+ * @param seed the seed for the faults and the scaling steps
+ * @param clients the number of clients, 1 to 256
+ * @param directory where the history and the report of a violation are written
  */
 public record SoakOptions(Duration duration, long seed, int clients, Path directory) {
 
-  /** A run of this length makes every kind of fault, and checks {@link #FULL_OPERATIONS}. */
+  /**
+   * A run of at least this length must inject every kind of fault, and complete {@link
+   * #FULL_OPERATIONS} operations.
+   */
   public static final Duration FULL = Duration.ofMinutes(5);
 
   private static final long FULL_OPERATIONS = 100_000;
 
-  /** A short run is no measurement: that there was a load at all is enough. */
+  /** A short run is not a measurement, so it only has to show that there was some load. */
   private static final long FEWEST_OPERATIONS = 1_000;
 
-  /** Few keys, so that clients meet; each for so long that its history stays easy to decide. */
+  /**
+   * Returns the load. It uses few keys, so that clients contend. Each key is replaced early enough
+   * that its history stays easy to check.
+   */
   LoadOptions load() {
     return new LoadOptions(
         clients, 24, 400, new Mix(20, 15, 10, 5), 24, Duration.ofSeconds(2), Duration.ZERO, true);
   }
 
-  /** As many answered operations as make the run count. */
+  /** Returns the number of answered operations that the run needs in order to pass. */
   long leastOperations() {
     return full() ? FULL_OPERATIONS : FEWEST_OPERATIONS;
   }

@@ -27,7 +27,7 @@ import sys.storage.harness.scenarios.terminal.Table;
 import sys.storage.harness.scenarios.terminal.Table.Cell;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
-/** Judges the history of a run, and tells what came out of it. */
+/** Checks the history of a run, and prints the result. */
 public final class SoakReport {
 
   private static final String INDENT = "  ";
@@ -43,7 +43,9 @@ public final class SoakReport {
   }
 
   /**
-   * @return whether nothing was violated and the run did what it has to
+   * Prints the report.
+   *
+   * @return whether there was no violation and the run met its minimum requirements
    */
   public boolean print(SoakResult result) throws IOException {
     operations(result);
@@ -193,7 +195,7 @@ public final class SoakReport {
     return Cell.right(String.format(Locale.ROOT, "%,d", number));
   }
 
-  /** The heap of this JVM, and how full it was at most. */
+  /** Measures the peak heap usage of this JVM. */
   private record MemoryPools(List<MemoryPoolMXBean> pools) {
 
     static MemoryPools reset() {

@@ -11,16 +11,16 @@ import sys.storage.harness.scenarios.figures.Window;
 import sys.storage.harness.scenarios.history.Operation;
 
 /**
- * What came out of a run, before the history is judged.
+ * The result of a run, before its history is checked.
  *
- * @param loaded the time of the load; empty when the run broke off before its end
- * @param faults how often each kind had its effect
- * @param ineffective faults that could not be made, with the reason
- * @param scalings changes of the number of members that completed
- * @param elections by how much the term has risen
- * @param convergence whether all members hold the same; empty when that could not be read
- * @param watches whether watches have kept what etcd promises; empty when the run broke off before
- * @param failures what did not happen within its bound
+ * @param loaded the period under load; empty if the run was aborted before the end of that period
+ * @param faults how often each kind of fault took effect
+ * @param ineffective the faults that could not be injected, with the reasons
+ * @param scalings the number of completed scaling steps
+ * @param elections how much the term has increased
+ * @param convergence whether all members have the same state; empty if that could not be read
+ * @param watches whether the watches met etcd's guarantees; empty if the run was aborted earlier
+ * @param failures the steps that failed or timed out
  */
 public record SoakResult(
     SoakOptions options,
@@ -34,7 +34,7 @@ public record SoakResult(
     Optional<Verdict> watches,
     List<String> failures) {
 
-  /** Out and in again. */
+  /** One scale-out and one scale-in. */
   private static final int LEAST_SCALINGS = 2;
 
   public SoakResult {
@@ -48,7 +48,7 @@ public record SoakResult(
     return operations.stream().filter(operation -> operation.recorded().isOk()).count();
   }
 
-  /** Everything that keeps the run from counting, whatever the checker says; empty: nothing. */
+  /** Returns all reasons why the run fails regardless of the linearizability checker's verdict. */
   List<String> shortcomings() {
     var all = new ArrayList<>(failures);
     convergence.ifPresent(verdict -> all.addAll(verdict.violations()));

@@ -8,7 +8,7 @@ import sys.storage.harness.scenarios.cluster.MemberView;
 import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.fault.FaultFailed;
 
-/** Whom a fault hits: drawn among the members that answer now. */
+/** Chooses the targets of a fault among the members that currently respond. */
 final class Victims {
 
   private static final int LEAST = 3;
@@ -22,7 +22,9 @@ final class Victims {
   }
 
   /**
-   * @throws FaultFailed when so few answer that nothing could be told from it
+   * Finds the members that respond.
+   *
+   * @throws FaultFailed if too few members respond for a fault to be meaningful
    */
   static Victims among(Members members, long choice) {
     List<MemberView> answering =
@@ -48,7 +50,7 @@ final class Victims {
     return answering.get(random.nextInt(answering.size()));
   }
 
-  /** As many as a majority can do without, in any order. */
+  /** Returns a random minority of the largest possible size, in random order. */
   List<MemberView> minority() {
     return shuffled().subList(0, (answering.size() - 1) / 2);
   }
@@ -59,7 +61,7 @@ final class Victims {
     return order;
   }
 
-  /** All but some. */
+  /** Returns all responding members except the given ones. */
   List<MemberView> without(List<MemberView> some) {
     return answering.stream().filter(member -> !some.contains(member)).toList();
   }

@@ -17,14 +17,14 @@ import sys.storage.harness.scenarios.history.HistoryRecorder;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
 /**
- * Looks on while the faults go on: tells how far it is, tells the clients which members there are,
- * and notes who leads. One thread.
+ * Monitors the run while faults are injected. It prints progress, gives the clients the members'
+ * current addresses, and records leader changes. Not thread-safe.
  */
 final class Watch {
 
   private static final long INTERVAL_MILLIS = 1_000;
 
-  /** Without a terminal a line of progress stays, so there are fewer. */
+  /** Without a terminal, progress lines cannot be overwritten, so they are printed less often. */
   private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
 
   private final Members members;
@@ -39,7 +39,9 @@ final class Watch {
   private long atNanos;
 
   /**
-   * @param clients are told of the members' addresses
+   * Creates the monitor.
+   *
+   * @param clients receives the members' addresses whenever they change
    */
   Watch(
       Members members,
@@ -69,7 +71,7 @@ final class Watch {
     terminal.eraseProgress();
   }
 
-  /** Pods that were made anew have other addresses. */
+  /** Updates the clients' addresses, because a recreated pod has a new address. */
   void refresh() {
     List<URI> now = members.apiAddresses();
     if (!now.isEmpty() && !endpoints.equals(Set.copyOf(now))) {
@@ -110,7 +112,7 @@ final class Watch {
     atNanos = now;
   }
 
-  /** By how much the term has risen since the first leader that was seen. */
+  /** Returns how much the term has increased since the first leader was seen. */
   long elections() {
     return first.map(leader -> term - leader.term()).orElse(0L);
   }

@@ -1,6 +1,6 @@
 /**
- * Minutes of mixed load on a live cluster in safe mode, with random faults of all kinds and scaling
- * all the while; then the linearizability checker says what clients were told.
+ * The soak test: minutes of mixed load on a live cluster in safe mode, with random faults of all
+ * kinds and continuous scaling. The linearizability checker then checks the clients' history.
  */
 @NullMarked
 package sys.storage.harness.scenarios.soak;

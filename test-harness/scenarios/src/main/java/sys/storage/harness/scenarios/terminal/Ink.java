@@ -1,6 +1,6 @@
 package sys.storage.harness.scenarios.terminal;
 
-/** Colours of text, by what they say. Plain where colours are off. */
+/** Text colours, named after their meaning. Text stays plain if colours are off. */
 public enum Ink {
   PLAIN(""),
   STRONG("1"),

@@ -1,13 +1,15 @@
 package sys.storage.harness.scenarios.terminal;
 
-/** A series of numbers as one line of bars, the greatest as the highest. */
+/** Renders a series of numbers as one line of bars, scaled to the largest number. */
 public final class Sparkline {
 
   private static final String BARS = " ▁▂▃▄▅▆▇█";
 
   private Sparkline() {}
 
-  /** A zero is a blank, anything above it at least the lowest bar. */
+  /**
+   * Renders a series. Zero becomes a space, and any positive value gets at least the lowest bar.
+   */
   public static String of(double[] series) {
     double greatest = 0;
     for (double value : series) {

@@ -4,12 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rows of cells in aligned columns, two spaces apart. Cells carry their colour apart from their
- * text, so that alignment counts what is seen.
+ * Rows of cells in aligned columns, two spaces apart. A cell stores its colour separately from its
+ * text, so that escape sequences do not affect the alignment.
  */
 public final class Table {
 
-  /** One cell. */
   public record Cell(String text, Ink ink, boolean right) {
     public static Cell of(String text) {
       return new Cell(text, Ink.PLAIN, false);
@@ -36,9 +35,7 @@ public final class Table {
     return this;
   }
 
-  /**
-   * Adds a row of faint headings, those of right-aligned columns given with a leading {@code >}.
-   */
+  /** Adds a row of faint headings. A leading {@code >} makes a heading right-aligned. */
   public Table head(String... headings) {
     var cells = new ArrayList<Cell>();
     for (String heading : headings) {
@@ -51,7 +48,7 @@ public final class Table {
     return this;
   }
 
-  /** The table as lines, each behind {@code indent}. */
+  /** Returns the lines of the table, each prefixed with {@code indent}. */
   public List<String> render(Terminal terminal, String indent) {
     var widths = new ArrayList<Integer>();
     for (List<Cell> row : rows) {

@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where output goes. On a terminal there are colours and a progress line that is redrawn in place;
- * in a file or a pipe there is plain text, and progress is left out.
+ * Prints the laboratory's output. A terminal gets colours and a progress line that is redrawn in
+ * place. A file or a pipe gets plain text without progress lines.
  *
- * <p>{@code bin/lab} says whether standard output is a terminal that understands escape sequences
- * (system property {@code lab.terminal}) and how wide it is ({@code lab.columns}); {@code NO_COLOR}
- * switches colours off. Any thread may call.
+ * <p>{@code bin/lab} sets two system properties: {@code lab.terminal} says whether standard output
+ * is a terminal that understands escape sequences, and {@code lab.columns} gives its width. {@code
+ * NO_COLOR} turns colours off. Thread-safe.
  */
 public final class Terminal {
 
   private static final String ERASE_LINE = "\r\u001b[2K";
   private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
 
-  /** Of a terminal that does not tell: a serial console, {@code docker exec -t}. */
+  /** The width assumed if the terminal reports none: a serial console, {@code docker exec -t}. */
   private static final int USUAL_COLUMNS = 100;
 
   private final PrintStream out;
@@ -28,11 +28,13 @@ public final class Terminal {
   private boolean progressShown;
   private boolean ended;
 
-  /** How many rows of the screen the block takes that the next one replaces. */
+  /** The number of screen rows of the last block, which {@link #redraw} replaces. */
   private int blockRows;
 
   /**
-   * @param columns 0 where the terminal does not tell
+   * Creates a terminal on a stream.
+   *
+   * @param columns the width, or 0 if it is unknown
    */
   public Terminal(PrintStream out, boolean interactive, boolean coloured, int columns) {
     this.out = out;
@@ -41,7 +43,7 @@ public final class Terminal {
     this.columns = columns > 0 ? columns : USUAL_COLUMNS;
   }
 
-  /** Standard output, as {@code bin/lab} described it. */
+  /** Returns a terminal on standard output, configured by the properties of {@code bin/lab}. */
   public static Terminal standardOutput() {
     boolean interactive = Boolean.getBoolean("lab.terminal");
     boolean coloured =
@@ -49,7 +51,7 @@ public final class Terminal {
     return new Terminal(System.out, interactive, coloured, Integer.getInteger("lab.columns", 0));
   }
 
-  /** Whether a person sees the output as it comes. */
+  /** Returns whether the output goes to an interactive terminal. */
   public boolean interactive() {
     return interactive;
   }
@@ -77,7 +79,7 @@ public final class Terminal {
     lines.forEach(this::line);
   }
 
-  /** Shows one line that the next line or progress replaces. Nothing without a terminal. */
+  /** Shows a progress line, which the next output replaces. Does nothing without a terminal. */
   public synchronized void progress(String text) {
     if (!interactive || ended) {
       return;
@@ -96,13 +98,13 @@ public final class Terminal {
     }
   }
 
-  /** From here on nothing is shown any more: the program is ending, and tells why elsewhere. */
+  /** Suppresses all further output. The program is exiting, and reports the reason elsewhere. */
   public synchronized void end() {
     eraseProgress();
     ended = true;
   }
 
-  /** Draws a whole block of lines, in place of the last one when nothing was printed since. */
+  /** Prints a block of lines, replacing the previous block if nothing else was printed since. */
   public synchronized void redraw(List<String> lines) {
     if (ended) {
       return;
@@ -117,7 +119,7 @@ public final class Terminal {
     blockRows = lines.stream().mapToInt(this::rows).sum();
   }
 
-  /** A line that is longer than the screen is wide goes on in the next row. */
+  /** Returns how many screen rows a line takes once it wraps. */
   private int rows(String line) {
     int length = COLOUR.matcher(line).replaceAll("").length();
     return Math.max(1, Math.ceilDiv(length, columns));

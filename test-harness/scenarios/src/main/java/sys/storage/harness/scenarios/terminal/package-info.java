@@ -1,4 +1,4 @@
-/** How the laboratory speaks to a person: colours where there is a terminal, tables, progress. */
+/** Terminal output of the laboratory: colours, tables and progress lines. */
 @NullMarked
 package sys.storage.harness.scenarios.terminal;
 
