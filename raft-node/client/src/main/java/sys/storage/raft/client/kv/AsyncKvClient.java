@@ -1,5 +1,6 @@
 package sys.storage.raft.client.kv;
 
+import java.util.concurrent.RejectedExecutionException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,15 +74,20 @@ public final class AsyncKvClient implements AutoCloseable {
 
   private <T> CompletableFuture<T> begin(Supplier<T> operation) {
     places.acquireUninterruptibly();
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return operation.get();
-          } finally {
-            places.release();
-          }
-        },
-        threads);
+    try {
+      return CompletableFuture.supplyAsync(
+          () -> {
+            try {
+              return operation.get();
+            } finally {
+              places.release();
+            }
+          },
+          threads);
+    } catch (RejectedExecutionException closed) {
+      places.release();
+      throw closed;
+    }
   }
 
   /** Returns the number of operations in flight. */

@@ -175,7 +175,10 @@ final class Attempts {
         }
         case Result.Refused<T>(Problem problem) -> {
           if (isFinal(problem.status())) {
-            return new Outcome.Refused<>(problem);
+            return mayHaveTakenEffect && !appliesToEveryAttempt(problem.status())
+                ? new Outcome.Unknown<>(
+                    "an attempt got no answer, and its retry was refused: " + problem.detail())
+                : new Outcome.Refused<>(problem);
           }
           lastProblem = Optional.of(problem);
           neededNanos = Math.max(SHORTEST_ATTEMPT_NANOS, System.nanoTime() - begunNanos);
@@ -338,6 +341,15 @@ final class Attempts {
 
   private static boolean isFinal(int status) {
     return status != 421 && status < 500;
+  }
+
+  /**
+   * Whether a refusal shows that the earlier attempts had no effect either. An invalid request is
+   * always invalid, and the session repeats the result of a condition. Permissions, in contrast, can
+   * change between two attempts.
+   */
+  private static boolean appliesToEveryAttempt(int status) {
+    return status == 400 || status == 404 || status == 412 || status == 413;
   }
 
   private static boolean isDoubtful(Problem problem) {

@@ -1,5 +1,6 @@
 package sys.storage.raft.client.kv;
 
+import java.util.concurrent.RejectedExecutionException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -88,6 +89,15 @@ class AsyncKvClientTest {
       }
     }
     assertThat(received).hasSize(MANY);
+  }
+
+  @Test
+  void aCallAfterCloseFailsAndIsNotInFlight() {
+    var async = new AsyncKvClient(client, 1);
+    async.close();
+    assertThatThrownBy(() -> async.put("a", VALUE).join())
+        .isInstanceOf(RejectedExecutionException.class);
+    assertThat(async.underWay()).isZero();
   }
 
   @Test

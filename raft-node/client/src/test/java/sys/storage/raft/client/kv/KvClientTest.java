@@ -193,6 +193,21 @@ class KvClientTest {
     assertThat(put(node.uri())).isInstanceOf(Outcome.Unknown.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {401, 403})
+  void aWriteWhoseRetryIsNotPermittedMayHaveTakenEffect(int status) {
+    node.then(cut()).then(problem(status, "forbidden", ""));
+
+    assertThat(put(node.uri())).isInstanceOf(Outcome.Unknown.class);
+  }
+
+  @Test
+  void aConditionThatFailsOnARetryIsARefusal() {
+    node.then(cut()).then(problem(412, "precondition-failed", ""));
+
+    assertThat(put(node.uri())).isInstanceOf(Outcome.Refused.class);
+  }
+
   @Test
   void aFinalRefusalIsNotRepeated() {
     node.then(problem(413, "too-large", ""));
