@@ -117,7 +117,10 @@ public final class NewClusterFounding {
         lastIndex > snapshot.index()
             ? Optional.of(storage.log().read(lastIndex, lastIndex, 0).getFirst())
             : Optional.empty();
-    if (last.filter(entry -> isConfiguration(entry, alone)).isPresent()) {
+    // A cluster that was scaled to one voter ends with the same configuration, but without rules.
+    if (last.filter(entry -> isConfiguration(entry, alone)).isPresent()
+        && lastIndex - 1 > snapshot.index()
+        && isRules(storage.log().read(lastIndex - 1, lastIndex - 1, 0).getFirst())) {
       return;
     }
     HardState before = storage.restored().hardState();
@@ -150,5 +153,9 @@ public final class NewClusterFounding {
   private static boolean isConfiguration(Entry entry, byte[] payload) {
     return entry.kind() == Entry.Kind.CONFIGURATION
         && entry.payload().equals(ByteBuffer.wrap(payload));
+  }
+
+  private static boolean isRules(Entry entry) {
+    return entry.kind() == Entry.Kind.FEATURE_LEVEL;
   }
 }

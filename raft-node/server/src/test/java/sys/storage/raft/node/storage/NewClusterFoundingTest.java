@@ -191,6 +191,30 @@ class NewClusterFoundingTest {
     }
   }
 
+  /** Without the rules entry, the new cluster would reuse the revisions of the old one. */
+  @Test
+  void theOnlyVoterOfItsOldClusterGetsTheRulesToo() throws IOException {
+    var disk = new MemoryDisk();
+    try (DataDirectory directory = open(disk)) {
+      byte[] alone =
+          new ConfigurationEntry(Configuration.of(List.of(directory.member())), 7).encode();
+      List<Entry> entries =
+          List.of(
+              Entry.create(1, 1, 0, Entry.Kind.CONFIGURATION, alone),
+              Entry.create(2, 4, 0, Entry.Kind.CONFIGURATION, alone));
+      var state = new HardState(4, Optional.empty(), 2);
+      NodeStorage.format(directory, OLD, entries, state, OPTIONS, Runnable::run).close();
+    }
+    decide(disk);
+    carryOut(disk);
+    try (DataDirectory directory = open(disk);
+        NodeStorage storage = NodeStorage.open(directory, OPTIONS, Runnable::run)) {
+      assertThat(storage.restored().lastIndex()).isEqualTo(4);
+      assertThat(storage.log().read(3, 3, 0).getFirst().payload())
+          .isEqualTo(ByteBuffer.wrap(RULES));
+    }
+  }
+
   @Test
   void aDirectoryOfAThirdClusterIsNotTouched() throws IOException {
     MemoryDisk disk = member(true);
