@@ -1,5 +1,6 @@
 package sys.storage.raft.node;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.harness.patience.Eventually.await;
@@ -74,7 +75,7 @@ class GatewayTest {
 
   private static String base64(String text) {
     return Base64.getEncoder()
-        .encodeToString(text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        .encodeToString(text.getBytes(StandardCharsets.UTF_8));
   }
 
   @Test
@@ -86,6 +87,21 @@ class GatewayTest {
         .matches(
             "\\{\"header\":\\{\"cluster_id\":\"\\d+\",\"member_id\":\"\\d+\",\"revision\":\"\\d+\",\"raft_term\":\"\\d+\"},"
                 + "\"kvs\":\\[\\{\"key\":\"anNvbg==\",\"create_revision\":\"\\d+\",\"mod_revision\":\"\\d+\",\"version\":\"1\",\"value\":\"MQ==\"}],\"count\":\"1\"}");
+  }
+
+  @Test
+  void aRequestWithAMalformedChunkIsNotExecuted() throws Exception {
+    String key = "{\"key\":\"%s\"}".formatted(base64("torn"));
+    String request =
+        "POST /v3/kv/put HTTP/1.1\r\nHost: member\r\nConnection: close\r\n"
+            + "Transfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\nzz\r\n".formatted(key.length(), key);
+    URI address = uri(follower(), "");
+    try (var socket = new Socket(address.getHost(), address.getPort())) {
+      socket.setSoTimeout((int) Patience.stretched(TestCluster.PATIENCE).toMillis());
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      assertThat(socket.getInputStream().read()).isEqualTo(-1);
+    }
+    assertThat(post("/v3/kv/range", key).body()).contains("header").doesNotContain("kvs");
   }
 
   @Test

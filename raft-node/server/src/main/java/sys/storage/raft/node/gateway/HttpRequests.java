@@ -1,5 +1,6 @@
 package sys.storage.raft.node.gateway;
 
+import io.netty.handler.codec.http.HttpObject;
 import io.grpc.Attributes;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
@@ -117,11 +118,12 @@ final class HttpRequests extends ChannelInboundHandlerAdapter {
 
   private void take(ChannelHandlerContext context, Object message) {
     try {
+      // Netty reports a malformed chunk as the end of the body, with a failed result.
+      if (message instanceof HttpObject part && part.decoderResult().isFailure()) {
+        var unused = context.close();
+        return;
+      }
       if (message instanceof HttpRequest head) {
-        if (head.decoderResult().isFailure()) {
-          var unused = context.close();
-          return;
-        }
         coming = Optional.of(new Coming(head, context.alloc().buffer(0)));
       }
       if (message instanceof HttpContent part && coming.isPresent()) {
