@@ -43,7 +43,8 @@ import sys.storage.raft.node.tls.TlsFilesException;
       "0:clean shutdown after SIGTERM or SIGINT",
       "1:could not start: the data directory, the TLS files or a port cannot be used",
       "2:invalid flag or environment variable",
-      "3:storage failed or is corrupt: see the log; the member may have to be replaced",
+      "3:out of memory, or storage failed or is corrupt: see the log; after a storage failure the"
+          + " member may have to be replaced",
       "4:internal error (an inconsistent state, or a thread died): restarting is safe; please"
           + " report the error"
     })
