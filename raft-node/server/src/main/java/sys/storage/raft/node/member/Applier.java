@@ -1,5 +1,6 @@
 package sys.storage.raft.node.member;
 
+import sys.storage.raft.node.state.ApplyResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +25,12 @@ final class Applier implements Work {
 
   /** The most entries that count as a short task: about one round of commands from many clients. */
   private static final int SHORT_ENTRIES = 64;
+
+  /**
+   * Replies are handed over once they reach this size. Small commands can have large replies, and
+   * the replies of all entries that a member replays after a restart might not fit on its heap.
+   */
+  private static final long MAX_REPLY_BYTES = 1 << 20;
 
   private final StateMachine state;
   private final NodeStorage storage;
@@ -156,8 +163,11 @@ final class Applier implements Work {
       boolean round = entries.get(to - 1).index() % StateHashes.INTERVAL == 0;
       untoldBytes += entries.get(to - 1).size();
       if (round || to == entries.size()) {
-        pending.executed(state.apply(entries.subList(from, to)));
-        from = to;
+        while (from < to) {
+          List<ApplyResult> results = state.apply(entries.subList(from, to), MAX_REPLY_BYTES);
+          pending.executed(results);
+          from += results.size();
+        }
       }
       if (round) {
         hashes.keep(state.hash());

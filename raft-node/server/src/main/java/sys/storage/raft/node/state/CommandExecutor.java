@@ -85,7 +85,8 @@ final class CommandExecutor {
           results.add(new OperationResult.DeleteDone(existed));
           changed |= existed;
         }
-        case Operation.Get(Key key) -> results.add(new OperationResult.GetDone(keyspace.get(key)));
+        case Operation.Get(Key key) ->
+            results.add(new OperationResult.GetDone(keyspace.get(key).map(KeyValue::withoutValue)));
         case Operation.Compact(long revision) -> {
           keyspace.horizon().compact(revision);
           results.add(new OperationResult.CompactDone(keyspace.oldestForAll()));

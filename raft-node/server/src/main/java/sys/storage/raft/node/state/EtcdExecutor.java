@@ -41,28 +41,24 @@ import sys.storage.raft.node.state.command.Value;
 /** Executes one etcd API command as one transaction: all checks run before any change. */
 final class EtcdExecutor {
 
-  /**
-   * The most that one command may read or delete. A command blocks all other commands, every member
-   * builds its response, and the history keeps the values that it deletes.
-   */
-  private static final int MAX_BYTES = 16 << 20;
-
   /** The most keys that one lease revocation deletes. The rest need further revocations. */
   private static final int KEYS_PER_REVOCATION = 10_000;
 
   private static final int MANY = Integer.MAX_VALUE;
 
   private final Keyspace keyspace;
+  private final int featureLevel;
   private boolean changed;
 
-  private EtcdExecutor(Keyspace keyspace) {
+  private EtcdExecutor(Keyspace keyspace, int featureLevel) {
     this.keyspace = keyspace;
+    this.featureLevel = featureLevel;
   }
 
   /** Executes a command, and returns the encoded reply. */
-  static byte[] execute(ByteBuffer command, Caller caller, Keyspace keyspace) {
+  static byte[] execute(ByteBuffer command, Caller caller, Keyspace keyspace, int featureLevel) {
     try {
-      var executor = new EtcdExecutor(keyspace);
+      var executor = new EtcdExecutor(keyspace, featureLevel);
       MessageLite request = EtcdCommand.decode(command);
       CommandRights.check(request, caller, keyspace);
       MessageLite response = executor.execute(request);
@@ -85,14 +81,14 @@ final class EtcdExecutor {
       }
       case DeleteRangeRequest deletion -> {
         EtcdChecks.check(deletion);
-        var unused = checkDeletion(deletion, MAX_BYTES);
+        new EtcdSizeLimit(keyspace, featureLevel).add(deletion);
         yield delete(deletion);
       }
       case TxnRequest txn -> {
         EtcdChecks.check(txn);
         List<Boolean> path = new ArrayList<>();
         choose(txn, path);
-        var unused = checkPath(txn, path.iterator(), MAX_BYTES);
+        checkPath(txn, path.iterator(), new EtcdSizeLimit(keyspace, featureLevel));
         yield txn(txn, path.iterator()).toBuilder().setHeader(header()).build();
       }
       case CompactionRequest compaction -> compact(compaction);
@@ -184,19 +180,20 @@ final class EtcdExecutor {
     };
   }
 
-  /** Checks the chosen branches, and returns how much of the byte budget {@code room} is left. */
-  private int checkPath(TxnRequest txn, Iterator<Boolean> path, int room) throws EtcdFailure {
-    int left = room;
+  /** Checks the operations of the chosen branches. */
+  private void checkPath(TxnRequest txn, Iterator<Boolean> path, EtcdSizeLimit size) throws EtcdFailure {
     for (RequestOp operation : branch(txn, path.next())) {
       switch (operation.getRequestCase()) {
-        case REQUEST_PUT -> checkPut(operation.getRequestPut());
-        case REQUEST_RANGE -> left = checkRange(operation.getRequestRange(), left);
-        case REQUEST_DELETE_RANGE -> left = checkDeletion(operation.getRequestDeleteRange(), left);
-        case REQUEST_TXN -> left = checkPath(operation.getRequestTxn(), path, left);
+        case REQUEST_PUT -> {
+          checkPut(operation.getRequestPut());
+          size.add(operation.getRequestPut());
+        }
+        case REQUEST_RANGE -> checkRange(operation.getRequestRange(), size);
+        case REQUEST_DELETE_RANGE -> size.add(operation.getRequestDeleteRange());
+        case REQUEST_TXN -> checkPath(operation.getRequestTxn(), path, size);
         case REQUEST_NOT_SET -> {}
       }
     }
-    return left;
   }
 
   private void checkPut(PutRequest put) throws EtcdFailure {
@@ -212,7 +209,7 @@ final class EtcdExecutor {
     }
   }
 
-  private int checkRange(RangeRequest range, int room) throws EtcdFailure {
+  private void checkRange(RangeRequest range, EtcdSizeLimit size) throws EtcdFailure {
     long revision = range.getRevision() - EtcdRange.FIRST_REVISION;
     if (range.getRevision() > 0 && revision > keyspace.revision()) {
       throw new EtcdFailure(Reason.FUTURE_REVISION);
@@ -220,40 +217,7 @@ final class EtcdExecutor {
     if (range.getRevision() > 0 && revision < keyspace.oldestForAll()) {
       throw new EtcdFailure(Reason.COMPACTED);
     }
-    KeyRange keys = EtcdRange.range(range.getKey(), range.getRangeEnd());
-    if (range.getCountOnly()) {
-      return room;
-    }
-    return checkSize(
-        keys,
-        range.getRevision() > 0 ? revision : keyspace.revision(),
-        range.getLimit() > 0 && range.getSortOrder() == RangeRequest.SortOrder.NONE
-            ? range.getLimit()
-            : Long.MAX_VALUE,
-        room);
-  }
-
-  private int checkDeletion(DeleteRangeRequest deletion, int room) throws EtcdFailure {
-    KeyRange range = EtcdRange.range(deletion.getKey(), deletion.getRangeEnd());
-    return checkSize(range, keyspace.revision(), Long.MAX_VALUE, room);
-  }
-
-  private int checkSize(KeyRange range, long at, long limit, int room) throws EtcdFailure {
-    long left = room;
-    long items = 0;
-    Optional<Key> after = Optional.empty();
-    do {
-      Keyspace.Slice slice = keyspace.scan(range, after, at, MANY);
-      for (KeyValue item : slice.items()) {
-        left -= item.bytes();
-        items++;
-      }
-      if (left < 0) {
-        throw new EtcdFailure(Reason.TOO_MUCH_AT_ONCE);
-      }
-      after = slice.resumeAfter();
-    } while (after.isPresent() && items < limit);
-    return (int) left;
+    size.add(range, range.getRevision() > 0 ? revision : keyspace.revision());
   }
 
   // Execution. Nothing is refused from here on.
@@ -379,7 +343,7 @@ final class EtcdExecutor {
     int bytes = 0;
     for (Key key : keyspace.leases().keysOf(id, KEYS_PER_REVOCATION)) {
       bytes += keyspace.get(key).map(KeyValue::bytes).orElse(0);
-      if (bytes > MAX_BYTES) {
+      if (bytes > EtcdSizeLimit.MAX_BYTES) {
         break;
       }
       delete(key);

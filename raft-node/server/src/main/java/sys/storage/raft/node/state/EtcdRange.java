@@ -138,8 +138,7 @@ public final class EtcdRange {
       RangeRequest request, Slices slices, int enough, IntConsumer bytes) throws EtcdFailure {
     KeyRange range = range(request.getKey(), request.getRangeEnd());
     long limit = request.getLimit() > 0 ? request.getLimit() : Long.MAX_VALUE;
-    // Another sort order, or a filter, needs the whole range before the limit can be applied.
-    boolean whole = !comesInOrder(request) || isFiltered(request);
+    boolean whole = loadsWholeRange(request);
     long count = 0;
     long held = 0;
     List<KeyValue> found = new ArrayList<>();
@@ -175,6 +174,11 @@ public final class EtcdRange {
       response.addKvs(message(request.getKeysOnly() ? item.withoutValue() : item));
     }
     return response.build();
+  }
+
+  /** Another sort order, or a filter, needs the whole range before the limit can be applied. */
+  static boolean loadsWholeRange(RangeRequest request) {
+    return !comesInOrder(request) || isFiltered(request);
   }
 
   /** Whether the request has no sort order, or asks for ascending keys, as many clients do. */

@@ -42,6 +42,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
           Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES,
+          Retention.OF_TWO_MINUTES,
           Retention.OF_TWO_MINUTES);
 
   /** The feature level that adds leases and the commands of the etcd API. */
@@ -85,18 +86,22 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     publish();
   }
 
-  /**
-   * Executes committed entries.
-   *
-   * @param entries consecutive, from {@code appliedIndex() + 1}
-   * @return one result for each entry, in order
-   * @throws IllegalStateException when an entry does not follow the one applied last
-   */
-  @Override
+  /** Executes all entries, which must be consecutive from {@code appliedIndex() + 1}. */
   public List<ApplyResult> apply(List<Entry> entries) {
+    return apply(entries, Long.MAX_VALUE);
+  }
+
+  @Override
+  public List<ApplyResult> apply(List<Entry> entries, long maxReplyBytes) {
     var results = new ArrayList<ApplyResult>(entries.size());
+    long replyBytes = 0;
     for (Entry entry : entries) {
-      results.add(new ApplyResult(entry.index(), entry.term(), apply(entry)));
+      byte[] reply = apply(entry);
+      results.add(new ApplyResult(entry.index(), entry.term(), reply));
+      replyBytes += reply.length;
+      if (replyBytes > maxReplyBytes) {
+        break;
+      }
     }
     signal.reached(keyspace.revision());
     return results;
@@ -207,7 +212,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   @Override
   public long appliedIndex() {
-    return read(applied::index);
+    return read(() -> applied.index());
   }
 
   @Override
@@ -232,12 +237,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   /** The oldest revision that can be read. */
   public long oldestRevision() {
-    return read(keyspace::oldestRevision);
+    return read(() -> keyspace.oldestRevision());
   }
 
   /** Number of keys. */
   public long size() {
-    return read(keyspace::size);
+    return read(() -> keyspace.size());
   }
 
   /** The off-heap memory of keys, values and history, as of the last entry. Never blocks. */

@@ -40,7 +40,7 @@ final class Sessions {
               ? CallerCommand.decode(payload)
               : new CallerCommand(Caller.ANONYMOUS, payload);
       if (level() >= KeyValueState.LEVEL_OF_ETCD && EtcdCommand.isOne(call.command())) {
-        return EtcdExecutor.execute(call.command(), call.caller(), keyspace);
+        return EtcdExecutor.execute(call.command(), call.caller(), keyspace, level());
       }
       command = CommandCodec.decode(call.command());
     } catch (IllegalArgumentException malformed) {
@@ -110,27 +110,17 @@ final class Sessions {
   }
 
   /**
-   * Returns the outcome to store for retries, without the values that were read. Those values could
-   * make the session table as large as the store, and the table is held in memory and written in
-   * one piece.
+   * Returns the outcome to store for retries, without the value that failed a condition. Such values
+   * could make the session table as large as the store, and the table is held in memory and written
+   * in one piece.
    */
   private static Outcome withoutValues(Outcome outcome) {
-    return switch (outcome) {
-      case Outcome.Done(long revision, List<OperationResult> results) ->
-          new Outcome.Done(revision, results.stream().map(Sessions::withoutValue).toList());
-      case Outcome.ConditionFailed(long revision, int condition, Optional<KeyValue> found) ->
-          new Outcome.ConditionFailed(revision, condition, found.map(KeyValue::withoutValue));
-      case Outcome.Rejected rejected -> rejected;
-    };
+    return outcome instanceof Outcome.ConditionFailed(long revision, int condition, Optional<KeyValue> found)
+        ? new Outcome.ConditionFailed(revision, condition, found.map(KeyValue::withoutValue))
+        : outcome;
   }
 
-  private static OperationResult withoutValue(OperationResult result) {
-    return result instanceof OperationResult.GetDone(Optional<KeyValue> found)
-        ? new OperationResult.GetDone(found.map(KeyValue::withoutValue))
-        : result;
-  }
-
-  /** A read-only command's reply is not stored: repeating it is harmless, and it may be large. */
+  /** A read-only command's reply is not stored, because repeating the command is harmless. */
   private static boolean readsOnly(Command command) {
     return command.operations().stream().allMatch(Operation.Get.class::isInstance);
   }

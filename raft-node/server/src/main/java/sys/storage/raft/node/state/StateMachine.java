@@ -18,9 +18,10 @@ public interface StateMachine {
    * Executes committed entries.
    *
    * @param entries consecutive, from {@code appliedIndex() + 1}
-   * @return one result for each entry, in order
+   * @param maxReplyBytes execution may stop after the entry whose reply exceeds this total
+   * @return one result for each executed entry, in order; at least one
    */
-  List<ApplyResult> apply(List<Entry> entries);
+  List<ApplyResult> apply(List<Entry> entries, long maxReplyBytes);
 
   /**
    * Replaces the whole state with a snapshot.

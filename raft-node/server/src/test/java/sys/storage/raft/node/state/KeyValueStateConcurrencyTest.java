@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state;
 
+import java.util.concurrent.FutureTask;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
@@ -147,6 +148,40 @@ final class KeyValueStateConcurrencyTest {
       }
       restored.get();
       assertThat(state.isRestoring()).isFalse();
+    }
+  }
+
+  @Test
+  void aReaderThatWaitsForARestoreSeesTheRestoredState() throws Exception {
+    try (StateDriver source = StateDriver.keepingAll();
+        StateDriver target = StateDriver.keepingAll();
+        ExecutorService restorer = Executors.newSingleThreadExecutor()) {
+      source.apply(transaction(0));
+      StateCapture capture = source.state.capture();
+      SnapshotMetadata metadata = capture.metadata();
+      byte[] body = StateDriver.write(capture);
+      capture.close();
+      var written = new PipedOutputStream();
+      var snapshot = new SnapshotInput(metadata, new DataInputStream(new PipedInputStream(written)));
+      Future<?> restored =
+          restorer.submit(
+              () -> {
+                target.state.restore(snapshot);
+                return true;
+              });
+      var size = new FutureTask<>(target.state::size);
+      var index = new FutureTask<>(target.state::appliedIndex);
+      try (written) {
+        await().until(target.state::isRestoring);
+        for (FutureTask<Long> read : List.of(size, index)) {
+          Thread reader = Thread.ofPlatform().start(read);
+          await().until(() -> reader.getState() == Thread.State.WAITING);
+        }
+        written.write(body);
+      }
+      restored.get();
+      assertThat(size.get()).isEqualTo(source.state.size()).isPositive();
+      assertThat(index.get()).isEqualTo(metadata.index());
     }
   }
 }

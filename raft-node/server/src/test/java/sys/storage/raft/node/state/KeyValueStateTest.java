@@ -89,7 +89,7 @@ final class KeyValueStateTest {
                 2,
                 List.of(
                     new PutDone(true),
-                    new GetDone(Optional.of(version("v", 2, 2, 1))),
+                    new GetDone(Optional.of(version("", 2, 2, 1))),
                     new DeleteDone(true),
                     new GetDone(Optional.empty()))));
     assertThat(state.revision()).isEqualTo(2);

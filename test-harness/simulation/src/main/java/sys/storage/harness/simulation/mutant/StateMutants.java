@@ -42,6 +42,6 @@ final class StateMutants {
             "a repeated write is answered whoever repeats it",
             "The answer is for those who may write, and a refusal ends with its reason.",
             killedBy("RightsComeFirst"),
-            server("state.Sessions", new CallGives("execute", "level#3", 1))));
+            server("state.Sessions", new CallGives("execute", "level#4", 1))));
   }
 }

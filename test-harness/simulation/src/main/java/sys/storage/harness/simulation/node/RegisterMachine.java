@@ -51,7 +51,7 @@ public final class RegisterMachine implements StateMachine {
   }
 
   @Override
-  public List<ApplyResult> apply(List<Entry> entries) {
+  public List<ApplyResult> apply(List<Entry> entries, long maxReplyBytes) {
     return entries.stream().map(this::apply).toList();
   }
 

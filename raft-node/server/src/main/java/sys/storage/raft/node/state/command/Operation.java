@@ -10,7 +10,10 @@ public sealed interface Operation {
 
   record Delete(Key key) implements Operation {}
 
-  /** Reads within the transaction. */
+  /**
+   * Reads the revisions of a key within the transaction. The result has no value, because the values
+   * of a thousand keys might not fit on the heap of any member.
+   */
   record Get(Key key) implements Operation {}
 
   /**
