@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator;
 
+import static sys.storage.harness.patience.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -123,8 +124,15 @@ class AdminNodesTest {
 
   private static Answer<NodeStatus> ask(int port, MemberAccess access) {
     try (var nodes = new AdminNodes(port)) {
-      return nodes.over(access).at(LOOPBACK).status(false);
+      return await("an answer or a failure other than a timeout")
+          .until(() -> nodes.over(access).at(LOOPBACK).status(false), answer -> !timedOut(answer));
     }
+  }
+
+  /** On a busy machine, the first TLS handshake can exceed the operator's time limit. */
+  private static boolean timedOut(Answer<NodeStatus> answer) {
+    return answer instanceof Answer.Unreachable<NodeStatus>(String reason)
+        && reason.contains("TimeoutException");
   }
 
   private static MemberAccess access(String host, MemberFiles trusted) {

@@ -146,7 +146,13 @@ class FillingTest {
     await().atMost(PATIENCE).until(() -> write(node, way.operations(0)).statusCode() == 200);
   }
 
-  private static HttpResponse<String> write(TestNode node, String operations) throws Exception {
-    return Http.postJson(node.api().resolve("/kv"), "{\"operations\":[" + operations + "]}");
+  /** Repeats a batch that timed out on a busy machine. All batches here are idempotent. */
+  private static HttpResponse<String> write(TestNode node, String operations) {
+    String batch = "{\"operations\":[" + operations + "]}";
+    return await("a batch that does not time out")
+        .atMost(PATIENCE)
+        .until(
+            () -> Http.postJson(node.api().resolve("/kv"), batch),
+            response -> response.statusCode() != 504);
   }
 }

@@ -41,7 +41,12 @@ public final class KvClient implements AutoCloseable {
   private final Sessions sessions = new Sessions();
 
   public KvClient(KvClientOptions options) {
-    this(options, builder(options));
+    this(options, SpreadReads.PATIENCE);
+  }
+
+  /** For tests, whose members may need longer than the usual time on a busy machine. */
+  KvClient(KvClientOptions options, Duration readPatience) {
+    this(options, builder(options), readPatience);
   }
 
   /**
@@ -51,17 +56,17 @@ public final class KvClient implements AutoCloseable {
    * @see sys.storage.raft.client.tls.Authorities
    */
   public KvClient(KvClientOptions options, SSLContext tls) {
-    this(options, builder(options).sslContext(tls));
+    this(options, builder(options).sslContext(tls), SpreadReads.PATIENCE);
   }
 
-  private KvClient(KvClientOptions options, HttpClient.Builder builder) {
+  private KvClient(KvClientOptions options, HttpClient.Builder builder, Duration readPatience) {
     this.http = builder.build();
     this.streams = new Streams(http, options.login(), System::nanoTime);
     this.attempts = new Attempts(http, streams, options);
     this.spread =
         options.reads() instanceof ReadPreference.Leader
             ? Optional.empty()
-            : Optional.of(new SpreadReads(attempts, options));
+            : Optional.of(new SpreadReads(attempts, options, readPatience));
   }
 
   private static HttpClient.Builder builder(KvClientOptions options) {

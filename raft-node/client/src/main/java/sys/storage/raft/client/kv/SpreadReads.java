@@ -8,13 +8,15 @@ import java.util.Optional;
 final class SpreadReads {
 
   /** How long to wait for one member. Another member can normally respond much sooner. */
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  static final Duration PATIENCE = Duration.ofMillis(500);
 
   private final Attempts attempts;
   private final KvClientOptions options;
   private final Readers readers;
+  private final Duration patience;
 
-  SpreadReads(Attempts attempts, KvClientOptions options) {
+  SpreadReads(Attempts attempts, KvClientOptions options, Duration patience) {
+    this.patience = patience;
     this.attempts = attempts;
     this.options = options;
     this.readers = new Readers(options.endpoints(), options.reads(), System::nanoTime);
@@ -28,7 +30,7 @@ final class SpreadReads {
     long begun = System.nanoTime();
     long deadline = begun + options.deadline().toNanos();
     Duration limit =
-        options.attemptTimeout().compareTo(PATIENCE) < 0 ? options.attemptTimeout() : PATIENCE;
+        options.attemptTimeout().compareTo(patience) < 0 ? options.attemptTimeout() : patience;
     for (URI member : readers.inOrder()) {
       long asked = System.nanoTime();
       if (asked - begun > options.deadline().toNanos() / 2) {

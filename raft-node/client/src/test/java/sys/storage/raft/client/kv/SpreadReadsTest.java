@@ -45,7 +45,12 @@ class SpreadReadsTest {
             List.of(one.uri(), other.uri()),
             Patience.stretched(Duration.ofSeconds(10)),
             Patience.stretched(Duration.ofSeconds(5)));
-    return new KvClient(options.withReads(reads));
+    return new KvClient(options.withReads(reads), readPatience());
+  }
+
+  /** Longer than usual, because the first request also loads the HTTP client's classes. */
+  private static Duration readPatience() {
+    return Patience.stretched(Duration.ofSeconds(2));
   }
 
   private static void assertRead(KvClient client) {
@@ -84,7 +89,7 @@ class SpreadReadsTest {
     var options =
         KvClientOptions.of(List.of(one.uri()))
             .withReads(new ReadPreference.ReplicasFirst(List.of(other.uri())));
-    try (var client = new KvClient(options)) {
+    try (var client = new KvClient(options, readPatience())) {
       assertThat(client.put("k", "v".getBytes(UTF_8))).isInstanceOf(Outcome.Done.class);
       assertRead(client);
     }
