@@ -2,8 +2,8 @@ package sys.storage.raftcluster.operator;
 
 import java.time.Duration;
 import sys.storage.raftcluster.operator.plan.Action;
-import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.HoldReason;
+import sys.storage.raftcluster.operator.plan.Outcome;
 
 /**
  * Chooses the delay until the next pass: short during a change, long when the cluster is idle.

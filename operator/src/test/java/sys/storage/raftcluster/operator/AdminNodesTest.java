@@ -1,7 +1,7 @@
 package sys.storage.raftcluster.operator;
 
-import static sys.storage.harness.patience.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;

@@ -45,7 +45,8 @@ public final class CopiedVolumes {
   }
 
   static Optional<Action> hold(DesiredState desired, Observation seen) {
-    return description(desired, seen).map(text -> Action.Hold.asBefore(HoldReason.COPIED_DATA, text));
+    return description(desired, seen)
+        .map(text -> Action.Hold.asBefore(HoldReason.COPIED_DATA, text));
   }
 
   /**

@@ -1,12 +1,6 @@
 package sys.storage.raftcluster.operator.plan;
 
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import sys.storage.raft.core.configuration.Configuration;
-import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raftcluster.operator.observe.ObservedPod;
-import sys.storage.raftcluster.operator.observe.Readiness;
 
 /**
  * Removes surplus objects and updates outdated ones, without changing the membership. Restarts are

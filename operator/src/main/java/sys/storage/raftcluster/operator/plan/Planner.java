@@ -215,8 +215,8 @@ public final class Planner {
    * Replaces a broken pod that a newer template may fix, even without a leader. The rolling update
    * needs a leader, so without this rule a wrong image or memory unit could never be corrected.
    *
-   * <p>A pod that is still starting or has been ready before is normally left to the rolling update,
-   * because the next majority may need its member.
+   * <p>A pod that is still starting or has been ready before is normally left to the rolling
+   * update, because the next majority may need its member.
    */
   private static Optional<Action> replaceBrokenPod(Observation seen) {
     return seen.pods().values().stream()

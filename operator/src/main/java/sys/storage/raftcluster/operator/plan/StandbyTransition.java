@@ -78,7 +78,8 @@ public final class StandbyTransition {
     if (!desired.standby()) {
       return status.role().equals(StandbyStatus.PROMOTING)
           ? Optional.of(
-              Action.Hold.atRest(HoldReason.PROMOTING, "the cluster is taking over from its primary"))
+              Action.Hold.atRest(
+                  HoldReason.PROMOTING, "the cluster is taking over from its primary"))
           : Optional.empty();
     }
     boolean decided =

@@ -35,7 +35,9 @@ class ClusterCreationTest {
         .isEqualTo(
             new Action.Restore(new Action.Addressee("demo-0", "10.0.0.0", CLUSTER, 0), member(0)));
     assertThat(new Scene().restores().plan()).as("once born").isEqualTo(new Action.Settled());
-    holds(new Scene().unborn().restores().inheritedClaim(2).silentNode(2), HoldReason.WAITING_FOR_PODS);
+    holds(
+        new Scene().unborn().restores().inheritedClaim(2).silentNode(2),
+        HoldReason.WAITING_FOR_PODS);
   }
 
   @Test

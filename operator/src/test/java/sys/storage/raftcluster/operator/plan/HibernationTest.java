@@ -56,7 +56,8 @@ class HibernationTest {
   @Test
   void aVoterWhoseClaimWasDeletedUnderItsPodDoesNotSleep() {
     holds(new Scene().wanted(0).claimDeletedUnderPod(1), HoldReason.HIBERNATION_REFUSED);
-    holds(new Scene().wanted(0).leaderless().claimDeletedUnderPod(1), HoldReason.HIBERNATION_REFUSED);
+    holds(
+        new Scene().wanted(0).leaderless().claimDeletedUnderPod(1), HoldReason.HIBERNATION_REFUSED);
   }
 
   @Test

@@ -193,7 +193,8 @@ class RecoveryTest {
 
   @Test
   void anUnsafeModeIsNotRecovered() {
-    holds(oneIsLeft().mode(SafetyMode.UNSAFE_NO_JOINT).forces(REQUEST), HoldReason.RECOVERY_REFUSED);
+    holds(
+        oneIsLeft().mode(SafetyMode.UNSAFE_NO_JOINT).forces(REQUEST), HoldReason.RECOVERY_REFUSED);
   }
 
   @Test

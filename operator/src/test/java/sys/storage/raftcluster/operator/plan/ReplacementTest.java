@@ -143,7 +143,9 @@ class ReplacementTest {
   void theLeaderHandsOverFirst() {
     assertThat(new Scene().replaces(DISK_0).plan())
         .isEqualTo(new Action.TransferLeader(LEADER, member(1), false, false));
-    holds(new Scene().replaces(DISK_0).lags(member(1)).lags(member(2)), HoldReason.REPLACEMENT_REFUSED);
+    holds(
+        new Scene().replaces(DISK_0).lags(member(1)).lags(member(2)),
+        HoldReason.REPLACEMENT_REFUSED);
   }
 
   @Test

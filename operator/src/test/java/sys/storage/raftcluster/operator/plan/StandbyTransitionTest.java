@@ -167,7 +167,8 @@ class StandbyTransitionTest {
 
   @Test
   void aPausedStandbyIsNotPromoted() {
-    holds(new StandbyScene(new Scene().paused()).role(STANDBY).withoutReplicaOf(), HoldReason.PAUSED);
+    holds(
+        new StandbyScene(new Scene().paused()).role(STANDBY).withoutReplicaOf(), HoldReason.PAUSED);
   }
 
   @Test

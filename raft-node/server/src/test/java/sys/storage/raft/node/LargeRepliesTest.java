@@ -49,7 +49,9 @@ class LargeRepliesTest {
 
   private static TxnRequest.Builder reads(int times, String key) {
     var read =
-        RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(bytes(key))).build();
+        RequestOp.newBuilder()
+            .setRequestRange(RangeRequest.newBuilder().setKey(bytes(key)))
+            .build();
     return TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(times, read));
   }
 

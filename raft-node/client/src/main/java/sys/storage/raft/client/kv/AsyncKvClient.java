@@ -1,11 +1,11 @@
 package sys.storage.raft.client.kv;
 
-import java.util.concurrent.RejectedExecutionException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import sys.storage.raft.client.Consistency;

@@ -345,8 +345,8 @@ final class Attempts {
 
   /**
    * Whether a refusal shows that the earlier attempts had no effect either. An invalid request is
-   * always invalid, and the session repeats the result of a condition. Permissions, in contrast, can
-   * change between two attempts.
+   * always invalid, and the session repeats the result of a condition. Permissions, in contrast,
+   * can change between two attempts.
    */
   private static boolean appliesToEveryAttempt(int status) {
     return status == 400 || status == 404 || status == 412 || status == 413;

@@ -38,8 +38,8 @@ public final class ApiPort implements AutoCloseable {
    * Opens the port. The node may still be starting.
    *
    * @param tls empty if the node does not use TLS
-   * @param member supplies the status and the latest log entries for {@code GET /status} and the web
-   *     page
+   * @param member supplies the status and the latest log entries for {@code GET /status} and the
+   *     web page
    * @param readReplica whether this member serves reads and never votes
    * @param connectionsPerClient the connection limit per client address; see {@link
    *     ClientQuota#divided}

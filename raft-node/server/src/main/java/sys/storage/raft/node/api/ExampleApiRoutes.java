@@ -142,7 +142,8 @@ final class ExampleApiRoutes {
                   false,
                   leader,
                   Optional.of(
-                      WriteExecutor.describe(plan.conditions().get(failed.condition()), failed.found()))));
+                      WriteExecutor.describe(
+                          plan.conditions().get(failed.condition()), failed.found()))));
       case Outcome.Rejected rejected -> throw WriteExecutor.rejected(rejected);
     }
   }

@@ -22,8 +22,7 @@ final class ConnectionLimitingServerChannel extends NioServerSocketChannel {
    * @param tls empty if the port accepts only plain text
    * @param gateway serves clients that do not speak gRPC
    */
-  ConnectionLimitingServerChannel(
-      ClientQuota quota, Optional<TlsDetection> tls, Gateway gateway) {
+  ConnectionLimitingServerChannel(ClientQuota quota, Optional<TlsDetection> tls, Gateway gateway) {
     this.quota = quota;
     this.tls = tls;
     this.gateway = gateway;

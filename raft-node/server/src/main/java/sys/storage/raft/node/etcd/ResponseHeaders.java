@@ -49,8 +49,8 @@ final class ResponseHeaders {
   }
 
   /**
-   * Returns the log index of a forwarded write, or 0 if the request wrote nothing. The follower waits
-   * until it has applied this index before it responds, so that its next read sees the write.
+   * Returns the log index of a forwarded write, or 0 if the request wrote nothing. The follower
+   * waits until it has applied this index before it responds, so that its next read sees the write.
    */
   static long executedIndex(Object answer) {
     return header((Message) answer).getExecutedIndex();

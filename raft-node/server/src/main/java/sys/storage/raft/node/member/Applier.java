@@ -1,6 +1,5 @@
 package sys.storage.raft.node.member;
 
-import sys.storage.raft.node.state.ApplyResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +11,7 @@ import sys.storage.raft.core.Event;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
+import sys.storage.raft.node.state.ApplyResult;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.storage.NodeStorage;

@@ -181,7 +181,8 @@ final class EtcdExecutor {
   }
 
   /** Checks the operations of the chosen branches. */
-  private void checkPath(TxnRequest txn, Iterator<Boolean> path, EtcdSizeLimit size) throws EtcdFailure {
+  private void checkPath(TxnRequest txn, Iterator<Boolean> path, EtcdSizeLimit size)
+      throws EtcdFailure {
     for (RequestOp operation : branch(txn, path.next())) {
       switch (operation.getRequestCase()) {
         case REQUEST_PUT -> {

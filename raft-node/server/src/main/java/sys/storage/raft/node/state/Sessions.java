@@ -4,7 +4,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import sys.storage.raft.node.state.command.Caller;
@@ -15,7 +14,6 @@ import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
-import sys.storage.raft.node.state.command.OperationResult;
 import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
 import sys.storage.raft.node.state.command.OutcomeCodec;
@@ -110,12 +108,14 @@ final class Sessions {
   }
 
   /**
-   * Returns the outcome to store for retries, without the value that failed a condition. Such values
-   * could make the session table as large as the store, and the table is held in memory and written
-   * in one piece.
+   * Returns the outcome to store for retries, without the value that failed a condition. Such
+   * values could make the session table as large as the store, and the table is held in memory and
+   * written in one piece.
    */
   private static Outcome withoutValues(Outcome outcome) {
-    return outcome instanceof Outcome.ConditionFailed(long revision, int condition, Optional<KeyValue> found)
+    return outcome
+            instanceof
+            Outcome.ConditionFailed(long revision, int condition, Optional<KeyValue> found)
         ? new Outcome.ConditionFailed(revision, condition, found.map(KeyValue::withoutValue))
         : outcome;
   }

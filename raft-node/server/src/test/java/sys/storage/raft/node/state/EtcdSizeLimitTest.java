@@ -34,8 +34,7 @@ class EtcdSizeLimitTest {
   /** The small keys come first, and fill more than one slice. */
   @BeforeEach
   void fill() {
-    driver.apply(
-        IntStream.range(0, 600).mapToObj(i -> put("a" + i, "")).toArray(Operation[]::new));
+    driver.apply(IntStream.range(0, 600).mapToObj(i -> put("a" + i, "")).toArray(Operation[]::new));
     for (int i = 0; i < LARGE_KEYS; i++) {
       driver.apply(put("b" + i, LARGE));
     }
@@ -139,7 +138,8 @@ class EtcdSizeLimitTest {
   /** The Go client's {@code WithFirstKey} sends this request. */
   @Test
   void aLimitAppliesToARangeInKeyOrder() {
-    List<RequestOp> first = List.of(read(range("b", "c").setLimit(1).setSortOrder(SortOrder.ASCEND)));
+    List<RequestOp> first =
+        List.of(read(range("b", "c").setLimit(1).setSortOrder(SortOrder.ASCEND)));
     activate(EtcdSizeLimit.LEVEL - 1);
     assertThat(reply(first)).isEqualTo(TOO_LARGE);
     activate(EtcdSizeLimit.LEVEL);

@@ -1,6 +1,5 @@
 package sys.storage.raft.node.state;
 
-import java.util.concurrent.FutureTask;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
@@ -17,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.log.SnapshotMetadata;
@@ -162,7 +162,8 @@ final class KeyValueStateConcurrencyTest {
       byte[] body = StateDriver.write(capture);
       capture.close();
       var written = new PipedOutputStream();
-      var snapshot = new SnapshotInput(metadata, new DataInputStream(new PipedInputStream(written)));
+      var snapshot =
+          new SnapshotInput(metadata, new DataInputStream(new PipedInputStream(written)));
       Future<?> restored =
           restorer.submit(
               () -> {
