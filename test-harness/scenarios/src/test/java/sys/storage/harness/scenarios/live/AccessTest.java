@@ -28,13 +28,11 @@ class AccessTest {
         "list secrets",
         "watch secrets",
         "list configmaps",
-        "create pods",
         "create pods --subresource=exec",
         "delete configmaps",
         "create persistentvolumeclaims",
         "list nodes",
         "create clusterrolebindings.rbac.authorization.k8s.io",
-        "delete raftclusters.storage.sys",
         "create raftclusters.storage.sys",
         "update customresourcedefinitions.apiextensions.k8s.io",
         "get leases.coordination.k8s.io"
@@ -47,11 +45,13 @@ class AccessTest {
   @ValueSource(
       strings = {
         "list raftclusters.storage.sys",
+        "delete raftclusters.storage.sys",
         "patch raftclusters.storage.sys --subresource=status",
         "patch statefulsets.apps",
         "delete statefulsets.apps",
         "delete services",
         "get secrets",
+        "create pods",
         "patch pods",
         "delete pods",
         "delete persistentvolumeclaims",

@@ -49,7 +49,8 @@ class ForeignHandsTest {
         PatchContext.of(PatchType.JSON),
         """
         [{"op": "add", "path": "/spec/template/spec/containers/-",
-          "value": {"name": "proxy", "image": "%s", "command": ["sh", "-c", "sleep 1; exit 1"]}}]
+          "value": {"name": "proxy", "image": "%s", "imagePullPolicy": "IfNotPresent",
+                    "command": ["sh", "-c", "sleep 1; exit 1"]}}]
         """
             .formatted(image));
     test.awaitThat(

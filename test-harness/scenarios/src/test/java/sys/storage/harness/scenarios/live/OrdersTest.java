@@ -92,6 +92,8 @@ class OrdersTest {
                 && test.annotation(Annotations.FORCE_NEW_CLUSTER).isEmpty());
     test.awaitReady(3);
     assertThat(incarnation(test, survivor)).isEqualTo(disk);
-    test.assertNothingLost();
+    // The new cluster skips revisions (rule 22), so the revisions no longer count the writes.
+    assertThat(test.leader().revision()).isGreaterThan(1_000_000_000L);
+    test.assertNothingLost(true);
   }
 }

@@ -213,10 +213,11 @@ class TlsTest {
         .allMatch(address -> address.filter(holds).isPresent());
   }
 
+  /** Does not use a health path, because members always answer those in plain text. */
   private boolean takesPlainText(URI member) {
     String address = member.toString().replaceFirst("^https:", "http:");
     var request =
-        HttpRequest.newBuilder(URI.create(address).resolve("/health/live"))
+        HttpRequest.newBuilder(URI.create(address).resolve("/status"))
             .timeout(Duration.ofSeconds(3))
             .build();
     try {
