@@ -8,10 +8,10 @@ import java.util.UUID;
  * carries out the decision at its next start.
  *
  * @param clusterId the cluster that the member leaves
- * @param newClusterId the cluster that the member founds with its current log and state
+ * @param newClusterId the cluster that the member creates with its current log and state
  * @param operatorEpoch the epoch of the operator that requested the new cluster
  * @param place where the decision was made, or empty if that is unknown. The new cluster belongs to
- *     this place, even if it is founded from a copy
+ *     this place, even if it is created from a copy
  */
 public record NewClusterDecision(
     UUID clusterId, UUID newClusterId, long operatorEpoch, Optional<String> place) {

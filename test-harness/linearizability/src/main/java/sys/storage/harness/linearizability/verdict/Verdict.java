@@ -48,11 +48,11 @@ public sealed interface Verdict<I, O> {
 
   /** How an order was found. */
   enum How {
-    /** From the order of the writes that the system under test reported. */
+    /** The system under test reported the order of the writes. */
     WITNESS,
-    /** By the zone algorithm, for histories in which all writes are distinct. */
+    /** The zone algorithm found the order. It needs a history whose writes are all distinct. */
     DISTINCT_VALUES,
-    /** By the algorithm for a queue whose elements are all distinct. */
+    /** The queue algorithm found the order. It needs a queue whose elements are all distinct. */
     DISTINCT_ELEMENTS,
     SEARCH
   }
