@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import sys.storage.raftcluster.operator.backup.BackupFigures;
+import sys.storage.raftcluster.operator.backup.BackupGauges;
 
 /** Exports the backup metrics of each cluster. Thread-safe. */
-final class BackupMetrics implements BackupFigures {
+final class BackupMetrics implements BackupGauges {
 
   /** A metric that is not updated for this long is removed. Existing clusters update more often. */
   private static final Duration DELETED_AFTER = Duration.ofMinutes(30);

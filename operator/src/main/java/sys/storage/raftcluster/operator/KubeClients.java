@@ -26,7 +26,7 @@ public final class KubeClients {
 
   /** Shared by all clients, because loading the Kubernetes model takes seconds of CPU time. */
   private static final KubernetesSerialization SERIALIZATION =
-      new KubernetesSerialization(AnyJson.mapper(), true);
+      new KubernetesSerialization(LenientJsonHandler.mapper(), true);
 
   private KubeClients() {}
 

@@ -147,10 +147,10 @@ public final class Main implements Callable<Integer> {
 
   private int run(CountDownLatch stop) throws IOException, InterruptedException {
     try (KubernetesClient client = open();
-        var nodes = new AdminNodes();
+        var nodes = new HttpAdminClients();
         var operator = new RaftOperator(client, nodes, options(client));
         var health =
-            new HealthPort(
+            new HealthServer(
                 new InetSocketAddress(healthAddress, healthPort),
                 operator::isHealthy,
                 operator.metrics()::scrape)) {

@@ -7,7 +7,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
-import sys.storage.raftcluster.operator.report.Descriptions;
+import sys.storage.raftcluster.operator.report.ActionDescriptions;
 
 /** What the operator did, for Prometheus. Labels take a small fixed set of values. */
 public final class OperatorMetrics {
@@ -38,7 +38,7 @@ public final class OperatorMetrics {
     }
     Counter.builder("raftcluster_operator_actions")
         .description("Number of actions by kind and of holds by reason, with their outcome")
-        .tag("action", Descriptions.reason(passed.action()))
+        .tag("action", ActionDescriptions.reason(passed.action()))
         .tag("outcome", name(passed.outcome()))
         .register(registry)
         .increment();

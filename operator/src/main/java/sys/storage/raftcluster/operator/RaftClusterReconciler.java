@@ -25,8 +25,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
-import sys.storage.raftcluster.operator.observe.Memory;
-import sys.storage.raftcluster.operator.observe.Unrepaired;
+import sys.storage.raftcluster.operator.observe.OperatorCaches;
+import sys.storage.raftcluster.operator.observe.RepairPause;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
@@ -36,15 +36,15 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
  * Connects the Java Operator SDK to {@link Reconciliation}. The resource owns all objects except
- * the claims. When the resource is deleted, a finalizer lets {@link Farewell} decide what happens
- * to the claims.
+ * the claims. When the resource is deleted, a finalizer lets {@link ClusterFinalizer} decide what
+ * happens to the claims.
  */
 public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cleaner<RaftCluster> {
 
   /** The controller's name, also in the configuration of the SDK. */
   public static final String NAME = "raftcluster";
 
-  /** Keeps a deleted RaftCluster until {@link Farewell} has finished. */
+  /** Keeps a deleted RaftCluster until {@link ClusterFinalizer} has finished. */
   static final String FINALIZER = "raftclusters.storage.sys/finalizer";
 
   private static final int CONFLICT = 409;
@@ -62,18 +62,18 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
   private static final int FRESH_SECONDS = 3;
 
   private final Reconciliation reconciliation;
-  private final Farewell farewell;
-  private final Memory memory = new Memory();
+  private final ClusterFinalizer finalizer;
+  private final OperatorCaches memory = new OperatorCaches();
   private final OperatorMetrics metrics;
   private final InstantSource clock;
 
   RaftClusterReconciler(
       Reconciliation reconciliation,
-      Farewell farewell,
+      ClusterFinalizer finalizer,
       OperatorMetrics metrics,
       InstantSource clock) {
     this.reconciliation = reconciliation;
-    this.farewell = farewell;
+    this.finalizer = finalizer;
     this.metrics = metrics;
     this.clock = clock;
   }
@@ -163,8 +163,8 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
     }
   }
 
-  private ClusterObjects objects(RaftCluster cluster, Context<RaftCluster> context) {
-    return new ClusterObjects(cluster, context, memory, clock);
+  private ClusterObjectReader objects(RaftCluster cluster, Context<RaftCluster> context) {
+    return new ClusterObjectReader(cluster, context, memory, clock);
   }
 
   private void remember(RaftCluster cluster, KubernetesObjects objects, PassResult passed) {
@@ -197,11 +197,11 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
    */
   private void remember(
       RaftCluster cluster, Enum<?> piece, @Nullable String difference, Outcome outcome) {
-    Optional<Unrepaired> result =
+    Optional<RepairPause> result =
         switch (outcome) {
           case Outcome.Done _ ->
-              Optional.ofNullable(difference).map(it -> new Unrepaired(false, it));
-          case Outcome.Failed(String _, String why) -> Optional.of(new Unrepaired(true, why));
+              Optional.ofNullable(difference).map(it -> new RepairPause(false, it));
+          case Outcome.Failed(String _, String why) -> Optional.of(new RepairPause(true, why));
           case Outcome.Pending _, Outcome.TryAgain _ -> Optional.empty();
         };
     result.ifPresent(
@@ -231,9 +231,9 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
 
   private boolean isOver(RaftCluster cluster, Context<RaftCluster> context) {
     try {
-      ClusterObjects objects = objects(cluster, context);
+      ClusterObjectReader objects = objects(cluster, context);
       DeletionCause cause = DeletionCause.of(cluster, objects.carrying(), context.getClient());
-      return farewell.isOver(cluster, cause, objects.fresh());
+      return finalizer.isOver(cluster, cause, objects.fresh());
     } catch (KubernetesClientException e) {
       if (e.getCode() == CONFLICT || e.getCode() == NOT_FOUND) {
         return false; // Changed since it was read.

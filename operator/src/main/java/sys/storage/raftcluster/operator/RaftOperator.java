@@ -21,14 +21,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.act.ActionExecutor;
 import sys.storage.raftcluster.operator.act.ApiServerWrites;
-import sys.storage.raftcluster.operator.act.Executor;
 import sys.storage.raftcluster.operator.act.OperatorEpoch;
-import sys.storage.raftcluster.operator.backup.BackupControllers;
+import sys.storage.raftcluster.operator.backup.BackupPrerequisites;
 import sys.storage.raftcluster.operator.backup.RaftBackupReconciler;
 import sys.storage.raftcluster.operator.backup.ScheduledBackups;
+import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
-import sys.storage.raftcluster.operator.observe.Nodes;
 
 /** The running operator. */
 public final class RaftOperator implements AutoCloseable {
@@ -56,7 +56,7 @@ public final class RaftOperator implements AutoCloseable {
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicBoolean closing = new AtomicBoolean();
   private final Operator operator;
-  private final DyingNamespaces dying;
+  private final TerminatingNamespaceCleanup dying;
   private final KubernetesClient client;
   private final OperatorOptions options;
 
@@ -65,27 +65,33 @@ public final class RaftOperator implements AutoCloseable {
    *
    * @param client remains owned by the caller, which must close it after the operator
    */
-  public RaftOperator(KubernetesClient client, Nodes nodes, OperatorOptions options) {
+  public RaftOperator(KubernetesClient client, AdminClients nodes, OperatorOptions options) {
     this.client = client;
     this.options = options;
     OperatorEpoch epoch =
         options.elects()
-            ? new Epoch(client, options.leaseNamespace(), options.leaseName(), identity)
+            ? new LeaseOperatorEpoch(
+                client, options.leaseNamespace(), options.leaseName(), identity)
             : options::epoch;
     var writes = new ApiServerWrites(client, Clock.systemUTC());
     var reconciliation =
         new Reconciliation(
             new NodeObserver(nodes, questions),
-            new Executor(writes, nodes, epoch),
+            new ActionExecutor(writes, nodes, epoch),
             writes,
             Clock.systemUTC(),
             UUID::randomUUID);
     operator = new Operator(overrider -> configure(overrider, client, options));
     operator.register(
         new RaftClusterReconciler(
-            reconciliation, new Farewell(writes, Clock.systemUTC()), metrics, Clock.systemUTC()),
+            reconciliation,
+            new ClusterFinalizer(writes, Clock.systemUTC()),
+            metrics,
+            Clock.systemUTC()),
         overrider -> configure(overrider, options));
-    dying = new DyingNamespaces(client, options.namespaces(), RaftClusterReconciler.FINALIZER);
+    dying =
+        new TerminatingNamespaceCleanup(
+            client, options.namespaces(), RaftClusterReconciler.FINALIZER);
     if (options.elects()) {
       standBy(client, options);
     }
@@ -93,7 +99,7 @@ public final class RaftOperator implements AutoCloseable {
 
   private void standBy(KubernetesClient client, OperatorOptions options) {
     var lease =
-        new LeaseClock(
+        new AbandonedLeaseReleaser(
             client, options.leaseNamespace(), options.leaseName(), identity, Clock.systemUTC());
     var unused =
         standby.scheduleWithFixedDelay(
@@ -113,7 +119,7 @@ public final class RaftOperator implements AutoCloseable {
    * @throws io.javaoperatorsdk.operator.OperatorException when the API cannot be watched
    */
   public void start() {
-    if (BackupControllers.arePossible(
+    if (BackupPrerequisites.arePossible(
         client, options.namespaces().stream().findFirst().orElse(""))) {
       makeBackups();
     }

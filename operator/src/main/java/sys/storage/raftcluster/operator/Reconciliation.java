@@ -12,21 +12,21 @@ import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
-import sys.storage.raftcluster.operator.act.Executor;
+import sys.storage.raftcluster.operator.act.ActionExecutor;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
 import sys.storage.raftcluster.operator.observe.Observation;
-import sys.storage.raftcluster.operator.observe.Records;
+import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.DesiredState;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Planner;
-import sys.storage.raftcluster.operator.report.Circumstances;
-import sys.storage.raftcluster.operator.report.Confession;
-import sys.storage.raftcluster.operator.report.Descriptions;
-import sys.storage.raftcluster.operator.report.Notices;
+import sys.storage.raftcluster.operator.report.ActionDescriptions;
+import sys.storage.raftcluster.operator.report.ClusterEvents;
+import sys.storage.raftcluster.operator.report.ReconcileErrorStatus;
+import sys.storage.raftcluster.operator.report.ReportInputs;
 import sys.storage.raftcluster.operator.report.StatusReport;
 
 /**
@@ -39,7 +39,7 @@ public final class Reconciliation {
   private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
 
   private final NodeObserver observer;
-  private final Executor executor;
+  private final ActionExecutor executor;
   private final KubernetesWrites kubernetes;
   private final Clock clock;
   private final Supplier<UUID> identities;
@@ -51,7 +51,7 @@ public final class Reconciliation {
    */
   public Reconciliation(
       NodeObserver observer,
-      Executor executor,
+      ActionExecutor executor,
       KubernetesWrites kubernetes,
       Clock clock,
       Supplier<UUID> identities) {
@@ -69,14 +69,14 @@ public final class Reconciliation {
    */
   public PassResult pass(RaftCluster cluster, KubernetesObjects objects)
       throws InterruptedException {
-    Circumstances intention = decide(cluster, objects);
+    ReportInputs intention = decide(cluster, objects);
     Action action = intention.action();
     RaftCluster announced = announce(intention);
     log(intention);
     Outcome outcome = executor.execute(announced, intention.seen().workload(), action);
-    Circumstances end = intention.with(outcome).with(announced);
+    ReportInputs end = intention.with(outcome).with(announced);
     if (action instanceof Action.Annotate && outcome instanceof Outcome.Done) {
-      Notices.ofAnnotation(end).forEach(notice -> kubernetes.publish(announced, notice));
+      ClusterEvents.ofAnnotation(end).forEach(notice -> kubernetes.publish(announced, notice));
     } else if (!(outcome instanceof Outcome.Pending)) {
       report(end);
     }
@@ -96,10 +96,10 @@ public final class Reconciliation {
     if (status.phase() != Phase.READY && status.phase() != Phase.HIBERNATED) {
       return Optional.empty(); // A full pass follows, so do not observe twice.
     }
-    if (Records.isNotReplicating(status) && cluster.getSpec().replicaOf().asked()) {
+    if (StatusReader.isNotReplicating(status) && cluster.getSpec().replicaOf().asked()) {
       return Optional.empty(); // The user may be correcting the Secret, which is not watched.
     }
-    Circumstances found = decide(cluster, objects);
+    ReportInputs found = decide(cluster, objects);
     return Optional.of(found)
         .filter(it -> isRest(it.action()))
         .filter(it -> StatusReport.of(it).equals(status))
@@ -108,10 +108,10 @@ public final class Reconciliation {
 
   private PassResult passed(RaftCluster cluster, Action action, Outcome outcome) {
     Duration underWay =
-        Records.progressingSince(statusOf(cluster))
+        StatusReader.progressingSince(statusOf(cluster))
             .map(since -> Duration.between(since, clock.instant()))
             .orElse(Duration.ZERO);
-    return new PassResult(action, outcome, Pace.after(action, outcome, underWay));
+    return new PassResult(action, outcome, RequeueDelay.after(action, outcome, underWay));
   }
 
   /**
@@ -120,7 +120,7 @@ public final class Reconciliation {
    */
   public void confess(RaftCluster cluster, RuntimeException failure) {
     RaftClusterStatus before = statusOf(cluster);
-    RaftClusterStatus after = Confession.of(before, failure, clock.instant());
+    RaftClusterStatus after = ReconcileErrorStatus.of(before, failure, clock.instant());
     if (after.equals(before)) {
       return;
     }
@@ -139,12 +139,12 @@ public final class Reconciliation {
     };
   }
 
-  private Circumstances decide(RaftCluster cluster, KubernetesObjects objects)
+  private ReportInputs decide(RaftCluster cluster, KubernetesObjects objects)
       throws InterruptedException {
     DesiredState desired = SpecReader.of(cluster);
-    Observation seen = observer.observe(Records.of(statusOf(cluster)), objects);
+    Observation seen = observer.observe(StatusReader.of(statusOf(cluster)), objects);
     Action action = Planner.plan(desired, seen, clock.instant());
-    return new Circumstances(
+    return new ReportInputs(
         cluster, desired, seen, action, new Outcome.Pending(), identities.get(), clock.instant());
   }
 
@@ -156,7 +156,7 @@ public final class Reconciliation {
    * Records a new step, or the start of a change, in the status before acting. Watchers then see
    * every step, and the record survives if the operator dies during the step.
    */
-  private RaftCluster announce(Circumstances intention) {
+  private RaftCluster announce(ReportInputs intention) {
     boolean nothingToDo =
         switch (intention.action()) {
           case Action.Settled _, Action.Hold _, Action.RecordClusterId _ -> true;
@@ -170,12 +170,12 @@ public final class Reconciliation {
     return nothingToDo ? report(intention) : intention.cluster();
   }
 
-  private RaftCluster report(Circumstances it) {
+  private RaftCluster report(ReportInputs it) {
     RaftCluster cluster = it.cluster();
     RaftClusterStatus before = statusOf(cluster);
     RaftClusterStatus after = StatusReport.of(it);
     RaftCluster now = after.equals(before) ? cluster : kubernetes.writeStatus(cluster, after);
-    Notices.of(it, after).forEach(notice -> kubernetes.publish(now, notice));
+    ClusterEvents.of(it, after).forEach(notice -> kubernetes.publish(now, notice));
     if (!after.equals(before)
         && it.outcome() instanceof Outcome.Failed(String reason, String why)) {
       LOG.warn("{}: {}: {}", name(cluster), reason, why);
@@ -183,28 +183,28 @@ public final class Reconciliation {
     return now;
   }
 
-  private static void log(Circumstances it) {
+  private static void log(ReportInputs it) {
     boolean repeated =
-        Notices.isKnown(it)
+        ClusterEvents.isKnown(it)
             || (it.action().step().isPresent()
                 && it.action().step().get() != ReconfigStep.ADD_LEARNER
                 && it.action().step().get() == it.seen().recorded().shownStep());
     switch (it.action()) {
       case Action.Settled _, Action.Hold _ -> {}
       case Action.UnsafePeers _, Action.UnsafeConfiguration _ ->
-          LOG.warn("{}: {}", name(it.cluster()), Descriptions.text(it.action()));
+          LOG.warn("{}: {}", name(it.cluster()), ActionDescriptions.text(it.action()));
       case Action action when repeated ->
           LOG.debug(
               "{}: {}: {}",
               name(it.cluster()),
-              Descriptions.reason(action),
-              Descriptions.text(action));
+              ActionDescriptions.reason(action),
+              ActionDescriptions.text(action));
       case Action action ->
           LOG.info(
               "{}: {}: {}",
               name(it.cluster()),
-              Descriptions.reason(action),
-              Descriptions.text(action));
+              ActionDescriptions.reason(action),
+              ActionDescriptions.text(action));
     }
   }
 

@@ -23,7 +23,7 @@ final class SpecReader {
     return new AnnotationRequests(
         Optional.ofNullable(annotations.get(Annotations.REPLACE_MEMBER)),
         Optional.ofNullable(annotations.get(Annotations.REPLACEMENT)),
-        Declared.isDeclared(cluster.getMetadata(), Annotations.REPLACE_MEMBER),
+        DeclaredAnnotations.isDeclared(cluster.getMetadata(), Annotations.REPLACE_MEMBER),
         Optional.ofNullable(annotations.get(Annotations.FORCE_NEW_CLUSTER)));
   }
 

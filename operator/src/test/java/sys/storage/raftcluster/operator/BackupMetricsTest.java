@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import sys.storage.raftcluster.operator.backup.BackupFigures.Figure;
+import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
 
 class BackupMetricsTest {
 

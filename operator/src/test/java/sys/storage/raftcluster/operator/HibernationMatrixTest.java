@@ -16,7 +16,7 @@ import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.operator.model.Mishap;
 import sys.storage.raftcluster.operator.model.Run;
 import sys.storage.raftcluster.operator.model.World;
-import sys.storage.raftcluster.operator.report.Notice;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /** A cluster sleeps and wakes up, whatever call of the operator goes wrong meanwhile. */
 class HibernationMatrixTest {
@@ -108,7 +108,8 @@ class HibernationMatrixTest {
     assertThat(world.status().leader()).isEmpty();
     world.specify(Specs.replicas(3));
     run.untilSettled(LIMIT);
-    assertThat(world.writes.notices()).noneMatch(it -> it.severity() == Notice.Severity.WARNING);
+    assertThat(world.writes.notices())
+        .noneMatch(it -> it.severity() == ClusterEvent.Severity.WARNING);
   }
 
   @Test

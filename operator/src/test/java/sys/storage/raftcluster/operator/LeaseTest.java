@@ -71,13 +71,13 @@ class LeaseTest {
     exchange.close();
   }
 
-  private Epoch epoch() {
-    return new Epoch(client, "default", "lease", "me");
+  private LeaseOperatorEpoch epoch() {
+    return new LeaseOperatorEpoch(client, "default", "lease", "me");
   }
 
   @Test
   void whoeverHoldsTheLeaseGoesAboveWhatNodesKnow() {
-    Epoch epoch = epoch();
+    LeaseOperatorEpoch epoch = epoch();
     assertThat(epoch.getAsLong()).isEqualTo(2);
     assertThat(epoch.raiseAbove(7)).isTrue();
     assertThat(epoch.getAsLong()).isEqualTo(8);
@@ -87,7 +87,7 @@ class LeaseTest {
 
   @Test
   void anOperatorThatWasSucceededDoesNot() {
-    Epoch epoch = epoch();
+    LeaseOperatorEpoch epoch = epoch();
     assertThat(epoch.getAsLong()).isEqualTo(2);
     holder = "another";
     assertThat(epoch.raiseAbove(7)).isFalse();
@@ -96,7 +96,7 @@ class LeaseTest {
 
   @Test
   void twoOperatorsWithALeaseEachDoNotOutbidEachOtherForEver() {
-    Epoch epoch = epoch();
+    LeaseOperatorEpoch epoch = epoch();
     long other = 10;
     while (epoch.raiseAbove(other) && other < 100) {
       other = epoch.getAsLong() + 1;
@@ -104,8 +104,8 @@ class LeaseTest {
     assertThat(other).isLessThan(100);
   }
 
-  private LeaseClock standby() {
-    return new LeaseClock(client, "default", "lease", "me", () -> NOW);
+  private AbandonedLeaseReleaser standby() {
+    return new AbandonedLeaseReleaser(client, "default", "lease", "me", () -> NOW);
   }
 
   private static long seconds(long count) {
@@ -116,7 +116,7 @@ class LeaseTest {
   void aLeaseOfTheFutureThatNobodyRenewsIsFreed() {
     holder = "gone";
     renewed = NOW.plusSeconds(600);
-    LeaseClock lease = standby();
+    AbandonedLeaseReleaser lease = standby();
     assertThat(lease.isWaitedFor(seconds(0))).isTrue();
     assertThat(lease.isWaitedFor(seconds(14))).isTrue();
     assertThat(patches).as("before it has run out").isEmpty();
@@ -134,7 +134,7 @@ class LeaseTest {
   void aLeaseThatIsRenewedIsLeftAlone() {
     holder = "alive";
     renewed = NOW.plusSeconds(600);
-    LeaseClock lease = standby();
+    AbandonedLeaseReleaser lease = standby();
     for (int second = 0; second < 60; second += 10) {
       version++;
       assertThat(lease.isWaitedFor(seconds(second))).isTrue();

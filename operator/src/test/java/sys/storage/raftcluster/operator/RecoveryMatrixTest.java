@@ -15,7 +15,7 @@ import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.operator.model.Mishap;
 import sys.storage.raftcluster.operator.model.Run;
 import sys.storage.raftcluster.operator.model.World;
-import sys.storage.raftcluster.operator.report.Notice;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /** One of three members is left and founds a new cluster, whatever call goes wrong meanwhile. */
 class RecoveryMatrixTest {
@@ -83,7 +83,7 @@ class RecoveryMatrixTest {
     assertThat(world.writes.notices())
         .filteredOn(notice -> notice.reason().equals("NewClusterForced"))
         .isNotEmpty()
-        .allMatch(notice -> notice.severity() == Notice.Severity.WARNING)
+        .allMatch(notice -> notice.severity() == ClusterEvent.Severity.WARNING)
         .anyMatch(notice -> notice.text().contains("index 100 of term 3"));
   }
 

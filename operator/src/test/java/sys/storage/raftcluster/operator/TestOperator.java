@@ -8,27 +8,27 @@ import java.time.Clock;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import sys.storage.harness.kubernetes.resource.ResourceTypes;
-import sys.storage.raftcluster.operator.act.Executor;
+import sys.storage.raftcluster.operator.act.ActionExecutor;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.edits.EditedCluster;
+import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
-import sys.storage.raftcluster.operator.observe.Nodes;
 
 /** The operator without threads and sockets, and the resource as an API server serves it. */
 final class TestOperator {
 
   private TestOperator() {}
 
-  static RaftClusterReconciler of(KubernetesWrites writes, Nodes nodes, Clock clock) {
+  static RaftClusterReconciler of(KubernetesWrites writes, AdminClients nodes, Clock clock) {
     var drawn = new AtomicLong();
     return new RaftClusterReconciler(
         new Reconciliation(
             new NodeObserver(nodes, Runnable::run),
-            new Executor(writes, nodes, () -> 1),
+            new ActionExecutor(writes, nodes, () -> 1),
             writes,
             clock,
             () -> new UUID(1, drawn.incrementAndGet())),
-        new Farewell(writes, clock),
+        new ClusterFinalizer(writes, clock),
         new OperatorMetrics(),
         clock);
   }

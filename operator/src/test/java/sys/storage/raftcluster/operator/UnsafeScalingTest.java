@@ -13,7 +13,7 @@ import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.model.Run;
 import sys.storage.raftcluster.operator.model.World;
-import sys.storage.raftcluster.operator.report.Notice;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /** Whole lives of clusters in the unsafe modes, by the operator's real passes. */
 class UnsafeScalingTest {
@@ -141,8 +141,8 @@ class UnsafeScalingTest {
 
   private static List<String> warnings(Run run) {
     return run.world.writes.notices().stream()
-        .filter(notice -> notice.severity() == Notice.Severity.WARNING)
-        .map(Notice::reason)
+        .filter(notice -> notice.severity() == ClusterEvent.Severity.WARNING)
+        .map(ClusterEvent::reason)
         .filter(reason -> !reason.equals("MembersUnhealthy"))
         .toList();
   }

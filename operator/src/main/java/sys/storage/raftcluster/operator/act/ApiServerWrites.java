@@ -26,11 +26,11 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
-import sys.storage.raftcluster.operator.backup.RestoringPod;
-import sys.storage.raftcluster.operator.report.Notice;
-import sys.storage.raftcluster.operator.tls.Certificates;
+import sys.storage.raftcluster.operator.backup.RestorePodManager;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
+import sys.storage.raftcluster.operator.tls.TlsSecretContents;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
@@ -114,7 +114,7 @@ public final class ApiServerWrites implements KubernetesWrites {
     try {
       client.resource(wanted).patch(APPLY);
     } catch (KubernetesClientException e) {
-      if (version.isEmpty() || !Unchangeable.saysSo(e)) {
+      if (version.isEmpty() || !ImmutableFieldErrors.saysSo(e)) {
         throw e;
       }
       LOG.warn("recreating {}: {}", wanted.getMetadata().getName(), e.getMessage());
@@ -132,7 +132,7 @@ public final class ApiServerWrites implements KubernetesWrites {
   }
 
   private boolean givesCertificates(RaftCluster cluster) {
-    return Certificates.stage(TlsObjects.read(client, cluster)).givesCertificates();
+    return TlsSecretContents.stage(TlsObjects.read(client, cluster)).givesCertificates();
   }
 
   @Override
@@ -140,7 +140,7 @@ public final class ApiServerWrites implements KubernetesWrites {
       RaftCluster cluster, TlsSecret secret, TlsStage stage, Optional<String> version) {
     TlsObjects found = TlsObjects.read(client, cluster);
     Optional<Secret> wanted =
-        new Certificates(cluster, found, clock.instant()).wanted(secret, stage);
+        new TlsSecretContents(cluster, found, clock.instant()).wanted(secret, stage);
     if (wanted.isPresent()) {
       requireVersion(wanted.get(), version);
       client.resource(wanted.get()).patch(APPLY);
@@ -152,7 +152,7 @@ public final class ApiServerWrites implements KubernetesWrites {
   @Override
   public Optional<String> restore(
       RaftCluster cluster, MemberId node, UUID clusterId, long operatorEpoch) {
-    return new RestoringPod(client).work(cluster, node, clusterId, operatorEpoch);
+    return new RestorePodManager(client).work(cluster, node, clusterId, operatorEpoch);
   }
 
   private Optional<Secret> adminSecret(RaftCluster cluster) {
@@ -289,7 +289,7 @@ public final class ApiServerWrites implements KubernetesWrites {
   }
 
   @Override
-  public void publish(RaftCluster cluster, Notice notice) {
+  public void publish(RaftCluster cluster, ClusterEvent notice) {
     var metadata = cluster.getMetadata();
     Instant now = clock.instant();
     String text = notice.text();

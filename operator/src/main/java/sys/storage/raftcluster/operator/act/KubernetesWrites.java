@@ -5,7 +5,7 @@ import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
-import sys.storage.raftcluster.operator.report.Notice;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -108,5 +108,5 @@ public interface KubernetesWrites {
   void labelPod(RaftCluster cluster, String name, String version);
 
   /** Publishes a Kubernetes event for users. A failure is only logged. */
-  void publish(RaftCluster cluster, Notice notice);
+  void publish(RaftCluster cluster, ClusterEvent notice);
 }

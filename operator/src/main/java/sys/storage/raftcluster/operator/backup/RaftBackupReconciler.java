@@ -66,12 +66,12 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
           .build();
 
   private final KubernetesClient client;
-  private final Pods pods;
+  private final BackupPodClient pods;
   private final InstantSource clock;
 
   public RaftBackupReconciler(KubernetesClient client, InstantSource clock) {
     this.client = client;
-    this.pods = new Pods(client);
+    this.pods = new BackupPodClient(client);
     this.clock = clock;
   }
 

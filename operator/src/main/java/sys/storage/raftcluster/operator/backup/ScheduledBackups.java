@@ -36,9 +36,9 @@ import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupSpec;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
-import sys.storage.raftcluster.operator.backup.BackupFigures.Figure;
-import sys.storage.raftcluster.operator.observe.Records;
-import sys.storage.raftcluster.operator.report.Notice;
+import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
+import sys.storage.raftcluster.operator.observe.StatusReader;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
@@ -61,11 +61,11 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   private static final int CONFLICT = 409;
 
   private final KubernetesClient client;
-  private final Pods pods;
+  private final BackupPodClient pods;
   private final BackupWrites writes;
-  private final Drills drills;
-  private final LogArchive archive;
-  private final BackupFigures figures;
+  private final RestoreDrills drills;
+  private final LogArchivePodManager archive;
+  private final BackupGauges figures;
   private final InstantSource clock;
 
   /**
@@ -77,14 +77,14 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   public ScheduledBackups(
       KubernetesClient client,
       Set<String> namespaces,
-      BiConsumer<RaftCluster, Notice> events,
-      BackupFigures figures,
+      BiConsumer<RaftCluster, ClusterEvent> events,
+      BackupGauges figures,
       InstantSource clock) {
     this.client = client;
-    this.pods = new Pods(client);
+    this.pods = new BackupPodClient(client);
     this.writes = new BackupWrites(client, clock);
-    this.drills = new Drills(pods, writes, namespaces, events, figures, clock);
-    this.archive = new LogArchive(pods, writes, clock);
+    this.drills = new RestoreDrills(pods, writes, namespaces, events, figures, clock);
+    this.archive = new LogArchivePodManager(pods, writes, clock);
     this.figures = figures;
     this.clock = clock;
   }
@@ -199,7 +199,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
     if (!cluster.getSpec().restoreFrom().asked()) {
       return false;
     }
-    if (cluster.getStatus() == null || !Records.of(cluster.getStatus()).born()) {
+    if (cluster.getStatus() == null || !StatusReader.of(cluster.getStatus()).born()) {
       return true;
     }
     pods.find(cluster.getMetadata().getNamespace(), BackupPods.nameFor(cluster))

@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.workload.AdminAccess;
+import sys.storage.raftcluster.operator.workload.AdminSecretContents;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.ClaimTemplates;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
@@ -47,7 +47,7 @@ import sys.storage.raftcluster.operator.workload.Ownership;
  * @param readReplicas pods of the read replicas, by ordinal
  */
 public record KubernetesObjects(
-    Workload workload,
+    ObservedWorkload workload,
     SortedMap<Integer, ObservedPod> pods,
     SortedMap<Integer, ObservedClaim> claims,
     SortedMap<Integer, ObservedPod> readReplicas) {
@@ -56,7 +56,7 @@ public record KubernetesObjects(
 
   /** The objects of a cluster without read replicas. */
   public KubernetesObjects(
-      Workload workload,
+      ObservedWorkload workload,
       SortedMap<Integer, ObservedPod> pods,
       SortedMap<Integer, ObservedClaim> claims) {
     this(workload, pods, claims, Collections.emptySortedMap());
@@ -78,7 +78,7 @@ public record KubernetesObjects(
       Collection<Pod> all,
       Collection<PersistentVolumeClaim> claims,
       Collection<Event> events,
-      Memory memory,
+      OperatorCaches memory,
       Instant now) {
     var names = new Names(cluster.getMetadata().getName());
     List<Pod> pods = Labels.withoutReadReplicas(names, all);
@@ -121,7 +121,7 @@ public record KubernetesObjects(
     return pieces.get(which) instanceof StatefulSet set ? Optional.of(set) : Optional.empty();
   }
 
-  private static Workload workload(
+  private static ObservedWorkload workload(
       RaftCluster cluster,
       Map<ManagedObject, HasMetadata> pieces,
       Optional<StatefulSet> set,
@@ -130,7 +130,7 @@ public record KubernetesObjects(
       Map<String, String> unlabelled,
       SortedSet<String> former,
       Optional<String> notCreated,
-      Memory memory,
+      OperatorCaches memory,
       Instant now) {
     Optional<Integer> replicas = set.map(found -> found.getSpec().getReplicas());
     Optional<Integer> maxUnavailable =
@@ -144,7 +144,7 @@ public record KubernetesObjects(
     var versions = new EnumMap<ManagedObject, String>(ManagedObject.class);
     pieces.forEach((piece, found) -> versions.put(piece, found.getMetadata().getResourceVersion()));
     Map<ManagedObject, String> wrong = new EnumMap<>(ManagedObject.class);
-    Map<ManagedObject, Unrepaired> givenUp = new EnumMap<>(ManagedObject.class);
+    Map<ManagedObject, RepairPause> givenUp = new EnumMap<>(ManagedObject.class);
     long generation = cluster.getMetadata().getGeneration();
     for (ManagedObject piece : ManagedObject.values()) {
       boolean wantedNoMore = piece.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
@@ -185,7 +185,7 @@ public record KubernetesObjects(
       wrong.putIfAbsent(
           ManagedObject.STATEFUL_SET, "the StatefulSet controller has not created all pods");
     }
-    return new Workload(
+    return new ObservedWorkload(
         replicas,
         maxUnavailable,
         notCreated,
@@ -202,7 +202,7 @@ public record KubernetesObjects(
 
   /** Compares the admin Secret. Not cached, because an old secret expires with time. */
   private static Optional<String> difference(DesiredObjects objects, Secret found, Instant now) {
-    return AdminAccess.difference(objects.adminSecret(Optional.of(found), now), found);
+    return AdminSecretContents.difference(objects.adminSecret(Optional.of(found), now), found);
   }
 
   private static Optional<String> difference(HasMetadata wanted, HasMetadata found) {
@@ -227,7 +227,7 @@ public record KubernetesObjects(
       Map<ManagedObject, HasMetadata> pieces,
       Collection<Pod> pods,
       Collection<PersistentVolumeClaim> claims,
-      Memory memory) {
+      OperatorCaches memory) {
     var result = new TreeSet<String>();
     var carrying = new ArrayList<HasMetadata>(pieces.values());
     carrying.addAll(memory.certificates().last(cluster.getMetadata().getUid()).own());

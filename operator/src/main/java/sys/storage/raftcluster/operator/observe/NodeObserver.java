@@ -22,7 +22,7 @@ import sys.storage.raft.client.admin.NodeStatus;
  */
 public final class NodeObserver {
 
-  private final Nodes nodes;
+  private final AdminClients nodes;
   private final Executor threads;
 
   /**
@@ -30,18 +30,19 @@ public final class NodeObserver {
    *
    * @param threads runs the status requests; should provide one thread per member
    */
-  public NodeObserver(Nodes nodes, Executor threads) {
+  public NodeObserver(AdminClients nodes, Executor threads) {
     this.nodes = nodes;
     this.threads = threads;
   }
 
   /** Blocks until each member has answered or its request has failed. */
-  public Observation observe(Recorded recorded, KubernetesObjects objects)
+  public Observation observe(RecordedStatus recorded, KubernetesObjects objects)
       throws InterruptedException {
-    Nodes known = objects.workload().reach(nodes);
-    SortedMap<Integer, Future<Seen<NodeStatus>>> asked = ask(known, objects.pods());
-    SortedMap<Integer, Future<Seen<NodeStatus>>> replicas = ask(known, objects.readReplicas());
-    SortedMap<Integer, Seen<NodeStatus>> answers = await(asked);
+    AdminClients known = objects.workload().reach(nodes);
+    SortedMap<Integer, Future<LookupResult<NodeStatus>>> asked = ask(known, objects.pods());
+    SortedMap<Integer, Future<LookupResult<NodeStatus>>> replicas =
+        ask(known, objects.readReplicas());
+    SortedMap<Integer, LookupResult<NodeStatus>> answers = await(asked);
     return new Observation(
         recorded,
         objects.workload(),
@@ -58,9 +59,9 @@ public final class NodeObserver {
             .toList());
   }
 
-  private SortedMap<Integer, Future<Seen<NodeStatus>>> ask(
-      Nodes known, SortedMap<Integer, ObservedPod> pods) {
-    var asked = new TreeMap<Integer, Future<Seen<NodeStatus>>>();
+  private SortedMap<Integer, Future<LookupResult<NodeStatus>>> ask(
+      AdminClients known, SortedMap<Integer, ObservedPod> pods) {
+    var asked = new TreeMap<Integer, Future<LookupResult<NodeStatus>>>();
     pods.forEach(
         (ordinal, pod) -> {
           var question = new FutureTask<>(() -> ask(known, pod));
@@ -70,53 +71,54 @@ public final class NodeObserver {
     return asked;
   }
 
-  private static SortedMap<Integer, Seen<NodeStatus>> await(
-      SortedMap<Integer, Future<Seen<NodeStatus>>> asked) throws InterruptedException {
-    var answers = new TreeMap<Integer, Seen<NodeStatus>>();
-    for (Map.Entry<Integer, Future<Seen<NodeStatus>>> entry : asked.entrySet()) {
+  private static SortedMap<Integer, LookupResult<NodeStatus>> await(
+      SortedMap<Integer, Future<LookupResult<NodeStatus>>> asked) throws InterruptedException {
+    var answers = new TreeMap<Integer, LookupResult<NodeStatus>>();
+    for (Map.Entry<Integer, Future<LookupResult<NodeStatus>>> entry : asked.entrySet()) {
       answers.put(entry.getKey(), await(entry.getValue()));
     }
     return answers;
   }
 
-  private static Seen<NodeStatus> await(Future<Seen<NodeStatus>> answer)
+  private static LookupResult<NodeStatus> await(Future<LookupResult<NodeStatus>> answer)
       throws InterruptedException {
     try {
       return answer.get();
     } catch (ExecutionException e) {
-      return new Seen.Unreachable<>("the status request failed: " + e.getCause());
+      return new LookupResult.Unreachable<>("the status request failed: " + e.getCause());
     }
   }
 
-  private static Seen<NodeStatus> ask(Nodes nodes, ObservedPod pod) {
+  private static LookupResult<NodeStatus> ask(AdminClients nodes, ObservedPod pod) {
     if (pod.terminating()) {
-      return new Seen.Unreachable<>("its pod is terminating");
+      return new LookupResult.Unreachable<>("its pod is terminating");
     }
     if (pod.address().isEmpty()) {
-      return new Seen.Unreachable<>(
+      return new LookupResult.Unreachable<>(
           pod.problem().map(PodProblem::text).orElse("its pod has no address yet"));
     }
     return seen(pod, nodes.at(pod.address().get()).status(false));
   }
 
-  private static Seen<NodeStatus> seen(ObservedPod pod, Answer<NodeStatus> answer) {
+  private static LookupResult<NodeStatus> seen(ObservedPod pod, Answer<NodeStatus> answer) {
     return switch (answer) {
       case Answer.Ok<NodeStatus>(NodeStatus status) ->
           status.member().name().equals(pod.name())
-              ? new Seen.Value<>(status)
-              : new Seen.Unreachable<>(
+              ? new LookupResult.Value<>(status)
+              : new LookupResult.Unreachable<>(
                   "a different member, " + status.member().name() + ", answers at its address");
-      case Answer.Refused<NodeStatus>(var problem) -> new Seen.Unreachable<>(problem.detail());
+      case Answer.Refused<NodeStatus>(var problem) ->
+          new LookupResult.Unreachable<>(problem.detail());
       case Answer.Unreachable<NodeStatus>(String reason) ->
-          new Seen.Unreachable<>(pod.problem().map(PodProblem::text).orElse(reason));
+          new LookupResult.Unreachable<>(pod.problem().map(PodProblem::text).orElse(reason));
     };
   }
 
-  private static Seen<NodeStatus> leader(
-      Nodes nodes,
-      Recorded recorded,
+  private static LookupResult<NodeStatus> leader(
+      AdminClients nodes,
+      RecordedStatus recorded,
       SortedMap<Integer, ObservedPod> pods,
-      SortedMap<Integer, Seen<NodeStatus>> answers) {
+      SortedMap<Integer, LookupResult<NodeStatus>> answers) {
     // A deposed leader may not know that yet. The one with the highest term must prove it leads.
     Optional<NodeStatus> claimant =
         answers.values().stream()
@@ -134,12 +136,12 @@ public final class NodeObserver {
         .map(node -> confirmed(nodes, pods, node))
         .orElseGet(
             () ->
-                new Seen.Unreachable<>(
+                new LookupResult.Unreachable<>(
                     "no member is the leader; state by pod ordinal: " + summary(answers)));
   }
 
-  private static Seen<NodeStatus> confirmed(
-      Nodes nodes, SortedMap<Integer, ObservedPod> pods, NodeStatus claimant) {
+  private static LookupResult<NodeStatus> confirmed(
+      AdminClients nodes, SortedMap<Integer, ObservedPod> pods, NodeStatus claimant) {
     String name = claimant.member().name();
     ObservedPod pod =
         pods.values().stream()
@@ -149,19 +151,19 @@ public final class NodeObserver {
     return switch (nodes.at(pod.address().orElseThrow()).status(true)) {
       case Answer.Ok<NodeStatus>(NodeStatus status) ->
           status.isLeader() && status.member().equals(claimant.member())
-              ? new Seen.Value<>(status)
-              : new Seen.Unreachable<>(name + " has just stepped down as leader");
+              ? new LookupResult.Value<>(status)
+              : new LookupResult.Unreachable<>(name + " has just stepped down as leader");
       case Answer.Refused<NodeStatus>(var problem) ->
-          new Seen.Unreachable<>(
+          new LookupResult.Unreachable<>(
               "%s claims to be the leader but cannot confirm its leadership: %s"
                   .formatted(name, problem.detail()));
       case Answer.Unreachable<NodeStatus>(String reason) ->
-          new Seen.Unreachable<>(
+          new LookupResult.Unreachable<>(
               "%s claimed to be the leader and then stopped answering: %s".formatted(name, reason));
     };
   }
 
-  private static String summary(SortedMap<Integer, Seen<NodeStatus>> answers) {
+  private static String summary(SortedMap<Integer, LookupResult<NodeStatus>> answers) {
     if (answers.isEmpty()) {
       return "there is no pod";
     }
@@ -169,9 +171,9 @@ public final class NodeObserver {
         .map(
             entry ->
                 switch (entry.getValue()) {
-                  case Seen.Value<NodeStatus>(NodeStatus status) ->
+                  case LookupResult.Value<NodeStatus>(NodeStatus status) ->
                       "%s is %s".formatted(entry.getKey(), status.state());
-                  case Seen.Unreachable<NodeStatus>(String why) ->
+                  case LookupResult.Unreachable<NodeStatus>(String why) ->
                       "%s does not answer (%s)".formatted(entry.getKey(), why);
                 })
         .collect(joining(", "));

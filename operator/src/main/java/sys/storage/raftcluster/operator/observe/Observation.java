@@ -21,22 +21,22 @@ import sys.storage.raft.core.configuration.MemberId;
  * @param leader the leader's status, confirmed by a quorum round
  */
 public record Observation(
-    Recorded recorded,
-    Workload workload,
+    RecordedStatus recorded,
+    ObservedWorkload workload,
     SortedMap<Integer, ObservedPod> pods,
     SortedMap<Integer, ObservedClaim> claims,
-    SortedMap<Integer, Seen<NodeStatus>> nodes,
-    Seen<NodeStatus> leader,
+    SortedMap<Integer, LookupResult<NodeStatus>> nodes,
+    LookupResult<NodeStatus> leader,
     List<ObservedReplica> readReplicas) {
 
   /** Creates an observation of a cluster without read replicas. */
   public Observation(
-      Recorded recorded,
-      Workload workload,
+      RecordedStatus recorded,
+      ObservedWorkload workload,
       SortedMap<Integer, ObservedPod> pods,
       SortedMap<Integer, ObservedClaim> claims,
-      SortedMap<Integer, Seen<NodeStatus>> nodes,
-      Seen<NodeStatus> leader) {
+      SortedMap<Integer, LookupResult<NodeStatus>> nodes,
+      LookupResult<NodeStatus> leader) {
     this(recorded, workload, pods, claims, nodes, leader, List.of());
   }
 
@@ -49,13 +49,13 @@ public record Observation(
 
   /** Returns the status of the member at an ordinal, if that member answered. */
   public Optional<NodeStatus> node(int ordinal) {
-    Seen<NodeStatus> seen = nodes.get(ordinal);
+    LookupResult<NodeStatus> seen = nodes.get(ordinal);
     return seen == null ? Optional.empty() : seen.asOptional();
   }
 
   /** Returns the statuses of the members that answered, in the order of their ordinals. */
   public Stream<NodeStatus> answering() {
-    return nodes.values().stream().map(Seen::asOptional).flatMap(Optional::stream);
+    return nodes.values().stream().map(LookupResult::asOptional).flatMap(Optional::stream);
   }
 
   /** Returns the members that answered and take part in a Raft cluster. */

@@ -10,14 +10,14 @@ import sys.storage.raft.client.admin.PrimaryAccess;
  * @param failing the standby calls that keep failing, by the name of the pod that was to store or
  *     delete the access, or by {@link #ROLE}
  */
-public record ObservedPrimary(Seen<PrimaryAccess> access, Map<String, Failure> failing) {
+public record ObservedPrimary(LookupResult<PrimaryAccess> access, Map<String, Failure> failing) {
 
   /** The key of the calls that change the cluster's role. No pod can have this name. */
   public static final String ROLE = "(role)";
 
   /** The state of a cluster without {@code spec.replicaOf}. */
   public static final ObservedPrimary NONE =
-      new ObservedPrimary(new Seen.Unreachable<>("spec.replicaOf is not set"), Map.of());
+      new ObservedPrimary(new LookupResult.Unreachable<>("spec.replicaOf is not set"), Map.of());
 
   /**
    * A standby call that keeps failing.

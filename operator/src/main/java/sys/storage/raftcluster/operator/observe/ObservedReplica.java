@@ -7,4 +7,4 @@ import sys.storage.raft.client.admin.NodeStatus;
  *
  * @param node the status that the replica reports
  */
-public record ObservedReplica(ObservedPod pod, Seen<NodeStatus> node) {}
+public record ObservedReplica(ObservedPod pod, LookupResult<NodeStatus> node) {}

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.tls.Certificates;
-import sys.storage.raftcluster.operator.tls.Hosts;
-import sys.storage.raftcluster.operator.tls.MemberFiles;
-import sys.storage.raftcluster.operator.tls.Refusal;
+import sys.storage.raftcluster.operator.tls.CertificateRefusal;
+import sys.storage.raftcluster.operator.tls.MemberHostNames;
+import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
+import sys.storage.raftcluster.operator.tls.TlsSecretContents;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.TlsMount;
@@ -45,12 +45,12 @@ public record ObservedTls(
     TlsStage.Template template,
     Set<String> certified,
     boolean available,
-    Optional<Refusal> refusal,
+    Optional<CertificateRefusal> refusal,
     Map<TlsSecret, String> versions,
     Map<TlsSecret, String> wrong,
-    Map<TlsSecret, Unrepaired> givenUp,
+    Map<TlsSecret, RepairPause> givenUp,
     Optional<Instant> notAfter,
-    MemberAccess access) {
+    MemberTlsSettings access) {
 
   /** The state of a cluster that neither uses nor requests TLS. */
   public static final ObservedTls PLAIN =
@@ -66,7 +66,7 @@ public record ObservedTls(
           Map.of(),
           Map.of(),
           Optional.empty(),
-          MemberAccess.PLAIN);
+          MemberTlsSettings.PLAIN);
 
   public ObservedTls {
     certified = Set.copyOf(certified);
@@ -84,16 +84,16 @@ public record ObservedTls(
       RaftCluster cluster,
       Optional<StatefulSet> set,
       Collection<Pod> pods,
-      Memory memory,
+      OperatorCaches memory,
       Instant now) {
     String uid = cluster.getMetadata().getUid();
     var names = new Names(cluster.getMetadata().getName());
     TlsObjects found = memory.certificates().last(uid);
-    TlsStage stage = Certificates.stage(found);
-    var certificates = new Certificates(cluster, found, now);
+    TlsStage stage = TlsSecretContents.stage(found);
+    var certificates = new TlsSecretContents(cluster, found, now);
     var versions = new EnumMap<TlsSecret, String>(TlsSecret.class);
     var wrong = new EnumMap<TlsSecret, String>(TlsSecret.class);
-    var givenUp = new EnumMap<TlsSecret, Unrepaired>(TlsSecret.class);
+    var givenUp = new EnumMap<TlsSecret, RepairPause>(TlsSecret.class);
     for (TlsSecret secret : TlsSecret.values()) {
       found
           .get(secret)
@@ -114,7 +114,7 @@ public record ObservedTls(
             .filter(pod -> TlsMount.isIn(pod.getSpec(), names))
             .map(pod -> pod.getMetadata().getName())
             .collect(toSet());
-    Optional<MemberFiles> shown = certificates.shown();
+    Optional<MemberKeyMaterial> shown = certificates.shown();
     return new ObservedTls(
         cluster.getSpec().tls().asked(),
         cluster.getSpec().tls().selfSigned(),
@@ -126,9 +126,9 @@ public record ObservedTls(
         versions,
         wrong,
         givenUp,
-        shown.map(MemberFiles::notAfter),
-        new MemberAccess(
-            hosts(Hosts.of(cluster), pods, certified),
+        shown.map(MemberKeyMaterial::notAfter),
+        new MemberTlsSettings(
+            hosts(MemberHostNames.of(cluster), pods, certified),
             memory.certificates().authorities(uid),
             shown));
   }
@@ -143,7 +143,7 @@ public record ObservedTls(
   }
 
   private static Map<String, String> hosts(
-      Hosts hosts, Collection<Pod> pods, Set<String> certified) {
+      MemberHostNames hosts, Collection<Pod> pods, Set<String> certified) {
     return pods.stream()
         .filter(pod -> certified.contains(pod.getMetadata().getName()))
         .filter(pod -> pod.getStatus() != null && pod.getStatus().getPodIP() != null)

@@ -227,15 +227,15 @@ final class PodProblems {
     }
     return Boolean.TRUE.equals(status.getReady())
         ? Optional.empty()
-        : NodeEnds.problem(whole, status, events, now);
+        : ContainerExits.problem(whole, status, events, now);
   }
 
   /** Reports a failing container that others have added. No change to the resource can fix it. */
   private static Optional<PodProblem> added(ObjectMeta pod, ContainerStatus status, Instant now) {
     // Between two crashes the container runs, and the pod is briefly ready.
-    String waiting = endsAgainAndAgain(status, now) ? NodeEnds.CRASH_LOOP : waiting(status);
+    String waiting = endsAgainAndAgain(status, now) ? ContainerExits.CRASH_LOOP : waiting(status);
     boolean pulls = IMAGE.contains(waiting);
-    if (!pulls && !CONFIGURATION.contains(waiting) && !waiting.equals(NodeEnds.CRASH_LOOP)) {
+    if (!pulls && !CONFIGURATION.contains(waiting) && !waiting.equals(ContainerExits.CRASH_LOOP)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -259,7 +259,7 @@ final class PodProblems {
   }
 
   private static boolean endsAgainAndAgain(ContainerStatus status, Instant now) {
-    return NodeEnds.restarts(status) > 1
-        && Readiness.isRecent(Readiness.lastEnd(status), NodeEnds.BACK_OFF_ENDS, now);
+    return ContainerExits.restarts(status) > 1
+        && Readiness.isRecent(Readiness.lastEnd(status), ContainerExits.BACK_OFF_ENDS, now);
   }
 }

@@ -19,7 +19,7 @@ public final class PrimarySecret {
    *
    * @param secret the Secret that the spec names, if it exists
    */
-  public static Seen<PrimaryAccess> access(RaftCluster cluster, Optional<Secret> secret) {
+  public static LookupResult<PrimaryAccess> access(RaftCluster cluster, Optional<Secret> secret) {
     ReplicaOfSpec spec = cluster.getSpec().replicaOf();
     if (!spec.asked()) {
       return ObservedPrimary.NONE.access();
@@ -32,7 +32,7 @@ public final class PrimarySecret {
       return unusable(spec, defect.get());
     }
     try {
-      return new Seen.Value<>(
+      return new LookupResult.Value<>(
           new PrimaryAccess(
               version(cluster, secret),
               spec.endpoints(),
@@ -42,14 +42,14 @@ public final class PrimarySecret {
               secret.flatMap(it -> text(it, "tls.key"))));
     } catch (IllegalArgumentException e) {
       // The API server's rule is less strict about IPv6 addresses.
-      return new Seen.Unreachable<>(
+      return new LookupResult.Unreachable<>(
           "each of spec.replicaOf.endpoints must have the form https://HOST:PORT or"
               + " http://HOST:PORT");
     }
   }
 
-  private static Seen<PrimaryAccess> unusable(ReplicaOfSpec spec, String defect) {
-    return new Seen.Unreachable<>(
+  private static LookupResult<PrimaryAccess> unusable(ReplicaOfSpec spec, String defect) {
+    return new LookupResult.Unreachable<>(
         "the Secret %s in spec.replicaOf %s".formatted(spec.secretName(), defect));
   }
 

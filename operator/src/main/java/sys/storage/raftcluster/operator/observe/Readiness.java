@@ -71,7 +71,8 @@ public enum Readiness {
         containers.stream().filter(it -> !it.getName().equals(Names.CONTAINER)).toList();
     return added.isEmpty()
         || (!isRecent(ready.getLastTransitionTime(), PROVES_ITSELF, now)
-            && added.stream().noneMatch(it -> isRecent(lastEnd(it), NodeEnds.BACK_OFF_ENDS, now)));
+            && added.stream()
+                .noneMatch(it -> isRecent(lastEnd(it), ContainerExits.BACK_OFF_ENDS, now)));
   }
 
   private static boolean runs(Pod pod) {

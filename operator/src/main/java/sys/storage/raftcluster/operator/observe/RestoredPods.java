@@ -2,7 +2,7 @@ package sys.storage.raftcluster.operator.observe;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
-import sys.storage.raftcluster.operator.workload.PeerNamespace;
+import sys.storage.raftcluster.operator.workload.PeerNamespaceCheck;
 
 /** Detects pods that were restored into another namespace from a backup of an earlier release. */
 final class RestoredPods {
@@ -10,7 +10,7 @@ final class RestoredPods {
   private RestoredPods() {}
 
   static Optional<PodProblem> problem(Pod pod) {
-    return PeerNamespace.elsewhere(pod.getSpec(), pod.getMetadata().getNamespace())
+    return PeerNamespaceCheck.elsewhere(pod.getSpec(), pod.getMetadata().getNamespace())
         .map(
             there ->
                 new PodProblem(

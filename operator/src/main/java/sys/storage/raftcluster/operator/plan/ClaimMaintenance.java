@@ -64,7 +64,7 @@ final class ClaimMaintenance {
     return claim.terminating()
         ? Optional.ofNullable(seen.pods().get(claim.ordinal()))
             .filter(pod -> claim.held() && !pod.terminating())
-            .map(pod -> MemberPodRules.giveUp(pod, "its claim is being recreated: " + why))
+            .map(pod -> MemberPodLifecycle.giveUp(pod, "its claim is being recreated: " + why))
         : Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
   }
 
@@ -83,7 +83,7 @@ final class ClaimMaintenance {
    */
   private static int used(DesiredState desired, Observation seen) {
     return seen.leaderOrLatest()
-        .map(status -> MemberPodRules.inUse(desired, status.configuration().configuration()))
+        .map(status -> MemberPodLifecycle.inUse(desired, status.configuration().configuration()))
         .map(inUse -> Math.max(inUse, desired.replicas()))
         .orElse(Integer.MAX_VALUE);
   }

@@ -2,10 +2,10 @@ package sys.storage.raftcluster.operator.plan;
 
 import java.util.Optional;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
-import sys.storage.raftcluster.operator.observe.Seen;
 
 /**
  * Bootstraps a cluster, once, with the node at ordinal 0 as its only voter. The cluster then grows
@@ -79,14 +79,14 @@ final class ClusterCreation {
 
   private static Action bootstrap(DesiredState desired, Observation seen) {
     ObservedPod pod = seen.pods().get(0);
-    Seen<NodeStatus> node = seen.nodes().get(0);
+    LookupResult<NodeStatus> node = seen.nodes().get(0);
     String name = desired.names().pod(0);
     if (pod == null || node == null) {
       return waiting(name, "its pod does not exist yet");
     }
     return switch (node) {
-      case Seen.Unreachable<NodeStatus>(String why) -> waiting(name, why);
-      case Seen.Value<NodeStatus>(NodeStatus blank) when diskStays(seen) -> {
+      case LookupResult.Unreachable<NodeStatus>(String why) -> waiting(name, why);
+      case LookupResult.Value<NodeStatus>(NodeStatus blank) when diskStays(seen) -> {
         var first =
             new Action.Addressee(
                 name, pod.address().orElse(""), seen.recorded().clusterId().orElseThrow(), 0);
@@ -97,10 +97,10 @@ final class ClusterCreation {
                         ? new Action.Restore(first, blank.member().id())
                         : new Action.Bootstrap(first, blank.member().id()));
       }
-      case Seen.Value<NodeStatus> _ when pod.terminating() ->
+      case LookupResult.Value<NodeStatus> _ when pod.terminating() ->
           waiting(name, "its claim was deleted");
-      case Seen.Value<NodeStatus> _ ->
-          MemberPodRules.giveUp(
+      case LookupResult.Value<NodeStatus> _ ->
+          MemberPodLifecycle.giveUp(
               pod, "its claim was deleted, so its volume would be deleted with the pod");
     };
   }

@@ -11,7 +11,7 @@ import sys.storage.raftcluster.operator.observe.PodProblem;
 /**
  * Handles volumes that were backed up in one namespace and restored in a different one. A node that
  * starts on such a volume detects that the volume is a copy. The node stays inactive, because the
- * original cluster may still be running. On a user's request, {@link Recovery} creates an
+ * original cluster may still be running. On a user's request, {@link QuorumLossRecovery} creates an
  * independent cluster from one copy, in the same way as after a lost majority.
  */
 public final class CopiedVolumes {
@@ -70,7 +70,8 @@ public final class CopiedVolumes {
         .filter(
             pod -> seen.node(pod.ordinal()).filter(CopiedVolumes::isCopy).isPresent() || isOf(pod))
         .findFirst()
-        .map(pod -> MemberPodRules.restart(seen, pod, "it was restored from another namespace"));
+        .map(
+            pod -> MemberPodLifecycle.restart(seen, pod, "it was restored from another namespace"));
   }
 
   private static boolean isOf(ObservedPod pod) {

@@ -53,7 +53,7 @@ public final class Hibernation {
    */
   private static Action stop(Observation seen) {
     return seen.pods().values().stream()
-        .filter(pod -> MemberPodRules.endsItsDisk(seen, pod))
+        .filter(pod -> MemberPodLifecycle.endsItsDisk(seen, pod))
         .findFirst()
         .<Action>map(
             pod ->

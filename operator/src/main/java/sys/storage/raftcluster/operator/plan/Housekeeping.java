@@ -34,7 +34,7 @@ final class Housekeeping {
     int needed =
         Math.max(
             situation.desired().replicas(),
-            MemberPodRules.inUse(situation.desired(), situation.configuration()));
+            MemberPodLifecycle.inUse(situation.desired(), situation.configuration()));
     return replicas > needed ? Optional.of(new Action.Scale(replicas, needed)) : Optional.empty();
   }
 
@@ -50,7 +50,7 @@ final class Housekeeping {
         Math.max(
             Math.max(
                 situation.desired().replicas(),
-                MemberPodRules.inUse(situation.desired(), situation.configuration())),
+                MemberPodLifecycle.inUse(situation.desired(), situation.configuration())),
             situation.seen().workload().replicas().orElse(Integer.MAX_VALUE));
     return situation.seen().claims().tailMap(used).values().stream()
         .filter(claim -> !claim.terminating() && !claim.inherited())

@@ -182,7 +182,7 @@ final class MemberReplacement {
         .node(ordinal)
         .filter(node -> node.member().id().equals(member))
         .flatMap(_ -> Optional.ofNullable(situation.seen().pods().get(ordinal)))
-        .map(pod -> MemberPodRules.giveUp(pod, "its claim is gone"));
+        .map(pod -> MemberPodLifecycle.giveUp(pod, "its claim is gone"));
   }
 
   /**
@@ -194,7 +194,7 @@ final class MemberReplacement {
     }
     return Optional.ofNullable(situation.seen().pods().get(claim.ordinal()))
         .filter(_ -> claim.held())
-        .map(pod -> MemberPodRules.giveUp(pod, why));
+        .map(pod -> MemberPodLifecycle.giveUp(pod, why));
   }
 
   /**

@@ -81,15 +81,16 @@ final class MembershipChange {
   private static Optional<Action> removeSurplusLearner(Situation situation) {
     var surplus = new TreeSet<>(situation.configuration().learners());
     surplus.removeIf(situation::isReadReplica);
-    for (OrdinalState state : situation.desiredOrdinals()) {
+    for (MemberJoinState state : situation.desiredOrdinals()) {
       switch (state) {
-        case OrdinalState.Ready(int _, MemberId member) -> surplus.remove(member);
-        case OrdinalState.CatchingUp(int _, MemberId member, boolean _) -> surplus.remove(member);
-        case OrdinalState.Voting _,
-            OrdinalState.Blank _,
-            OrdinalState.Stale _,
-            OrdinalState.Foreign _,
-            OrdinalState.Absent _ -> {}
+        case MemberJoinState.Ready(int _, MemberId member) -> surplus.remove(member);
+        case MemberJoinState.CatchingUp(int _, MemberId member, boolean _) ->
+            surplus.remove(member);
+        case MemberJoinState.Voting _,
+            MemberJoinState.Blank _,
+            MemberJoinState.Stale _,
+            MemberJoinState.Foreign _,
+            MemberJoinState.Absent _ -> {}
       }
     }
     return surplus.stream()
@@ -103,9 +104,9 @@ final class MembershipChange {
    * disk.
    */
   private static Optional<Action> wipe(Situation situation) {
-    for (OrdinalState state : situation.desiredOrdinals()) {
+    for (MemberJoinState state : situation.desiredOrdinals()) {
       switch (state) {
-        case OrdinalState.Foreign(int ordinal, MemberId member) -> {
+        case MemberJoinState.Foreign(int ordinal, MemberId member) -> {
           return Optional.of(
               Action.Hold.atRest(
                   HoldReason.FOREIGN_DATA,
@@ -113,14 +114,14 @@ final class MembershipChange {
                           + " new member can join")
                       .formatted(member.name(), situation.desired().names().claim(ordinal))));
         }
-        case OrdinalState.Stale(int ordinal, MemberId member) -> {
+        case MemberJoinState.Stale(int ordinal, MemberId member) -> {
           return Optional.of(wipe(situation, ordinal, member));
         }
-        case OrdinalState.Voting _,
-            OrdinalState.Ready _,
-            OrdinalState.CatchingUp _,
-            OrdinalState.Blank _,
-            OrdinalState.Absent _ -> {}
+        case MemberJoinState.Voting _,
+            MemberJoinState.Ready _,
+            MemberJoinState.CatchingUp _,
+            MemberJoinState.Blank _,
+            MemberJoinState.Absent _ -> {}
       }
     }
     return Optional.empty();
@@ -141,7 +142,7 @@ final class MembershipChange {
           claim.name(), claim.uid(), "it holds the data of a member that was removed");
     }
     if (pod != null && !pod.terminating()) {
-      return MemberPodRules.giveUp(pod, "its claim is being replaced");
+      return MemberPodLifecycle.giveUp(pod, "its claim is being replaced");
     }
     return Action.Hold.asBefore(
         HoldReason.WAITING_FOR_PODS,
@@ -151,7 +152,7 @@ final class MembershipChange {
   private static Optional<Action> addLearner(Situation situation) {
     long catchingUp =
         situation.desiredOrdinals().stream()
-            .filter(state -> state instanceof OrdinalState.CatchingUp)
+            .filter(state -> state instanceof MemberJoinState.CatchingUp)
             .count();
     if (catchingUp >= situation.desired().maxParallel()) {
       return Optional.empty();
@@ -159,7 +160,7 @@ final class MembershipChange {
     return situation.desiredOrdinals().stream()
         .<MemberId>mapMulti(
             (state, blank) -> {
-              if (state instanceof OrdinalState.Blank(int _, MemberId member)) {
+              if (state instanceof MemberJoinState.Blank(int _, MemberId member)) {
                 blank.accept(member);
               }
             })
@@ -175,8 +176,8 @@ final class MembershipChange {
 
   private static Optional<Action> catchUp(Situation situation) {
     var learners = new TreeSet<MemberId>();
-    for (OrdinalState state : situation.desiredOrdinals()) {
-      if (state instanceof OrdinalState.CatchingUp(int _, MemberId member, boolean active)
+    for (MemberJoinState state : situation.desiredOrdinals()) {
+      if (state instanceof MemberJoinState.CatchingUp(int _, MemberId member, boolean active)
           && active) {
         learners.add(member);
       }

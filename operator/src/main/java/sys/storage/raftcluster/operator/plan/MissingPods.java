@@ -21,7 +21,8 @@ final class MissingPods {
     }
     int needed =
         seen.leaderOrLatest()
-            .map(status -> MemberPodRules.inUse(desired, status.configuration().configuration()))
+            .map(
+                status -> MemberPodLifecycle.inUse(desired, status.configuration().configuration()))
             .orElseGet(() -> disks(desired, seen));
     return seen.workload()
         .replicas()

@@ -25,23 +25,23 @@ final class NextVoters {
     var next = new TreeSet<MemberId>();
     var joining = new TreeSet<MemberId>();
     boolean allReady = true;
-    for (OrdinalState state : situation.desiredOrdinals()) {
+    for (MemberJoinState state : situation.desiredOrdinals()) {
       Optional<MemberId> incumbent =
           Situation.named(voters, situation.desired().names().pod(state.ordinal()));
       switch (state) {
-        case OrdinalState.Voting(int _, MemberId member) -> next.add(member);
-        case OrdinalState.Ready(int _, MemberId member) -> {
+        case MemberJoinState.Voting(int _, MemberId member) -> next.add(member);
+        case MemberJoinState.Ready(int _, MemberId member) -> {
           if (incumbent.isPresent()) {
             next.add(member);
           } else {
             joining.add(member);
           }
         }
-        case OrdinalState.CatchingUp _,
-            OrdinalState.Blank _,
-            OrdinalState.Stale _,
-            OrdinalState.Foreign _,
-            OrdinalState.Absent _ -> {
+        case MemberJoinState.CatchingUp _,
+            MemberJoinState.Blank _,
+            MemberJoinState.Stale _,
+            MemberJoinState.Foreign _,
+            MemberJoinState.Absent _ -> {
           incumbent.ifPresent(next::add);
           allReady &= incumbent.isPresent();
         }
@@ -64,18 +64,19 @@ final class NextVoters {
                 (state, clause) -> {
                   String name = situation.desired().names().pod(state.ordinal());
                   switch (state) {
-                    case OrdinalState.Voting _, OrdinalState.Ready _ -> {}
-                    case OrdinalState.CatchingUp(int _, MemberId _, boolean active) ->
+                    case MemberJoinState.Voting _, MemberJoinState.Ready _ -> {}
+                    case MemberJoinState.CatchingUp(int _, MemberId _, boolean active) ->
                         clause.accept(
                             name
                                 + (active
                                     ? " is catching up"
                                     : " is a learner that is not responding"));
-                    case OrdinalState.Blank _ -> clause.accept(name + " is not a member yet");
-                    case OrdinalState.Stale _ -> clause.accept(name + " holds stale data");
-                    case OrdinalState.Foreign _ ->
+                    case MemberJoinState.Blank _ -> clause.accept(name + " is not a member yet");
+                    case MemberJoinState.Stale _ -> clause.accept(name + " holds stale data");
+                    case MemberJoinState.Foreign _ ->
                         clause.accept(name + " holds data of another cluster");
-                    case OrdinalState.Absent(int _, String why) -> clause.accept(name + ": " + why);
+                    case MemberJoinState.Absent(int _, String why) ->
+                        clause.accept(name + ": " + why);
                   }
                 })
             .collect(joining("; "));

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
-import sys.storage.raftcluster.operator.observe.Seen;
-import sys.storage.raftcluster.operator.observe.Workload;
+import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -35,10 +35,11 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>The spec asks for no replicas: stop the pods once the configuration is not joint ({@link
  *       Hibernation}).
  *   <li>There is no leader: wait. The exceptions are {@link UnsafeVoterListChange} and a requested
- *       {@link Recovery}, which also applies to copied disks.
+ *       {@link QuorumLossRecovery}, which also applies to copied disks.
  *   <li>The configuration is joint: finish the change ({@link MembershipChange#finish}).
  *   <li>A member is to be replaced: delete its disk ({@link MemberReplacement}).
- *   <li>Recovery has created a new cluster: delete the former cluster's disks ({@link Recovery}).
+ *   <li>Recovery has created a new cluster: delete the former cluster's disks ({@link
+ *       QuorumLossRecovery}).
  *   <li>There are too few or too many members: {@link MembershipChange#next}.
  *   <li>There are too few or too many read replicas: {@link ReadReplicas}.
  *   <li>Objects are surplus or outdated: {@link Housekeeping}.
@@ -79,12 +80,12 @@ public final class Planner {
         .orElseGet(
             () ->
                 switch (seen.leader()) {
-                  case Seen.Unreachable<NodeStatus>(String why) ->
+                  case LookupResult.Unreachable<NodeStatus>(String why) ->
                       UnsafeVoterListChange.goOnWithoutLeader(desired, seen, now)
-                          .or(() -> Recovery.leaderless(desired, seen))
+                          .or(() -> QuorumLossRecovery.leaderless(desired, seen))
                           .or(() -> CopiedVolumes.hold(desired, seen))
                           .orElseGet(() -> Action.Hold.asBefore(HoldReason.NO_LEADER, why));
-                  case Seen.Value<NodeStatus>(NodeStatus leader) ->
+                  case LookupResult.Value<NodeStatus>(NodeStatus leader) ->
                       led(new Situation(desired, seen, leader, now));
                 });
   }
@@ -101,7 +102,8 @@ public final class Planner {
    * block the others.
    */
   private static Action change(Situation situation) {
-    Optional<Action> ordered = Recovery.led(situation).or(() -> MemberReplacement.next(situation));
+    Optional<Action> ordered =
+        QuorumLossRecovery.led(situation).or(() -> MemberReplacement.next(situation));
     if (ordered.filter(Planner::acts).isPresent()) {
       return ordered.get();
     }
@@ -192,7 +194,7 @@ public final class Planner {
   }
 
   private static Optional<Action> objects(DesiredState desired, Observation seen) {
-    Workload workload = seen.workload();
+    ObservedWorkload workload = seen.workload();
     for (ManagedObject piece : ManagedObject.values()) {
       if (workload.wrong().containsKey(piece)) {
         return Optional.of(
@@ -222,11 +224,11 @@ public final class Planner {
     return seen.pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
         .filter(pod -> isBroken(seen, pod))
-        .filter(pod -> !MemberPodRules.endsItsDisk(seen, pod))
+        .filter(pod -> !MemberPodLifecycle.endsItsDisk(seen, pod))
         .findFirst()
         .map(
             pod ->
-                MemberPodRules.restart(
+                MemberPodLifecycle.restart(
                     seen,
                     pod,
                     "it has not become ready, and the pod template has changed since it was"

@@ -67,7 +67,8 @@ final class ReadReplicas {
         .findFirst()
         .map(
             replica ->
-                MemberPodRules.giveUp(replica.pod(), "its data does not belong to this cluster"));
+                MemberPodLifecycle.giveUp(
+                    replica.pod(), "its data does not belong to this cluster"));
   }
 
   private static boolean follows(Situation situation, NodeStatus node) {

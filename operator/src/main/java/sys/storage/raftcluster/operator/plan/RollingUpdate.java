@@ -20,7 +20,7 @@ final class RollingUpdate {
     Configuration configuration = situation.configuration();
     return situation.seen().pods().values().stream()
         .filter(pod -> pod.outdated() && !pod.terminating())
-        .filter(pod -> !MemberPodRules.endsItsDisk(situation.seen(), pod))
+        .filter(pod -> !MemberPodLifecycle.endsItsDisk(situation.seen(), pod))
         .min(Comparator.comparingInt(pod -> rank(situation, pod)))
         .map(
             pod -> {
@@ -44,7 +44,7 @@ final class RollingUpdate {
               return handOver(situation, member)
                   .orElseGet(
                       () ->
-                          MemberPodRules.restart(
+                          MemberPodLifecycle.restart(
                               situation.seen(), pod, "the StatefulSet has a newer template"));
             });
   }

@@ -20,9 +20,9 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.api.SafetyMode;
+import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
-import sys.storage.raftcluster.operator.observe.Seen;
 
 /**
  * An observation of a cluster that has a leader, and the facts that the planner derives from it.
@@ -36,7 +36,7 @@ public final class Situation {
   private final Instant now;
   private final Configuration configuration;
   private final UUID clusterId;
-  private final List<OrdinalState> ordinalStates;
+  private final List<MemberJoinState> ordinalStates;
 
   /**
    * @throws IllegalArgumentException when the leader reports no cluster id
@@ -81,7 +81,7 @@ public final class Situation {
   }
 
   /** The state of each desired ordinal, in order. */
-  public List<OrdinalState> desiredOrdinals() {
+  public List<MemberJoinState> desiredOrdinals() {
     return ordinalStates;
   }
 
@@ -142,7 +142,8 @@ public final class Situation {
     return ordinalStates.stream()
         .anyMatch(
             state ->
-                state instanceof OrdinalState.Ready || state instanceof OrdinalState.CatchingUp);
+                state instanceof MemberJoinState.Ready
+                    || state instanceof MemberJoinState.CatchingUp);
   }
 
   /** Whether the next step starts a membership change that counts against the rate limit. */
@@ -210,15 +211,15 @@ public final class Situation {
     return result;
   }
 
-  private List<OrdinalState> ordinalStates() {
-    var found = new ArrayList<OrdinalState>();
+  private List<MemberJoinState> ordinalStates() {
+    var found = new ArrayList<MemberJoinState>();
     for (int ordinal = 0; ordinal < desired.replicas(); ordinal++) {
       found.add(ordinalState(ordinal));
     }
     return List.copyOf(found);
   }
 
-  private OrdinalState ordinalState(int ordinal) {
+  private MemberJoinState ordinalState(int ordinal) {
     String name = desired.names().pod(ordinal);
     Optional<NodeStatus> answer = seen.node(ordinal);
     if (answer.isEmpty()) {
@@ -227,34 +228,34 @@ public final class Situation {
     NodeStatus node = answer.get();
     MemberId id = node.member().id();
     if (configuration.voters().contains(id)) {
-      return new OrdinalState.Voting(ordinal, id);
+      return new MemberJoinState.Voting(ordinal, id);
     }
     if (configuration.learners().contains(id)) {
       // The configuration lists this learner, but its node may still report that it was removed.
       // That happens if the member was removed and added again before it heard of either change. A
       // node retires permanently when it learns of its removal, so its disk is stale.
       return node.state().equals(NodeStatus.REMOVED)
-          ? new OrdinalState.Stale(ordinal, id)
+          ? new MemberJoinState.Stale(ordinal, id)
           : learner(ordinal, id);
     }
     if (node.state().equals(NodeStatus.BLANK)) {
       return goesByLists()
-          ? new OrdinalState.Ready(ordinal, id)
-          : new OrdinalState.Blank(ordinal, id);
+          ? new MemberJoinState.Ready(ordinal, id)
+          : new MemberJoinState.Blank(ordinal, id);
     }
     if (goesByLists() && isActiveHere(node)) {
-      return new OrdinalState.Voting(ordinal, id); // the leader does not know this voter yet
+      return new MemberJoinState.Voting(ordinal, id); // the leader does not know this voter yet
     }
     return node.clusterId().equals(leader.clusterId())
-        ? new OrdinalState.Stale(ordinal, id)
-        : new OrdinalState.Foreign(ordinal, id);
+        ? new MemberJoinState.Stale(ordinal, id)
+        : new MemberJoinState.Foreign(ordinal, id);
   }
 
   /**
    * Returns the state of an ordinal whose node does not answer. The node's disk is unknown, so the
    * node is assumed to be the member that has its name in the configuration.
    */
-  private OrdinalState silent(int ordinal, String name) {
+  private MemberJoinState silent(int ordinal, String name) {
     // If a learner and a voter share the name, the learner is replacing the voter. Prefer the
     // learner, because it has the newer disk.
     Optional<MemberId> learner = named(configuration.learners(), name);
@@ -263,16 +264,16 @@ public final class Situation {
     }
     Optional<MemberId> voter = named(configuration.voters(), name);
     if (voter.isPresent()) {
-      return new OrdinalState.Voting(ordinal, voter.get());
+      return new MemberJoinState.Voting(ordinal, voter.get());
     }
     Optional<MemberId> listed = goesByLists() ? listed(name) : Optional.empty();
     if (listed.isPresent()) {
-      return new OrdinalState.Voting(ordinal, listed.get());
+      return new MemberJoinState.Voting(ordinal, listed.get());
     }
-    Seen<NodeStatus> answer = seen.nodes().get(ordinal);
-    return new OrdinalState.Absent(
+    LookupResult<NodeStatus> answer = seen.nodes().get(ordinal);
+    return new MemberJoinState.Absent(
         ordinal,
-        answer instanceof Seen.Unreachable<NodeStatus>(String why)
+        answer instanceof LookupResult.Unreachable<NodeStatus>(String why)
             ? why
             : "its pod does not exist");
   }
@@ -294,11 +295,11 @@ public final class Situation {
     return node.state().equals(NodeStatus.ACTIVE) && node.clusterId().equals(leader.clusterId());
   }
 
-  private OrdinalState learner(int ordinal, MemberId id) {
+  private MemberJoinState learner(int ordinal, MemberId id) {
     Optional<Peer> peer = peer(id);
     return peer.map(Peer::caughtUp).orElse(false)
-        ? new OrdinalState.Ready(ordinal, id)
-        : new OrdinalState.CatchingUp(ordinal, id, peer.map(Peer::active).orElse(false));
+        ? new MemberJoinState.Ready(ordinal, id)
+        : new MemberJoinState.CatchingUp(ordinal, id, peer.map(Peer::active).orElse(false));
   }
 
   /** Whether the member's name is that of a read replica. */

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
-import sys.storage.raftcluster.operator.observe.Seen;
 
 /**
  * Makes a cluster a standby while it has {@code spec.replicaOf}, and promotes it when the field is
@@ -55,7 +55,7 @@ public final class StandbyTransition {
     }
     if (!knowsStandbys(blank) && pod.outdated()) {
       return Optional.of(
-          MemberPodRules.restart(seen, pod, "its release does not support standby clusters"));
+          MemberPodLifecycle.restart(seen, pod, "its release does not support standby clusters"));
     }
     Optional<Action.Hold> lacking = noAccess(seen).or(() -> tooOld(Stream.of(blank)));
     if (lacking.isPresent()) {
@@ -234,7 +234,8 @@ public final class StandbyTransition {
   }
 
   private static Optional<Action.Hold> noAccess(Observation seen) {
-    return seen.workload().primary().access() instanceof Seen.Unreachable<PrimaryAccess>(String why)
+    return seen.workload().primary().access()
+            instanceof LookupResult.Unreachable<PrimaryAccess>(String why)
         ? Optional.of(Action.Hold.atRest(HoldReason.ACCESS_UNUSABLE, why))
         : Optional.empty();
   }

@@ -8,7 +8,7 @@ import sys.storage.raft.client.tls.TlsMode;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
-import sys.storage.raftcluster.operator.tls.Refusal;
+import sys.storage.raftcluster.operator.tls.CertificateRefusal;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 
@@ -45,7 +45,7 @@ final class TlsMaintenance {
   private static Optional<Action> withoutCertificate(Observation seen, ObservedTls tls) {
     return tls.template() == TlsStage.Template.ABSENT && !seen.recorded().born()
         ? tls.refusal()
-            .map(Refusal::text)
+            .map(CertificateRefusal::text)
             .map(text -> Action.Hold.asBefore(HoldReason.CERTIFICATE_REFUSED, text))
         : Optional.empty();
   }

@@ -17,7 +17,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.SafetyMode;
-import sys.storage.raftcluster.operator.observe.Records;
+import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.CopiedVolumes;
 import sys.storage.raftcluster.operator.plan.HoldReason;
@@ -44,23 +44,23 @@ final class Conditions {
 
   private Conditions() {}
 
-  static List<Condition> of(Circumstances it, Phase phase) {
+  static List<Condition> of(ReportInputs it, Phase phase) {
     return Stream.of(
             Stream.of(
                 condition(it, READY, ready(it, phase)),
-                condition(it, Records.PROGRESSING, progressing(it)),
+                condition(it, StatusReader.PROGRESSING, progressing(it)),
                 condition(it, DEGRADED, degraded(it, phase)),
                 condition(it, SAFETY_MODE, safetyMode(it.desired().safetyMode()))),
-            Encryption.of(it).map(verdict -> condition(it, ENCRYPTED, verdict)).stream(),
+            TlsCondition.of(it).map(verdict -> condition(it, ENCRYPTED, verdict)).stream(),
             // Also a separate condition, because a worse problem may replace it in Degraded. Later
             // passes read the refusal from this condition.
-            Health.growthRefused(it)
+            HealthDiagnosis.growthRefused(it)
                 .map(trouble -> new Verdict(false, trouble.reason(), trouble.text()))
                 .map(verdict -> condition(it, VOLUMES_GROWN, verdict))
                 .stream(),
-            Replication.of(it).condition().stream(),
-            Switchover.promoted(it).stream(),
-            Switchover.diverged(it).stream(),
+            StandbyReport.of(it).condition().stream(),
+            SwitchoverConditions.promoted(it).stream(),
+            SwitchoverConditions.diverged(it).stream(),
             // The backup controller owns these conditions, so they are kept unchanged.
             it.before().conditions().stream()
                 .filter(_ -> it.cluster().getSpec().backup().destination().asked())
@@ -70,7 +70,7 @@ final class Conditions {
   }
 
   /** Ready means that the desired number of members vote and that all their pods serve. */
-  private static Verdict ready(Circumstances it, Phase phase) {
+  private static Verdict ready(ReportInputs it, Phase phase) {
     return switch (phase) {
       case PENDING ->
           CopiedVolumes.description(it.desired(), it.seen())
@@ -97,7 +97,7 @@ final class Conditions {
               .map(situation -> unhealthy(it, situation))
               .orElseGet(() -> new Verdict(false, "NoLeader", noLeader(it)));
       case READY -> {
-        String census = it.situation().map(Health::census).orElse("");
+        String census = it.situation().map(HealthDiagnosis::census).orElse("");
         boolean served = servingPods(it) == it.desired().replicas();
         yield new Verdict(
             served,
@@ -111,22 +111,22 @@ final class Conditions {
   }
 
   /** Explains a degraded cluster. If every voter is active, names the other problem instead. */
-  private static Verdict unhealthy(Circumstances it, Situation situation) {
-    String census = Health.census(situation);
-    return Health.troubles(it)
+  private static Verdict unhealthy(ReportInputs it, Situation situation) {
+    String census = HealthDiagnosis.census(situation);
+    return HealthDiagnosis.troubles(it)
         .filter(_ -> situation.live().containsAll(situation.configuration().voters()))
         .map(trouble -> new Verdict(false, trouble.reason(), census + "; " + trouble.text()))
         .orElseGet(() -> new Verdict(false, "MembersUnhealthy", census));
   }
 
-  private static long servingPods(Circumstances it) {
+  private static long servingPods(ReportInputs it) {
     return it.seen().pods().values().stream()
         .filter(pod -> pod.ordinal() < it.desired().replicas())
         .filter(pod -> pod.ready() && !pod.terminating())
         .count();
   }
 
-  private static Verdict progressing(Circumstances it) {
+  private static Verdict progressing(ReportInputs it) {
     if (it.deferred()) {
       return new Verdict(
           true,
@@ -143,36 +143,37 @@ final class Conditions {
           new Verdict(
               false,
               "Settled",
-              Health.troubles(it).isEmpty()
+              HealthDiagnosis.troubles(it).isEmpty()
                   ? "the cluster matches the spec"
                   : "the membership matches the spec, but there is a problem: see the Degraded"
                       + " condition");
       case Action.Hold(var reason, String text, var _) ->
           new Verdict(!reason.needsPerson() && !reason.isRest(), reason.text(), text);
       case Action action ->
-          new Verdict(true, Descriptions.reason(action), Descriptions.text(action) + again(it));
+          new Verdict(
+              true, ActionDescriptions.reason(action), ActionDescriptions.text(action) + again(it));
     };
   }
 
   /** A write that is refused repeatedly is not progress, and does not change the condition. */
-  private static Optional<Verdict> refused(Circumstances it) {
+  private static Optional<Verdict> refused(ReportInputs it) {
     if (it.outcome() instanceof Outcome.Failed(String reason, String why)
-        && reason.equals(Records.GROWTH_REFUSED)) {
+        && reason.equals(StatusReader.GROWTH_REFUSED)) {
       return Optional.of(new Verdict(false, reason, why));
     }
     return it.before().conditions().stream()
-        .filter(_ -> Health.isRefusedAgain(it))
-        .filter(old -> old.getType().equals(Records.PROGRESSING))
+        .filter(_ -> HealthDiagnosis.isRefusedAgain(it))
+        .filter(old -> old.getType().equals(StatusReader.PROGRESSING))
         .findFirst()
         .map(old -> new Verdict(old.getStatus().equals("True"), old.getReason(), old.getMessage()));
   }
 
-  private static String again(Circumstances it) {
+  private static String again(ReportInputs it) {
     return it.outcome() instanceof Outcome.TryAgain(String why) ? " (not yet: " + why + ")" : "";
   }
 
-  private static Verdict degraded(Circumstances it, Phase phase) {
-    Optional<Health.Trouble> trouble = Health.troubles(it);
+  private static Verdict degraded(ReportInputs it, Phase phase) {
+    Optional<HealthDiagnosis.Trouble> trouble = HealthDiagnosis.troubles(it);
     if (trouble.isPresent()) {
       return new Verdict(true, trouble.get().reason(), trouble.get().text());
     }
@@ -180,14 +181,14 @@ final class Conditions {
       case DEGRADED -> new Verdict(true, "NoLeader", noLeader(it));
       case QUORUM_LOST -> new Verdict(true, "QuorumLost", quorumLost(it));
       case PENDING, READY, RECONFIGURING, HIBERNATED ->
-          Health.tolerated(it)
+          HealthDiagnosis.tolerated(it)
               .map(text -> new Verdict(false, "Tolerated", text))
               .orElseGet(() -> new Verdict(false, "AsExpected", "nothing is wrong"));
     };
   }
 
   /** Explains a missing leader. There may be a leader that only the operator cannot reach. */
-  private static String noLeader(Circumstances it) {
+  private static String noLeader(ReportInputs it) {
     return it.seen()
         .answering()
         .filter(node -> node.state().equals(NodeStatus.ACTIVE) && node.leader().isPresent())
@@ -204,7 +205,7 @@ final class Conditions {
         .orElse("a majority of the members is reachable and is electing a leader");
   }
 
-  private static boolean answers(Circumstances it, String name) {
+  private static boolean answers(ReportInputs it, String name) {
     OptionalInt ordinal = it.desired().names().ordinal(name);
     return ordinal.isPresent() && it.seen().node(ordinal.getAsInt()).isPresent();
   }
@@ -212,7 +213,7 @@ final class Conditions {
   /**
    * Names the silent members without the causes, which change constantly and are in Progressing.
    */
-  private static String quorumLost(Circumstances it) {
+  private static String quorumLost(ReportInputs it) {
     String silent = silent(it).mapToObj(it.desired().names()::pod).collect(joining(", "));
     return silent.isEmpty()
         ? "all pods answer, but they do not include a majority of the members"
@@ -224,13 +225,13 @@ final class Conditions {
                     : "bring their pods back");
   }
 
-  private static IntStream silent(Circumstances it) {
+  private static IntStream silent(ReportInputs it) {
     return IntStream.range(0, it.desired().replicas())
         .filter(ordinal -> it.seen().node(ordinal).isEmpty());
   }
 
   /** Whether Kubernetes runs or is starting all silent members' pods, so that no user must act. */
-  private static boolean silentPodsRun(Circumstances it) {
+  private static boolean silentPodsRun(ReportInputs it) {
     return silent(it)
         .mapToObj(ordinal -> Optional.ofNullable(it.seen().pods().get(ordinal)))
         .allMatch(pod -> pod.filter(found -> found.problem().isEmpty()).isPresent());
@@ -239,7 +240,7 @@ final class Conditions {
   /**
    * Lists where the logs of the answering members end. Without a leader, the logs do not change.
    */
-  private static String lastResort(Circumstances it) {
+  private static String lastResort(ReportInputs it) {
     String ends =
         it.seen()
             .active()
@@ -283,7 +284,7 @@ final class Conditions {
     return status.conditions().stream().filter(it -> it.getType().equals(type)).findFirst();
   }
 
-  static Condition condition(Circumstances it, String type, Verdict verdict) {
+  static Condition condition(ReportInputs it, String type, Verdict verdict) {
     String status = verdict.holds() ? "True" : "False";
     String since =
         it.before().conditions().stream()

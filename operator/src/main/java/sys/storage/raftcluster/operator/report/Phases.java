@@ -15,7 +15,7 @@ final class Phases {
 
   private Phases() {}
 
-  static Phase of(Circumstances it) {
+  static Phase of(ReportInputs it) {
     if (Hibernation.hasBegun(it.desired(), it.seen())) {
       return it.seen().recorded().born() ? Phase.HIBERNATED : Phase.PENDING;
     }
@@ -23,7 +23,7 @@ final class Phases {
     if (situation.isEmpty()) {
       return leaderless(it);
     }
-    if (Health.impairment(it).isPresent()) {
+    if (HealthDiagnosis.impairment(it).isPresent()) {
       return Phase.DEGRADED;
     }
     Configuration configuration = situation.get().configuration();
@@ -34,7 +34,7 @@ final class Phases {
         : Phase.READY;
   }
 
-  private static Phase leaderless(Circumstances it) {
+  private static Phase leaderless(ReportInputs it) {
     if (!it.seen().recorded().born()) {
       return Phase.PENDING;
     }
@@ -47,7 +47,7 @@ final class Phases {
   /**
    * Whether the cluster is waking from hibernation. Silent pods and an election are then normal.
    */
-  private static boolean isWakingUp(Circumstances it) {
+  private static boolean isWakingUp(ReportInputs it) {
     int replicas = it.seen().workload().replicas().orElse(0);
     boolean starting =
         (replicas == 0 && !it.seen().claims().isEmpty())
@@ -60,7 +60,7 @@ final class Phases {
   /**
    * Whether a majority answers. If so, an election is brief; a lost majority needs intervention.
    */
-  static boolean majorityAnswers(Circumstances it) {
+  static boolean majorityAnswers(ReportInputs it) {
     var alive = it.seen().active().map(node -> node.member().id()).collect(Collectors.toSet());
     return it.seen()
         .latest()

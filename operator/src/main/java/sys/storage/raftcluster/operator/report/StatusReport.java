@@ -18,7 +18,7 @@ import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
-import sys.storage.raftcluster.operator.observe.Recorded;
+import sys.storage.raftcluster.operator.observe.RecordedStatus;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.QuorumArithmetic;
 import sys.storage.raftcluster.operator.plan.Situation;
@@ -33,7 +33,7 @@ public final class StatusReport {
    * Returns the status to write. Returns the existing status if only volatile values (lag,
    * heartbeats) have changed, so that an idle cluster causes no write.
    */
-  public static RaftClusterStatus of(Circumstances it) {
+  public static RaftClusterStatus of(ReportInputs it) {
     RaftClusterStatus before = it.before();
     RaftClusterStatus now = fresh(it, before);
     return now.withMembers(List.of()).equals(before.withMembers(List.of()))
@@ -42,7 +42,7 @@ public final class StatusReport {
         : now;
   }
 
-  private static RaftClusterStatus fresh(Circumstances it, RaftClusterStatus before) {
+  private static RaftClusterStatus fresh(ReportInputs it, RaftClusterStatus before) {
     Optional<Situation> situation = it.situation();
     Optional<NodeStatus> leader = situation.map(Situation::leader);
     ReconfigStep step = it.step();
@@ -56,21 +56,21 @@ public final class StatusReport {
         leader.map(NodeStatus::term).orElse(before.term()),
         it.seen().pods().size(),
         readyReplicas(it),
-        Health.readyReadReplicas(it),
+        HealthDiagnosis.readyReadReplicas(it),
         selector(it),
         step,
         jointState(situation, step, before),
         leader.map(node -> node.configuration().index()).orElse(before.configurationIndex()),
         lastStart(it),
         situation.map(s -> QuorumArithmetic.tolerance(s.configuration(), s.live())).orElse(0),
-        Volumes.size(it),
+        MinimumVolumeSize.size(it),
         situation.map(s -> members(it, s)).orElse(before.members()),
         violations(it),
-        Replication.of(it).state(),
+        StandbyReport.of(it).state(),
         Conditions.of(it, phase));
   }
 
-  private static String clusterId(Circumstances it, RaftClusterStatus before) {
+  private static String clusterId(ReportInputs it, RaftClusterStatus before) {
     return it.action() instanceof Action.RecordClusterId(Optional<UUID> adopted)
         ? adopted.orElse(it.drawnId()).toString()
         : before.clusterId();
@@ -100,25 +100,25 @@ public final class StatusReport {
     };
   }
 
-  private static String lastStart(Circumstances it) {
+  private static String lastStart(ReportInputs it) {
     if (it.action().startsChange()) {
       return it.now().truncatedTo(ChronoUnit.MILLIS).toString();
     }
     return Optional.of(it.seen().recorded())
-        .flatMap(Recorded::lastStart)
+        .flatMap(RecordedStatus::lastStart)
         .map(Instant::toString)
         .orElse("");
   }
 
   /** The selector by which an autoscaler finds the pods that it scales. */
-  private static String selector(Circumstances it) {
+  private static String selector(ReportInputs it) {
     return new TreeMap<>(Labels.voters(it.cluster()))
         .entrySet().stream()
             .map(label -> label.getKey() + "=" + label.getValue())
             .collect(joining(","));
   }
 
-  private static int readyReplicas(Circumstances it) {
+  private static int readyReplicas(ReportInputs it) {
     return (int)
         it.seen().pods().values().stream()
             .filter(pod -> pod.ready() && !pod.terminating())
@@ -130,7 +130,7 @@ public final class StatusReport {
     return configuration.voters().stream().anyMatch(voter -> voter.name().equals(pod.name()));
   }
 
-  private static List<String> violations(Circumstances it) {
+  private static List<String> violations(ReportInputs it) {
     return it.seen()
         .answering()
         .flatMap(
@@ -141,17 +141,17 @@ public final class StatusReport {
         .toList();
   }
 
-  private static List<MemberStatus> members(Circumstances it, Situation situation) {
+  private static List<MemberStatus> members(ReportInputs it, Situation situation) {
     var result = new ArrayList<MemberStatus>();
     for (MemberId member : situation.configuration().members()) {
-      result.add(Members.of(situation, member, it.now()));
+      result.add(MemberStatuses.of(situation, member, it.now()));
     }
     it.seen()
         .answering()
         .map(node -> node.member().id())
         .filter(id -> !situation.configuration().contains(id))
         .sorted()
-        .map(Members::outside)
+        .map(MemberStatuses::outside)
         .forEach(result::add);
     return result;
   }

@@ -209,7 +209,7 @@ public final class BackupPods {
             .addToRequests("memory", MEMORY)
             .addToLimits("memory", new Quantity("512Mi"))
             .build(),
-        List.of(value(NodeMemory.HEAP, HEAP)));
+        List.of(value(JvmMemoryBudget.HEAP, HEAP)));
   }
 
   /**
@@ -219,7 +219,7 @@ public final class BackupPods {
   private Needs memberWithoutVote(boolean callsMembers) {
     ResourceRequirements members = cluster.getSpec().resources();
     var resources = new ResourceRequirementsBuilder().addToRequests("cpu", CPU);
-    OptionalLong limit = NodeMemory.limit(members);
+    OptionalLong limit = JvmMemoryBudget.limit(members);
     if (limit.isPresent()) {
       resources.addToLimits("memory", members.getLimits().get("memory"));
     }
@@ -227,9 +227,12 @@ public final class BackupPods {
       resources.addToRequests("memory", MEMORY);
     }
     List<EnvVar> users = cluster.getSpec().env();
-    var memory = new ArrayList<>(NodeMemory.environment(members, users));
+    var memory = new ArrayList<>(JvmMemoryBudget.environment(members, users));
     users.stream()
-        .filter(it -> it.getName().equals(NodeMemory.HEAP) || it.getName().equals(NodeMemory.DATA))
+        .filter(
+            it ->
+                it.getName().equals(JvmMemoryBudget.HEAP)
+                    || it.getName().equals(JvmMemoryBudget.DATA))
         .forEach(memory::add);
     return new Needs(callsMembers, resources.build(), memory);
   }
@@ -305,8 +308,8 @@ public final class BackupPods {
           .withNewSecret()
           .withSecretName(names.adminSecret())
           .addNewItem()
-          .withKey(AdminAccess.ACCEPTED)
-          .withPath(AdminAccess.ACCEPTED)
+          .withKey(AdminSecretContents.ACCEPTED)
+          .withPath(AdminSecretContents.ACCEPTED)
           .endItem()
           .endSecret()
           .endVolume();
@@ -353,12 +356,13 @@ public final class BackupPods {
   private List<EnvVar> environment(Needs needs) {
     var environment = new ArrayList<EnvVar>();
     if (needs.callsMembers) {
-      environment.add(value("RAFT_ADMIN_SECRETS", ADMIN_DIRECTORY + "/" + AdminAccess.ACCEPTED));
+      environment.add(
+          value("RAFT_ADMIN_SECRETS", ADMIN_DIRECTORY + "/" + AdminSecretContents.ACCEPTED));
     }
     // A pod without credentials must not fall back to those of its Kubernetes node.
     environment.add(value("AWS_EC2_METADATA_DISABLED", "true"));
     environment.addAll(needs.memory);
-    environment.addAll(NodeMemory.jvmOptions(environment));
+    environment.addAll(JvmMemoryBudget.jvmOptions(environment));
     String secret = destination.s3().credentialsSecret();
     if (!secret.isEmpty()) {
       for (String key : KEYS) {

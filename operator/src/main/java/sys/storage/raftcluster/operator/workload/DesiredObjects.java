@@ -77,8 +77,8 @@ public final class DesiredObjects {
     return object;
   }
 
-  private RolledTemplate rolled() {
-    return RolledTemplate.of(cluster, names, existing, tls);
+  private PinnedPodTemplate rolled() {
+    return PinnedPodTemplate.of(cluster, names, existing, tls);
   }
 
   /**
@@ -88,7 +88,7 @@ public final class DesiredObjects {
    */
   public Secret adminSecret(Optional<Secret> found, Instant now) {
     var secret = (Secret) build(ManagedObject.ADMIN_SECRET, 0, 0);
-    AdminAccess.fill(secret, cluster, found, now);
+    AdminSecretContents.fill(secret, cluster, found, now);
     return secret;
   }
 

@@ -88,8 +88,8 @@ final class PodTemplates {
             .withNewSecret()
             .withSecretName(names.adminSecret())
             .addNewItem()
-            .withKey(AdminAccess.ACCEPTED)
-            .withPath(AdminAccess.ACCEPTED)
+            .withKey(AdminSecretContents.ACCEPTED)
+            .withPath(AdminSecretContents.ACCEPTED)
             .endItem()
             // A pod can start without the Secret. Its admin API is closed until the Secret is back.
             .withOptional(true)
@@ -189,11 +189,12 @@ final class PodTemplates {
     environment.add(
         value("RAFT_ELECTION_TIMEOUT_MILLIS", Integer.toString(spec.electionTimeoutMs())));
     environment.add(value("RAFT_SNAPSHOT_INTERVAL", spec.snapshotInterval()));
-    environment.add(value("RAFT_ADMIN_SECRETS", ADMIN_DIRECTORY + "/" + AdminAccess.ACCEPTED));
+    environment.add(
+        value("RAFT_ADMIN_SECRETS", ADMIN_DIRECTORY + "/" + AdminSecretContents.ACCEPTED));
     environment.add(value("RAFT_SAFETY_MODE", spec.safetyMode().text()));
-    environment.addAll(NodeMemory.environment(spec.resources(), spec.env()));
+    environment.addAll(JvmMemoryBudget.environment(spec.resources(), spec.env()));
     environment.addAll(spec.env());
-    environment.addAll(NodeMemory.jvmOptions(environment));
+    environment.addAll(JvmMemoryBudget.jvmOptions(environment));
     return environment;
   }
 

@@ -21,7 +21,7 @@ final class StatefulSets {
       ObjectMeta metadata,
       int replicas,
       Optional<StatefulSet> existing,
-      RolledTemplate rolled) {
+      PinnedPodTemplate rolled) {
     return new StatefulSetBuilder()
         .withMetadata(metadata)
         .withNewSpec()

@@ -42,7 +42,7 @@ import sys.storage.raftcluster.api.RaftBackupStatus;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.edits.CallBlows;
 import sys.storage.raftcluster.operator.edits.InProcessHttp;
-import sys.storage.raftcluster.operator.report.Notice;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /**
  * RaftClusters with backups at an API server in this process. Each pass is that of an operator that
@@ -58,7 +58,7 @@ final class DrillWorld {
   /** One for all tests, as its rules take a second to compile. */
   private static final ResourceTypes TYPES = types();
 
-  final List<Notice> events = new ArrayList<>();
+  final List<ClusterEvent> events = new ArrayList<>();
   final Map<String, Long> figures = new HashMap<>();
   final CallBlows blows = new CallBlows();
   private final ResourceApi api = new ResourceApi(new ObjectStore(10), TYPES);

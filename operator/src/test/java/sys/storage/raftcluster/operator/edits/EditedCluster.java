@@ -36,7 +36,7 @@ import sys.storage.harness.kubernetes.store.ObjectStore;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.RaftClusterReconciler;
 import sys.storage.raftcluster.operator.model.Members;
-import sys.storage.raftcluster.operator.observe.Nodes;
+import sys.storage.raftcluster.operator.observe.AdminClients;
 
 /** One RaftCluster named demo with everything around it; each pass takes two seconds. */
 public final class EditedCluster {
@@ -66,7 +66,7 @@ public final class EditedCluster {
   /** Makes the operator that is tried. */
   @FunctionalInterface
   public interface Operators {
-    RaftClusterReconciler make(KubernetesClient client, Nodes nodes, Clock clock);
+    RaftClusterReconciler make(KubernetesClient client, AdminClients nodes, Clock clock);
   }
 
   /**

@@ -13,10 +13,10 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
+import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.observe.PrimarySecret;
 import sys.storage.raftcluster.operator.observe.Readiness;
-import sys.storage.raftcluster.operator.observe.Workload;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -58,7 +58,7 @@ final class Informers {
     return new KubernetesObjects(workload(), pods(), staleClaims.orElseGet(this::claims));
   }
 
-  private Workload workload() {
+  private ObservedWorkload workload() {
     FakePieces.Facts facts = staleFacts.orElseGet(world.pieces::facts);
     Map<ManagedObject, String> wrong = new EnumMap<>(ManagedObject.class);
     for (ManagedObject piece : ManagedObject.values()) {
@@ -79,7 +79,7 @@ final class Informers {
         .pieces
         .version(ManagedObject.DISRUPTION_BUDGET)
         .ifPresent(current -> versions.put(ManagedObject.DISRUPTION_BUDGET, current));
-    return new Workload(
+    return new ObservedWorkload(
         facts.replicas(),
         world.pieces.maxUnavailable(),
         Optional.empty(),

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import sys.storage.harness.model.Specs;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftClusterSpec;
-import sys.storage.raftcluster.operator.observe.Nodes;
+import sys.storage.raftcluster.operator.observe.AdminClients;
 
 /** The model's Raft on pods and claims that an API server keeps. */
 public final class Members {
@@ -80,7 +80,7 @@ public final class Members {
    *
    * @param nameAt the pod's name by its address
    */
-  public Nodes nodes(UnaryOperator<String> nameAt) {
+  public AdminClients nodes(UnaryOperator<String> nameAt) {
     return address ->
         new ModelNode(world, world.names.ordinal(nameAt.apply(address)).orElseThrow());
   }

@@ -8,7 +8,7 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
-import sys.storage.raftcluster.operator.report.Notice;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** What the operator writes, with the rules that it must keep. */
@@ -16,7 +16,7 @@ public final class ModelWrites implements KubernetesWrites {
 
   private final World world;
   private final List<ReconfigStep> shownSteps = new ArrayList<>();
-  private final List<Notice> notices = new ArrayList<>();
+  private final List<ClusterEvent> notices = new ArrayList<>();
   private int count;
 
   ModelWrites(World world) {
@@ -33,7 +33,7 @@ public final class ModelWrites implements KubernetesWrites {
     return shownSteps;
   }
 
-  public List<Notice> notices() {
+  public List<ClusterEvent> notices() {
     return notices;
   }
 
@@ -141,7 +141,7 @@ public final class ModelWrites implements KubernetesWrites {
   }
 
   @Override
-  public void publish(RaftCluster owner, Notice notice) {
+  public void publish(RaftCluster owner, ClusterEvent notice) {
     count++;
     notices.add(notice);
   }

@@ -13,9 +13,9 @@ import java.util.UUID;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raftcluster.operator.Reconciliation;
-import sys.storage.raftcluster.operator.act.Executor;
+import sys.storage.raftcluster.operator.act.ActionExecutor;
+import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
-import sys.storage.raftcluster.operator.observe.Nodes;
 import sys.storage.raftcluster.operator.plan.Action;
 
 /** The operator's real passes against the model, with a clock that moves one second a pass. */
@@ -46,12 +46,13 @@ public final class Run {
     now = now.plus(Duration.ofSeconds(1));
     long ownEpoch = epoch;
     world.newestEpoch = epoch;
-    Nodes nodes = address -> mishaps.around(node(world.names.ordinal(address).orElseThrow()));
+    AdminClients nodes =
+        address -> mishaps.around(node(world.names.ordinal(address).orElseThrow()));
     var writes = mishaps.around(world.writes);
     var reconciliation =
         new Reconciliation(
             new NodeObserver(nodes, Runnable::run),
-            new Executor(writes, nodes, () -> ownEpoch),
+            new ActionExecutor(writes, nodes, () -> ownEpoch),
             writes,
             Clock.fixed(now, ZoneOffset.UTC),
             () -> new UUID(1, ++drawn));

@@ -138,7 +138,7 @@ final class PlannerMutants {
             "a living cluster is forced",
             "What the majority has acknowledged since is lost.",
             killedBy("LivingClustersAreNotForced"),
-            in("plan.Recovery", new Returns("outOfReach", Optional.empty()))),
+            in("plan.QuorumLossRecovery", new Returns("outOfReach", Optional.empty()))),
         mutant(
             "voters are restarted side by side",
             "Each restart is one more voter down.",
@@ -164,6 +164,6 @@ final class PlannerMutants {
             "calls do not say which operator makes them",
             "One of the past could not be refused (Kleppmann 2016, fencing).",
             killedBy("OrdersCarryTheirEpoch"),
-            in("act.Executor", new CallGives("execute", "getAsLong", Long.MAX_VALUE))));
+            in("act.ActionExecutor", new CallGives("execute", "getAsLong", Long.MAX_VALUE))));
   }
 }

@@ -106,7 +106,7 @@ class KubernetesObjectsTest {
             List.of(pods),
             List.of(claim),
             List.of(),
-            new Memory(),
+            new OperatorCaches(),
             NOW)
         .claims()
         .values()
@@ -117,7 +117,13 @@ class KubernetesObjectsTest {
   private static Iterable<String> former(
       Map<ManagedObject, HasMetadata> pieces, PersistentVolumeClaim claim, Pod... pods) {
     return KubernetesObjects.of(
-            cluster("a"), pieces, List.of(pods), List.of(claim), List.of(), new Memory(), NOW)
+            cluster("a"),
+            pieces,
+            List.of(pods),
+            List.of(claim),
+            List.of(),
+            new OperatorCaches(),
+            NOW)
         .workload()
         .former();
   }
@@ -177,7 +183,7 @@ class KubernetesObjectsTest {
                     List.of(),
                     List.of(),
                     List.of(refusal),
-                    new Memory(),
+                    new OperatorCaches(),
                     NOW)
                 .workload()
                 .wrong());
@@ -193,19 +199,19 @@ class KubernetesObjectsTest {
     assertThat(new Names("demo-1").ordinal("demo-1-0")).hasValue(0);
   }
 
-  private static KubernetesObjects objects(HasMetadata service, Repairs repairs) {
+  private static KubernetesObjects objects(HasMetadata service, DriftRepairLimiter repairs) {
     return KubernetesObjects.of(
         cluster("a"),
         Map.of(ManagedObject.CLIENT_SERVICE, service),
         List.of(),
         List.of(),
         List.of(),
-        new Memory(
+        new OperatorCaches(
             repairs,
             new ComparisonCache(),
-            new KnownSecrets(),
-            new KnownCertificates(),
-            new KnownPrimaries()),
+            new AdminSecretCache(),
+            new TlsSecretCache(),
+            new PrimaryAccessTracker()),
         NOW);
   }
 
@@ -222,11 +228,15 @@ class KubernetesObjectsTest {
   void anObjectWithoutAnyOfOurMarksIsLeftAlone() {
     Service service = clientService();
     service.getMetadata().setOwnerReferences(List.of());
-    assertThat(objects(service, new Repairs()).workload().taken()).as("by its label").isEmpty();
+    assertThat(objects(service, new DriftRepairLimiter()).workload().taken())
+        .as("by its label")
+        .isEmpty();
     service.getMetadata().setLabels(Map.of());
-    assertThat(objects(service, new Repairs()).workload().taken()).as("by its digest").isEmpty();
+    assertThat(objects(service, new DriftRepairLimiter()).workload().taken())
+        .as("by its digest")
+        .isEmpty();
     service.getMetadata().setAnnotations(Map.of());
-    Workload workload = objects(service, new Repairs()).workload();
+    ObservedWorkload workload = objects(service, new DriftRepairLimiter()).workload();
     assertThat(workload.taken()).containsEntry(ManagedObject.CLIENT_SERVICE, "Service demo-client");
     assertThat(workload.wrong()).doesNotContainKey(ManagedObject.CLIENT_SERVICE);
   }
@@ -235,11 +245,11 @@ class KubernetesObjectsTest {
   void anObjectThatOthersChangeBackEachTimeIsLeftForAWhile() {
     Service service = clientService();
     service.getSpec().setSelector(Map.of("app", "other"));
-    var repairs = new Repairs();
+    var repairs = new DriftRepairLimiter();
     for (int i = 0; i < 3; i++) {
       assertThat(objects(service, repairs).workload().wrong())
           .containsKey(ManagedObject.CLIENT_SERVICE);
-      repairs.tried("a", 1, ManagedObject.CLIENT_SERVICE, new Unrepaired(false, "selector"), NOW);
+      repairs.tried("a", 1, ManagedObject.CLIENT_SERVICE, new RepairPause(false, "selector"), NOW);
     }
     assertThat(objects(service, repairs).workload().wrong())
         .doesNotContainKey(ManagedObject.CLIENT_SERVICE);
@@ -257,7 +267,7 @@ class KubernetesObjectsTest {
     var selector = new HashMap<>(service.getSpec().getSelector());
     selector.put("team", "");
     service.getSpec().setSelector(selector);
-    assertThat(objects(service, new Repairs()).workload().wrong())
+    assertThat(objects(service, new DriftRepairLimiter()).workload().wrong())
         .containsKey(ManagedObject.CLIENT_SERVICE);
   }
 
@@ -269,14 +279,14 @@ class KubernetesObjectsTest {
                 .build(ManagedObject.DISRUPTION_BUDGET, 3, 1);
     budget.getMetadata().setResourceVersion("1");
     budget.getSpec().setMaxUnavailable(new IntOrString("50%"));
-    Workload workload =
+    ObservedWorkload workload =
         KubernetesObjects.of(
                 cluster("a"),
                 Map.of(ManagedObject.DISRUPTION_BUDGET, budget),
                 List.of(),
                 List.of(),
                 List.of(),
-                new Memory(),
+                new OperatorCaches(),
                 NOW)
             .workload();
     assertThat(workload.wrong()).containsKey(ManagedObject.DISRUPTION_BUDGET);

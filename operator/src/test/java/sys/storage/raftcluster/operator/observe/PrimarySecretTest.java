@@ -15,7 +15,8 @@ import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 class PrimarySecretTest {
 
-  private static Seen<PrimaryAccess> access(String endpoint, String version, String... entries) {
+  private static LookupResult<PrimaryAccess> access(
+      String endpoint, String version, String... entries) {
     var secret =
         new SecretBuilder()
             .withNewMetadata()
@@ -62,7 +63,7 @@ class PrimarySecretTest {
   })
   void aDefectIsExplainedWithoutQuotingTheSecret(String endpoint, String entries, String words) {
     assertThat(access(endpoint, "1", entries.split(" ")))
-        .isInstanceOf(Seen.Unreachable.class)
+        .isInstanceOf(LookupResult.Unreachable.class)
         .asString()
         .contains(words)
         .doesNotContain("hush");

@@ -14,11 +14,11 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.ReconfigStep;
+import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedReplica;
 import sys.storage.raftcluster.operator.observe.Readiness;
-import sys.storage.raftcluster.operator.observe.Seen;
 
 /** Members for reads come and go, and no voter waits for them. */
 class ReadReplicasTest {
@@ -43,7 +43,7 @@ class ReadReplicasTest {
     int ordinal = Wishes.NAMES.readOrdinal(id.name()).orElseThrow();
     return new ObservedReplica(
         pod(ordinal),
-        new Seen.Value<>(
+        new LookupResult.Value<>(
             SceneObjects.status(
                 id,
                 state,
@@ -106,7 +106,7 @@ class ReadReplicasTest {
   @Test
   void aReplicaThatLagsOrIsSilentChangesNothing() {
     var scene = new Scene().learner(replica(0)).lags(replica(0)).notHeard(replica(0));
-    var silent = new ObservedReplica(pod(0), new Seen.Unreachable<>("connection refused"));
+    var silent = new ObservedReplica(pod(0), new LookupResult.Unreachable<>("connection refused"));
     assertThat(plan(1, scene, silent)).isEqualTo(new Action.Settled());
   }
 

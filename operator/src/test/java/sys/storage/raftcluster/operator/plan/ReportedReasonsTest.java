@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.report.Circumstances;
+import sys.storage.raftcluster.operator.report.ReportInputs;
 import sys.storage.raftcluster.operator.report.StatusReport;
 
 /** What a person is asked to do first comes with what Kubernetes knows about it. */
@@ -18,8 +18,8 @@ class ReportedReasonsTest {
     cluster.setSpec(Specs.replicas(scene.desired().replicas()));
     cluster.getMetadata().setName("demo");
     cluster.getMetadata().setGeneration(1L);
-    var circumstances =
-        new Circumstances(
+    var inputs =
+        new ReportInputs(
             cluster,
             scene.desired(),
             scene.observation(),
@@ -27,7 +27,7 @@ class ReportedReasonsTest {
             new Outcome.Pending(),
             new UUID(1, 1),
             Scene.NOW);
-    return StatusReport.of(circumstances).conditions().stream()
+    return StatusReport.of(inputs).conditions().stream()
         .filter(condition -> condition.getType().equals(type))
         .findFirst()
         .orElseThrow()

@@ -27,14 +27,14 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.ReconfigStep;
+import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.observe.Readiness;
-import sys.storage.raftcluster.operator.observe.Recorded;
-import sys.storage.raftcluster.operator.observe.Seen;
-import sys.storage.raftcluster.operator.observe.Workload;
+import sys.storage.raftcluster.operator.observe.RecordedStatus;
 import sys.storage.raftcluster.operator.plan.SceneObjects.Mark;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
@@ -49,7 +49,7 @@ final class Scene extends Wishes {
 
   private final SortedMap<Integer, ObservedPod> pods = new TreeMap<>();
   private final SortedMap<Integer, ObservedClaim> claims = new TreeMap<>();
-  private final SortedMap<Integer, Seen<NodeStatus>> nodes = new TreeMap<>();
+  private final SortedMap<Integer, LookupResult<NodeStatus>> nodes = new TreeMap<>();
   private final Set<MemberId> lagging = new TreeSet<>();
   private final Set<MemberId> silent = new TreeSet<>();
   private final Set<ManagedObject> wrong = EnumSet.noneOf(ManagedObject.class);
@@ -106,28 +106,29 @@ final class Scene extends Wishes {
   /** The disk is a copy, with a log that ends there. */
   Scene copy(int ordinal, long lastIndex) {
     running(ordinal);
-    nodes.put(ordinal, new Seen.Value<>(SceneObjects.copy(member(ordinal), CLUSTER, lastIndex)));
+    nodes.put(
+        ordinal, new LookupResult.Value<>(SceneObjects.copy(member(ordinal), CLUSTER, lastIndex)));
     return this;
   }
 
   private Scene node(int ordinal, MemberId id, String state, Optional<UUID> cluster) {
     pods.put(ordinal, pod(ordinal, Readiness.STEADY, false, Optional.empty()));
     claims.put(ordinal, claim(ordinal));
-    nodes.put(ordinal, new Seen.Value<>(answer(id, state, cluster, List.of(), "follower")));
+    nodes.put(ordinal, new LookupResult.Value<>(answer(id, state, cluster, List.of(), "follower")));
     return this;
   }
 
   private Scene active(int ordinal, UUID cluster, String role, ConfigurationView own) {
     nodes.put(
         ordinal,
-        new Seen.Value<>(
+        new LookupResult.Value<>(
             status(
                 member(ordinal), NodeStatus.ACTIVE, Optional.of(cluster), List.of(), role, own)));
     return this;
   }
 
   Scene silentNode(int ordinal) {
-    nodes.put(ordinal, new Seen.Unreachable<>("connection refused"));
+    nodes.put(ordinal, new LookupResult.Unreachable<>("connection refused"));
     silent.add(member(ordinal));
     return this;
   }
@@ -369,18 +370,18 @@ final class Scene extends Wishes {
 
   Observation observation() {
     var answers = new TreeMap<>(nodes);
-    Seen<NodeStatus> seenLeader = new Seen.Unreachable<>("no node leads");
+    LookupResult<NodeStatus> seenLeader = new LookupResult.Unreachable<>("no node leads");
     if (hasLeader) {
       NodeStatus status =
           answer(member(leader), NodeStatus.ACTIVE, Optional.of(led), peers(), NodeStatus.LEADER);
-      answers.put(leader, new Seen.Value<>(status));
-      seenLeader = new Seen.Value<>(status);
+      answers.put(leader, new LookupResult.Value<>(status));
+      seenLeader = new LookupResult.Value<>(status);
     }
     Map<ManagedObject, String> differing = new EnumMap<>(ManagedObject.class);
     wrong.forEach(piece -> differing.put(piece, "altered"));
     return new Observation(
-        new Recorded(recordedId, born, lastStart, shown, growthRefused, Set.of()),
-        new Workload(
+        new RecordedStatus(recordedId, born, lastStart, shown, growthRefused, Set.of()),
+        new ObservedWorkload(
             Optional.of(replicas),
             Optional.of(maxUnavailable),
             Optional.empty(),

@@ -17,8 +17,8 @@ import sys.storage.harness.model.Specs;
 import sys.storage.harness.model.StoredResource;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.StandbyState;
-import sys.storage.raftcluster.operator.report.Circumstances;
-import sys.storage.raftcluster.operator.report.Notices;
+import sys.storage.raftcluster.operator.report.ClusterEvents;
+import sys.storage.raftcluster.operator.report.ReportInputs;
 import sys.storage.raftcluster.operator.report.StatusReport;
 
 /** The status and the events of a cluster that changes its role. */
@@ -30,7 +30,7 @@ class StandbyReportTest {
 
   private RaftClusterStatus report(StandbyScene scene) {
     var it =
-        new Circumstances(
+        new ReportInputs(
             resource.read(),
             scene.desired(),
             scene.observation(),
@@ -39,7 +39,7 @@ class StandbyReportTest {
             new UUID(1, 1),
             now);
     RaftClusterStatus status = StatusReport.of(it);
-    Notices.of(it, status)
+    ClusterEvents.of(it, status)
         .forEach(notice -> events.add(notice.severity().text() + " " + notice.reason()));
     resource.report(status);
     return status;

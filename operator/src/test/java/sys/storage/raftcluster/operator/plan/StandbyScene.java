@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
-import sys.storage.raftcluster.operator.observe.Seen;
-import sys.storage.raftcluster.operator.observe.Workload;
+import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 
 /** A {@link Scene} with a role. Starts as an ordinary cluster whose spec has just got replicaOf. */
 final class StandbyScene {
@@ -21,7 +21,7 @@ final class StandbyScene {
   private final Scene scene;
   private final Map<String, String> stored = new HashMap<>();
   private final Map<String, ObservedPrimary.Failure> failing = new HashMap<>();
-  private Seen<PrimaryAccess> access = new Seen.Value<>(ACCESS);
+  private LookupResult<PrimaryAccess> access = new LookupResult.Value<>(ACCESS);
   private NodeStatus.FeatureLevel level = new NodeStatus.FeatureLevel(7, 7);
   private boolean asked = true;
   private String role = StandbyStatus.PRIMARY;
@@ -45,7 +45,7 @@ final class StandbyScene {
   }
 
   StandbyScene withoutSecret() {
-    access = new Seen.Unreachable<>("the Secret does not exist");
+    access = new LookupResult.Unreachable<>("the Secret does not exist");
     return this;
   }
 
@@ -115,12 +115,12 @@ final class StandbyScene {
 
   Observation observation() {
     Observation seen = scene.observation();
-    Workload it = seen.workload();
+    ObservedWorkload it = seen.workload();
     var nodes = new TreeMap<>(seen.nodes());
     nodes.replaceAll((_, node) -> withRole(node));
     return new Observation(
         seen.recorded(),
-        new Workload(
+        new ObservedWorkload(
             it.replicas(),
             it.maxUnavailable(),
             it.notCreated(),
@@ -139,12 +139,12 @@ final class StandbyScene {
         withRole(seen.leader()));
   }
 
-  private Seen<NodeStatus> withRole(Seen<NodeStatus> node) {
-    if (!(node instanceof Seen.Value<NodeStatus>(NodeStatus it))) {
+  private LookupResult<NodeStatus> withRole(LookupResult<NodeStatus> node) {
+    if (!(node instanceof LookupResult.Value<NodeStatus>(NodeStatus it))) {
       return node;
     }
     Optional<String> version = Optional.ofNullable(stored.get(it.member().name()));
-    return new Seen.Value<>(
+    return new LookupResult.Value<>(
         new NodeStatus(
                 it.member(),
                 it.state(),

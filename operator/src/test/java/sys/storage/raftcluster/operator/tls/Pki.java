@@ -41,8 +41,8 @@ public final class Pki {
   }
 
   /** Files as another authority would make them. */
-  public static MemberFiles files(Instant now, String... names) {
-    return Authority.draw("other", now).sign("demo", List.of(names), now);
+  public static MemberKeyMaterial files(Instant now, String... names) {
+    return CertificateAuthority.draw("other", now).sign("demo", List.of(names), now);
   }
 
   static Secret secret(Map<String, String> texts) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 import sys.storage.raft.node.backup.BackupCommands;
 import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.DiskTrouble;
-import sys.storage.raft.node.member.FatalErrors;
+import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.TlsFilesException;
@@ -109,13 +109,13 @@ public final class Main implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
     LogSetup.configure(settings.logLevel, settings.logFormat);
-    OpenFiles.check();
+    OpenFileLimitCheck.check();
     var end = new EndProcess();
     Thread.setDefaultUncaughtExceptionHandler(end::threadDied);
     var started = new AtomicReference<@Nullable NodeProcess>();
     var departing = new AtomicBoolean();
     // Register before any port opens: SIGTERM may arrive as soon as the member responds.
-    Sigterm.handle(
+    SigtermHandler.handle(
         () -> {
           NodeProcess process = started.get();
           if (process == null) {
@@ -135,7 +135,7 @@ public final class Main implements Callable<Integer> {
                       settings.snapshotInterval,
                       settings.historyRevisions)
                   .withSafetyMode(settings.safetyMode),
-              new TemplateAddresses(
+              new HostTemplatePeerAddresses(
                   settings.peerHost,
                   settings.clientPort,
                   settings.peerPort,
@@ -192,7 +192,7 @@ public final class Main implements Callable<Integer> {
    * acknowledge anything. A restart for a new cluster uses an orderly shutdown instead, because the
    * member has already stopped.
    */
-  private static final class EndProcess implements FatalErrors {
+  private static final class EndProcess implements FatalErrorHandler {
 
     /** Set during shutdown, when threads may fail in any way because their resources are closed. */
     private volatile boolean stopping;

@@ -11,17 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.admin.AdminGate;
+import sys.storage.raft.node.admin.AdminAuthenticator;
+import sys.storage.raft.node.admin.AdminOperations;
 import sys.storage.raft.node.admin.AdminPort;
-import sys.storage.raft.node.admin.Administration;
 import sys.storage.raft.node.admin.BackupRoutes;
+import sys.storage.raft.node.admin.ClusterRoleRoutes;
 import sys.storage.raft.node.admin.FaultRoutes;
-import sys.storage.raft.node.admin.FeatureLevels;
+import sys.storage.raft.node.admin.FeatureLevelUpgrader;
 import sys.storage.raft.node.admin.LogRoutes;
-import sys.storage.raft.node.admin.MemberReports;
-import sys.storage.raft.node.admin.RoleRoutes;
-import sys.storage.raft.node.admin.StateComparison;
-import sys.storage.raft.node.admin.StatusView;
+import sys.storage.raft.node.admin.MemberStatusBuilder;
+import sys.storage.raft.node.admin.PeerAdminClient;
+import sys.storage.raft.node.admin.StateDivergenceDetector;
 import sys.storage.raft.node.api.ApiPort;
 import sys.storage.raft.node.api.ShutdownDrain;
 import sys.storage.raft.node.backup.member.ArchiveSource;
@@ -29,17 +29,17 @@ import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.etcd.EtcdPort;
-import sys.storage.raft.node.fault.Faults;
+import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
-import sys.storage.raft.node.member.FatalErrors;
+import sys.storage.raft.node.member.FatalErrorHandler;
+import sys.storage.raft.node.member.MemberDependencies;
 import sys.storage.raft.node.member.MemberOptions;
-import sys.storage.raft.node.member.MemberSurroundings;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.SafetyViolations;
 import sys.storage.raft.node.member.ThreadLanes;
-import sys.storage.raft.node.member.Violations;
 import sys.storage.raft.node.page.MemberFeed;
-import sys.storage.raft.node.standby.MemberCluster;
+import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standby.StandbyLink;
 import sys.storage.raft.node.state.KeyValueState;
@@ -47,7 +47,7 @@ import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.StandbyMetrics;
 import sys.storage.raft.node.telemetry.Telemetry;
-import sys.storage.raft.node.telemetry.UnsafeWarning;
+import sys.storage.raft.node.telemetry.UnsafeModeWarningLogger;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.TlsFilesException;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -63,12 +63,12 @@ final class NodeProcess implements AutoCloseable {
   private final RaftNode node;
   private final KeyValueState state;
   private final PeerTransport transport;
-  private final Optional<Faults> faults;
+  private final Optional<MemberFaultInjector> faults;
   private final NodeHttpClient calls;
-  private final StateComparison comparison;
-  private final FeatureLevels levels;
+  private final StateDivergenceDetector comparison;
+  private final FeatureLevelUpgrader levels;
   private final StandbyLink standby;
-  private final UnsafeWarning warning;
+  private final UnsafeModeWarningLogger warning;
   private final HttpPort peerPort;
   private final AdminPort adminPort;
   private final ApiPort apiPort;
@@ -80,12 +80,12 @@ final class NodeProcess implements AutoCloseable {
       RaftNode node,
       KeyValueState state,
       PeerTransport transport,
-      Optional<Faults> faults,
+      Optional<MemberFaultInjector> faults,
       NodeHttpClient calls,
-      StateComparison comparison,
-      FeatureLevels levels,
+      StateDivergenceDetector comparison,
+      FeatureLevelUpgrader levels,
       StandbyLink standby,
-      UnsafeWarning warning,
+      UnsafeModeWarningLogger warning,
       HttpPort peerPort,
       AdminPort adminPort,
       ApiPort apiPort,
@@ -115,18 +115,22 @@ final class NodeProcess implements AutoCloseable {
    * @throws sys.storage.raft.node.disk.CorruptionException when the data directory is damaged
    */
   static NodeProcess start(
-      NodeSettings settings, MemberOptions options, PeerAddresses addresses, FatalErrors fatal)
+      NodeSettings settings,
+      MemberOptions options,
+      PeerAddresses addresses,
+      FatalErrorHandler fatal)
       throws IOException {
     var local = new LocalDisk();
-    Optional<Faults> faults =
-        settings.faultInjection ? Optional.of(new Faults()) : Optional.empty();
+    Optional<MemberFaultInjector> faults =
+        settings.faultInjection ? Optional.of(new MemberFaultInjector()) : Optional.empty();
     Disk disk = faults.map(injected -> injected.disk(local)).orElse(local);
     return start(
         DataDirectory.open(
             disk,
             settings.dataDir,
             settings.name,
-            PodPlace.find(settings.place, settings.peerHost, PodPlace.RESOLVER),
+            PodNamespaceResolver.find(
+                settings.place, settings.peerHost, PodNamespaceResolver.RESOLVER),
             () -> options.newIncarnation(settings.name)),
         faults,
         settings,
@@ -143,11 +147,11 @@ final class NodeProcess implements AutoCloseable {
    */
   static NodeProcess start(
       DataDirectory directory,
-      Optional<Faults> faults,
+      Optional<MemberFaultInjector> faults,
       NodeSettings settings,
       MemberOptions options,
       PeerAddresses addresses,
-      FatalErrors fatal)
+      FatalErrorHandler fatal)
       throws IOException {
     Optional<NodeTls> tls = openTls(settings);
     var node = new RaftNode(directory, options);
@@ -178,21 +182,22 @@ final class NodeProcess implements AutoCloseable {
               + " stop {}; do not set RAFT_FAULT_INJECTION where the data matters",
           node.self().name());
     }
-    var violations = new Violations();
+    var violations = new SafetyViolations();
     metrics.watch(violations);
     var calls = new NodeHttpClient(tls);
-    var gate = new AdminGate(settings.adminSecrets());
-    var reports = new MemberReports(addresses, calls, gate);
+    var gate = new AdminAuthenticator(settings.adminSecrets());
+    var reports = new PeerAdminClient(addresses, calls, gate);
     var levels =
-        new FeatureLevels(node, state, options.state(), reports, options.stateComparisonInterval());
+        new FeatureLevelUpgrader(
+            node, state, options.state(), reports, options.stateComparisonInterval());
     var store = new Store(node, transport.leader());
     var standby =
         new StandbyLink(
-            new MemberCluster(node, state, store, levels::areSupported, options.stateBytes()),
+            new MemberClusterAccess(node, state, store, levels::areSupported, options.stateBytes()),
             standbyFiles);
     StandbyMetrics.register(metrics.registry(), standby::status);
     var view =
-        new StatusView(
+        new MemberStatusBuilder(
             node,
             options.safetyMode(),
             violations,
@@ -202,7 +207,7 @@ final class NodeProcess implements AutoCloseable {
     var archive = new ArchiveSource();
     metrics.watchArchive(archive::archivedUntilSeconds);
     node.start(
-        new MemberSurroundings(
+        new MemberDependencies(
             new ThreadLanes(fatal),
             ThreadLocalRandom.current(),
             state,
@@ -212,10 +217,10 @@ final class NodeProcess implements AutoCloseable {
             standby.admission()));
     standby.start();
     var comparison =
-        new StateComparison(node, reports, violations, options.stateComparisonInterval());
+        new StateDivergenceDetector(node, reports, violations, options.stateComparisonInterval());
     comparison.start();
     levels.start();
-    var warning = UnsafeWarning.start(options.safetyMode());
+    var warning = UnsafeModeWarningLogger.start(options.safetyMode());
     String bind = settings.bindAddress;
     var drain = new ShutdownDrain();
     var apiPort =
@@ -232,7 +237,7 @@ final class NodeProcess implements AutoCloseable {
             bind,
             settings.clientPort);
     var administration =
-        new Administration(
+        new AdminOperations(
             node,
             options.safetyMode(),
             member -> addresses.admin(member).toString(),
@@ -256,7 +261,7 @@ final class NodeProcess implements AutoCloseable {
             administration,
             new BackupRoutes(node, store),
             new LogRoutes(node, store, archive),
-            new RoleRoutes(administration, standby, standbyFiles),
+            new ClusterRoleRoutes(administration, standby, standbyFiles),
             new FaultRoutes(
                 faults.map(
                     injected ->
@@ -385,7 +390,7 @@ final class NodeProcess implements AutoCloseable {
     peerPort.close();
     calls.close();
     transport.close();
-    faults.ifPresent(Faults::close);
+    faults.ifPresent(MemberFaultInjector::close);
     node.close();
     state.close();
     tls.ifPresent(NodeTls::close);

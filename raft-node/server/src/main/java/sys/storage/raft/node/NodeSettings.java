@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 import sys.storage.raft.client.settings.SettingLimits;
 import sys.storage.raft.core.SafetyMode;
-import sys.storage.raft.node.directory.MemberName;
+import sys.storage.raft.node.directory.MemberNameValidator;
 
 /**
  * The user's settings for a member. Each setting has a flag and a matching environment variable.
@@ -128,11 +128,11 @@ final class NodeSettings {
   @Option(
       names = "--peer-host",
       paramLabel = "TEMPLATE",
-      defaultValue = "${env:RAFT_PEER_HOST:-" + TemplateAddresses.NAME + "}",
+      defaultValue = "${env:RAFT_PEER_HOST:-" + HostTemplatePeerAddresses.NAME + "}",
       description =
           "Template for a member's host name; {name} is replaced by the member name, for example"
               + " {name}.demo-peers.default.svc.cluster.local. RAFT_PEER_HOST; default {name}.")
-  String peerHost = TemplateAddresses.NAME;
+  String peerHost = HostTemplatePeerAddresses.NAME;
 
   @Option(
       names = "--election-timeout-millis",
@@ -240,12 +240,12 @@ final class NodeSettings {
    * @throws IllegalArgumentException when a value is out of range; the message is for the user
    */
   void check() {
-    MemberName.check(name);
+    MemberNameValidator.check(name);
     require(
         PLACE.matcher(place).matches(),
         "--place '%s' must consist of at most 63 letters, digits, '-', '_' and '.'"
             .formatted(place));
-    requireHost("--peer-host", peerHost.replace(TemplateAddresses.NAME, name));
+    requireHost("--peer-host", peerHost.replace(HostTemplatePeerAddresses.NAME, name));
     requireHost("--bind-address", bindAddress);
     requirePort("--client-port", clientPort);
     requirePort("--peer-port", peerPort);

@@ -12,11 +12,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.directory.MemberName;
+import sys.storage.raft.node.directory.MemberNameValidator;
 import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.etcdfile.EtcdFile;
-import sys.storage.raft.node.snapshot.Progress;
-import sys.storage.raft.node.snapshot.SavedSnapshot;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.storage.SnapshotRestoration;
 
 /** Creates a data directory from a snapshot file written by {@code etcdctl snapshot save}. */
@@ -68,10 +68,10 @@ final class RestoreCommand implements Callable<Integer> {
   public Integer call() {
     PrintWriter errors = spec.commandLine().getErr();
     try {
-      MemberName.check(name);
+      MemberNameValidator.check(name);
       requireFile();
       requireBlank();
-      var progress = new ProgressLines(errors, System::nanoTime);
+      var progress = new ProgressPrinter(errors, System::nanoTime);
       String held = isOfEtcd() ? moveFromEtcd(progress) : restoreOwn(progress);
       spec.commandLine()
           .getOut()
@@ -109,18 +109,18 @@ final class RestoreCommand implements Callable<Integer> {
 
   /** Tests for this store's own format first, because a stored value may look like a bbolt page. */
   private boolean isOfEtcd() throws IOException {
-    return !SavedSnapshot.isOne(file) && EtcdFile.isOne(file);
+    return !EtcdctlSnapshotFormat.isOne(file) && EtcdFile.isOne(file);
   }
 
-  private String restoreOwn(Progress progress) throws IOException {
-    long bytes = SavedSnapshot.check(file, progress);
+  private String restoreOwn(ProgressListener progress) throws IOException {
+    long bytes = EtcdctlSnapshotFormat.check(file, progress);
     try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
       SnapshotMetadata restored = new SnapshotRestoration(directory).restore(file, bytes, progress);
       return "the state at log index " + restored.index();
     }
   }
 
-  private String moveFromEtcd(Progress progress) throws IOException {
+  private String moveFromEtcd(ProgressListener progress) throws IOException {
     try (EtcdFile etcd = EtcdFile.open(file, progress);
         DataDirectory directory = DataDirectory.open(dataDir, name)) {
       new SnapshotRestoration(directory).restore(etcd.state());

@@ -20,13 +20,13 @@ import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.node.directory.Place;
+import sys.storage.raft.node.directory.MemberLocation;
 
 /** A backup of a member's disk is restored in another namespace, while the original runs. */
 class CopiedDataTest {
 
-  private static final Place HOME = Place.of("default");
-  private static final Place ELSEWHERE = Place.of("staging");
+  private static final MemberLocation HOME = MemberLocation.of("default");
+  private static final MemberLocation ELSEWHERE = MemberLocation.of("staging");
   private static final UUID NEW = UUID.fromString("99999999-2222-3333-4444-555555555555");
 
   private final Path home;

@@ -16,7 +16,7 @@ import sys.storage.harness.disk.MemoryDisk;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.member.FatalErrors;
+import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 
 /** Nodes on disks in memory, and what would have ended their processes. */
@@ -78,7 +78,7 @@ final class DiskNodes implements AutoCloseable {
   }
 
   /** Where the process would end: from here on the test looks only at the disk. */
-  private final class Stop implements FatalErrors {
+  private final class Stop implements FatalErrorHandler {
     @Override
     public void storageFailed(Throwable cause) {
       failed.complete(cause);

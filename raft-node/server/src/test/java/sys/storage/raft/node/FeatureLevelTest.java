@@ -25,9 +25,9 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.NodeStatus.FeatureLevel;
 import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.Rules;
-import sys.storage.raft.node.state.StateOptions;
+import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.command.Value;
 
 /** The end of a rolling update: the level rises when the last member has the new release. */
@@ -76,13 +76,14 @@ class FeatureLevelTest {
           olderRelease(
               learner,
               new AtomicInteger(),
-              status -> status.withObject("/featureLevel").put("highest", Rules.LEVEL - 1));
+              status ->
+                  status.withObject("/featureLevel").put("highest", ReplicatedSettings.LEVEL - 1));
       try {
         cluster.addresses().pretendAdmin("n1", older.getAddress().getPort());
         TestNode leader = cluster.start("n0");
         await()
             .atMost(PATIENCE)
-            .until(() -> level(leader).orElseThrow().present() == Rules.LEVEL - 1);
+            .until(() -> level(leader).orElseThrow().present() == ReplicatedSettings.LEVEL - 1);
         EtcdClient etcd = cluster.etcd(leader);
         etcd.put("short", "x".repeat(Value.MAX_BYTES_FOR_ALL));
         String longest = "x".repeat(Value.MAX_BYTES);
@@ -131,7 +132,7 @@ class FeatureLevelTest {
   }
 
   private static MemberOptions keeping(long revisions) {
-    return options(new StateOptions(revisions, 1 << 20), Duration.ofMillis(100));
+    return options(new HistoryLimits(revisions, 1 << 20), Duration.ofMillis(100));
   }
 
   /** Leaders look at the members so rarely that the level stays what it is. */
@@ -139,7 +140,7 @@ class FeatureLevelTest {
     return options(TestNode.options().state(), Duration.ofHours(1));
   }
 
-  private static MemberOptions options(StateOptions history, Duration interval) {
+  private static MemberOptions options(HistoryLimits history, Duration interval) {
     MemberOptions options = TestNode.options();
     return new MemberOptions(
         options.core(),

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.backup.ArchiveProbe;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateHash;
-import sys.storage.raft.node.state.StateOptions;
 
 /** A backup and the log behind it give back the state of each revision, not only a similar one. */
 class PastRevisionsTest {
@@ -43,7 +43,7 @@ class PastRevisionsTest {
   private void live() throws IOException {
     var log = new RandomLog(46);
     var waiting = new ArrayList<Entry>();
-    try (var state = new KeyValueState(StateOptions.DEFAULTS)) {
+    try (var state = new KeyValueState(HistoryLimits.DEFAULTS)) {
       for (int index = 1; index <= ENTRIES; index++) {
         Entry entry = log.next(index, state.revision());
         long before = state.revision();

@@ -16,7 +16,7 @@ import java.security.MessageDigest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.node.etcdfile.Recorded;
-import sys.storage.raft.node.snapshot.SavedSnapshot;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 
 /** What {@code raft-node restore} says of files that it cannot take. */
 class RestoreCommandTest {
@@ -59,7 +59,7 @@ class RestoreCommandTest {
             .putInt(4096 + 16, 0xEDDA0CED) // as an etcd marks its second page
             .putLong(8192 - Long.BYTES, 8000)
             .rewind();
-    MessageDigest hash = SavedSnapshot.newHash();
+    MessageDigest hash = EtcdctlSnapshotFormat.newHash();
     hash.update(pages.duplicate());
     Path file = directory.resolve("ours");
     try (FileChannel channel = FileChannel.open(file, CREATE, WRITE)) {

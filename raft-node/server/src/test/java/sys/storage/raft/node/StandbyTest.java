@@ -28,8 +28,8 @@ import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.client.kv.Outcome;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseGrpc;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.state.KeyValueState;
 
 /** Two clusters of real members: copying, refusals, and both kinds of promotion. */
@@ -152,7 +152,12 @@ class StandbyTest {
       await()
           .atMost(PATIENCE)
           .until(
-              () -> returned.admission().writeRefusal().map(NotNow::text).orElse("accepted"),
+              () ->
+                  returned
+                      .admission()
+                      .writeRefusal()
+                      .map(RetryableRefusal::text)
+                      .orElse("accepted"),
               text -> text.contains("checks whether a standby has taken over"));
       b.tell(a);
       var fenced = b.awaitStatus(it -> it.promotion().orElseThrow().formerFenced());

@@ -22,7 +22,7 @@ import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
-import sys.storage.raft.node.directory.Place;
+import sys.storage.raft.node.directory.MemberLocation;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.state.KeyValueState;
 
@@ -44,7 +44,7 @@ final class TestCluster implements AutoCloseable {
 
   private UUID id = ID;
   private boolean faults;
-  private Place place = Place.UNKNOWN;
+  private MemberLocation place = MemberLocation.UNKNOWN;
 
   TestCluster(Path root) {
     this(root, TestNode.options());
@@ -84,7 +84,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** As {@link #of}, of nodes that know where they run. */
-  static TestCluster at(Place place, Path root, int voters) throws IOException {
+  static TestCluster at(MemberLocation place, Path root, int voters) throws IOException {
     var cluster = new TestCluster(root);
     cluster.place = place;
     cluster.grow(voters);

@@ -16,12 +16,12 @@ import sys.storage.raft.core.CoreOptions;
 import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.directory.Place;
+import sys.storage.raft.node.directory.MemberLocation;
 import sys.storage.raft.node.disk.LocalDisk;
-import sys.storage.raft.node.fault.Faults;
-import sys.storage.raft.node.member.FatalErrors;
+import sys.storage.raft.node.fault.MemberFaultInjector;
+import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
-import sys.storage.raft.node.state.StateOptions;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -99,7 +99,7 @@ final class TestNode implements AutoCloseable {
     return new MemberOptions(
         CoreOptions.withElectionTimeoutMillis(electionTimeoutMillis),
         new StorageOptions(1 << 20, false),
-        new StateOptions(1_000, 1 << 20),
+        new HistoryLimits(1_000, 1 << 20),
         Duration.ofHours(1),
         1L << 40,
         stateBytes,
@@ -110,11 +110,11 @@ final class TestNode implements AutoCloseable {
 
   static TestNode start(String name, Path dataDir, MemberOptions options, Addresses addresses)
       throws IOException {
-    return start(name, dataDir, Place.UNKNOWN, options, addresses);
+    return start(name, dataDir, MemberLocation.UNKNOWN, options, addresses);
   }
 
   static TestNode start(
-      String name, Path dataDir, Place place, MemberOptions options, Addresses addresses)
+      String name, Path dataDir, MemberLocation place, MemberOptions options, Addresses addresses)
       throws IOException {
     var directory =
         DataDirectory.open(
@@ -125,29 +125,29 @@ final class TestNode implements AutoCloseable {
   /** One into which faults may be injected. */
   static TestNode startWithFaults(
       String name, Path dataDir, MemberOptions options, Addresses addresses) throws IOException {
-    var faults = new Faults();
+    var faults = new MemberFaultInjector();
     DataDirectory directory =
         DataDirectory.open(
             faults.disk(new LocalDisk()),
             dataDir,
             name,
-            Place.UNKNOWN,
+            MemberLocation.UNKNOWN,
             () -> options.newIncarnation(name));
     return start(directory, Optional.of(faults), options, addresses, new FailTest());
   }
 
   static TestNode start(
-      DataDirectory directory, MemberOptions options, Addresses addresses, FatalErrors fatal)
+      DataDirectory directory, MemberOptions options, Addresses addresses, FatalErrorHandler fatal)
       throws IOException {
     return start(directory, Optional.empty(), options, addresses, fatal);
   }
 
   private static TestNode start(
       DataDirectory directory,
-      Optional<Faults> faults,
+      Optional<MemberFaultInjector> faults,
       MemberOptions options,
       Addresses addresses,
-      FatalErrors fatal)
+      FatalErrorHandler fatal)
       throws IOException {
     var settings = new NodeSettings();
     settings.bindAddress = "127.0.0.1";
@@ -303,7 +303,7 @@ final class TestNode implements AutoCloseable {
     }
   }
 
-  static final class FailTest implements FatalErrors {
+  static final class FailTest implements FatalErrorHandler {
     @Override
     public void storageFailed(Throwable cause) {
       throw new AssertionError("storage failed", cause);

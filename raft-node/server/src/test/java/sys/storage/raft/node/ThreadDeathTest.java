@@ -45,7 +45,7 @@ class ThreadDeathTest {
   @CsvSource({
     "'', member.CoreLoop, carryOut",
     "log-writer, storage.NodeStorage, write",
-    "snapshots, member.Snapshots, take",
+    "snapshots, member.SnapshotScheduler, take",
     "link-2, transport.PeerLink, deliver",
     "'', api.FastPathExchange, answer"
   })
@@ -58,7 +58,7 @@ class ThreadDeathTest {
   @Tag("slow")
   @CsvSource({
     "'', state.KeyValueState, apply",
-    "state-comparison, admin.StateComparison, compareAll",
+    "state-comparison, admin.StateDivergenceDetector, compareAll",
     "api, api.HealthRoutes, problemOfService",
     "api, api.FastPathKvHandler, take"
   })

@@ -1,10 +1,10 @@
 package sys.storage.raft.node.admin;
 
 import java.util.Optional;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.tls.Callers;
+import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 
@@ -24,11 +24,11 @@ public final class AdminPort implements AutoCloseable {
    */
   public AdminPort(
       RaftNode node,
-      AdminGate gate,
-      Administration administration,
+      AdminAuthenticator gate,
+      AdminOperations administration,
       BackupRoutes backups,
       LogRoutes log,
-      RoleRoutes roles,
+      ClusterRoleRoutes roles,
       FaultRoutes faults,
       Optional<NodeTls> tls,
       String bindAddress,
@@ -38,9 +38,9 @@ public final class AdminPort implements AutoCloseable {
             "admin",
             bindAddress,
             portNumber,
-            RequestMemory.ofHeap(),
+            RequestMemoryBudget.ofHeap(),
             HttpPort.INTERNAL_CONNECTIONS,
-            tls.map(it -> new PortTls(it, Callers.ADMINISTRATORS)),
+            tls.map(it -> new PortTls(it, CallerKind.ADMINISTRATORS)),
             config -> {
               config.routes.before(gate::check);
               new AdminRoutes(node, administration).addTo(config.routes);

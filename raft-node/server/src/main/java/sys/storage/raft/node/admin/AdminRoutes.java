@@ -27,19 +27,19 @@ final class AdminRoutes {
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(10);
 
   private final RaftNode node;
-  private final Administration administration;
+  private final AdminOperations administration;
 
-  AdminRoutes(RaftNode node, Administration administration) {
+  AdminRoutes(RaftNode node, AdminOperations administration) {
     this.node = node;
     this.administration = administration;
   }
 
   /** Starts a request, and returns a future for its result. */
   private interface Call<R extends AdminRequest, T extends AdminResult>
-      extends Function<R, CompletableFuture<Reported<T>>> {}
+      extends Function<R, CompletableFuture<AdminResultEnvelope<T>>> {}
 
   void addTo(RoutesConfig routes) {
-    Membership membership = administration.membership();
+    MembershipOperations membership = administration.membership();
     post(routes, "bootstrap", AdminRequest.Bootstrap.class, membership::bootstrap);
     post(routes, "add-learner", AdminRequest.AddLearner.class, membership::addLearner);
     post(routes, "remove-learner", AdminRequest.RemoveLearner.class, membership::removeLearner);
@@ -58,7 +58,7 @@ final class AdminRoutes {
         AdminRequest.UnsafeConfiguration.class,
         membership::skipJoint);
 
-    Progress progress = administration.progress();
+    CatchUpAndLeaveJointOperations progress = administration.progress();
     post(routes, "catch-up", AdminRequest.CatchUp.class, WAITING_TIMEOUT, progress::catchUp);
     post(
         routes,
@@ -67,12 +67,12 @@ final class AdminRoutes {
         WAITING_TIMEOUT,
         progress::leaveJoint);
 
-    Upkeep upkeep = administration.upkeep();
-    post(routes, "transfer-leader", AdminRequest.TransferLeader.class, upkeep::transferLeader);
-    post(routes, "snapshot", AdminRequest.Snapshot.class, SNAPSHOT_TIMEOUT, upkeep::snapshot);
+    MaintenanceOperations maintenance = administration.maintenance();
+    post(routes, "transfer-leader", AdminRequest.TransferLeader.class, maintenance::transferLeader);
+    post(routes, "snapshot", AdminRequest.Snapshot.class, SNAPSHOT_TIMEOUT, maintenance::snapshot);
     routes.post("/admin/force-new-cluster", this::forceNewCluster);
     routes.get("/admin/status", this::status);
-    routes.get(StateComparison.PATH, this::stateHashes);
+    routes.get(StateDivergenceDetector.PATH, this::stateHashes);
   }
 
   private static <R extends AdminRequest, T extends AdminResult> void post(
@@ -98,14 +98,16 @@ final class AdminRoutes {
 
   private static <R extends AdminRequest, T extends AdminResult> void answer(
       Context ctx, Class<R> type, Duration timeout, Call<R, T> call) {
-    AdminBodies.write(ctx, AdminCalls.await(call.apply(AdminBodies.read(ctx, type)), timeout));
+    AdminJsonCodec.write(
+        ctx, AdminErrorMapper.await(call.apply(AdminJsonCodec.read(ctx, type)), timeout));
   }
 
   private void forceNewCluster(Context ctx) {
-    var request = AdminBodies.read(ctx, AdminRequest.ForceNewCluster.class);
-    var found = AdminCalls.await(administration.upkeep().forceNewCluster(request), TIMEOUT);
-    administration.upkeep().decide(request, found.result());
-    AdminBodies.write(ctx, found);
+    var request = AdminJsonCodec.read(ctx, AdminRequest.ForceNewCluster.class);
+    var found =
+        AdminErrorMapper.await(administration.maintenance().forceNewCluster(request), TIMEOUT);
+    administration.maintenance().decide(request, found.result());
+    AdminJsonCodec.write(ctx, found);
   }
 
   private void status(Context ctx) {
@@ -123,7 +125,8 @@ final class AdminRoutes {
               throw ProblemException.badRequest(
                   "linearizable is '%s', but must be true or false".formatted(other));
         };
-    AdminBodies.write(ctx, AdminCalls.await(administration.upkeep().status(linearizable), TIMEOUT));
+    AdminJsonCodec.write(
+        ctx, AdminErrorMapper.await(administration.maintenance().status(linearizable), TIMEOUT));
   }
 
   private void stateHashes(Context ctx) {
@@ -133,6 +136,6 @@ final class AdminRoutes {
                 () ->
                     ProblemException.conflict(
                         Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
-    AdminBodies.write(ctx, StateComparison.Hashes.of(member));
+    AdminJsonCodec.write(ctx, StateDivergenceDetector.Hashes.of(member));
   }
 }

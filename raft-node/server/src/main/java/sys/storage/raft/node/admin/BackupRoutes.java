@@ -11,16 +11,16 @@ import java.util.concurrent.CompletionException;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
-import sys.storage.raft.node.backup.member.HeldSnapshots;
-import sys.storage.raft.node.backup.member.NewestSnapshot;
+import sys.storage.raft.node.backup.member.BackupSnapshotTaker;
+import sys.storage.raft.node.backup.member.OpenSnapshotRegistry;
 import sys.storage.raft.node.backup.member.SnapshotOffer;
 import sys.storage.raft.node.disk.DiskTrouble;
-import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.snapshot.HeldSnapshot;
-import sys.storage.raft.node.snapshot.Pace;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
+import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.state.SnapshotRevision;
 import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.store.Store;
@@ -38,7 +38,7 @@ public final class BackupRoutes {
 
   private final RaftNode node;
   private final Store store;
-  private final HeldSnapshots held = new HeldSnapshots();
+  private final OpenSnapshotRegistry held = new OpenSnapshotRegistry();
 
   /**
    * Creates the routes.
@@ -66,7 +66,7 @@ public final class BackupRoutes {
                         Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
     int rate = rate(ctx);
     try {
-      HeldSnapshot snapshot = NewestSnapshot.take(member, store, rate);
+      OpenSnapshotFile snapshot = BackupSnapshotTaker.take(member, store, rate);
       var offer =
           new SnapshotOffer(
               member.clusterId(),
@@ -76,38 +76,38 @@ public final class BackupRoutes {
               snapshot.metadata().sizeBytes(),
               member.stateHashes().ofSnapshot(snapshot.metadata().index()).map(StateHash::text));
       held.hold(snapshot);
-      AdminBodies.write(ctx, offer);
+      AdminJsonCodec.write(ctx, offer);
     } catch (CompletionException e) {
-      throw AdminCalls.problem(e);
+      throw AdminErrorMapper.problem(e);
     }
   }
 
   private static int rate(Context ctx) {
     String text = ctx.queryParam(RATE);
     return text == null
-        ? Pace.UNLIMITED
-        : Math.clamp(AdminCalls.number(RATE, text), 0, Integer.MAX_VALUE);
+        ? TransferThrottle.UNLIMITED
+        : Math.clamp(AdminErrorMapper.number(RATE, text), 0, Integer.MAX_VALUE);
   }
 
   private void part(Context ctx) throws IOException {
-    long index = AdminCalls.number(ctx, "index");
+    long index = AdminErrorMapper.number(ctx, "index");
     byte[] part =
-        held.read(index, AdminCalls.number(ctx, "offset"), PART_BYTES)
+        held.read(index, AdminErrorMapper.number(ctx, "offset"), PART_BYTES)
             .orElseThrow(
                 () ->
                     ProblemException.notFound(
                         ("snapshot %d is no longer available: take a new one with POST"
                                 + " /admin/backup")
                             .formatted(index)));
-    ctx.contentType(Bodies.BYTES).result(part);
+    ctx.contentType(RequestBodyReader.BYTES).result(part);
   }
 
   private void arrive(Context ctx) throws IOException {
     if (node.clusterId().isPresent()) {
       throw notBlank(node.clusterId().get());
     }
-    long offset = AdminCalls.number(ctx, "offset");
-    byte[] part = Bodies.read(ctx, PART_BYTES);
+    long offset = AdminErrorMapper.number(ctx, "offset");
+    byte[] part = RequestBodyReader.read(ctx, PART_BYTES);
     try (FileChannel file =
         FileChannel.open(
             node.arrivingBackup(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -122,13 +122,13 @@ public final class BackupRoutes {
         file.write(bytes, offset + bytes.position());
       }
     } catch (IOException e) {
-      throw AdminCalls.diskFailed("the backup could not be written", e);
+      throw AdminErrorMapper.diskFailed("the backup could not be written", e);
     }
   }
 
   private void restore(Context ctx) {
-    var request = AdminBodies.read(ctx, AdminRequest.Restore.class);
-    AdminBodies.write(
+    var request = AdminJsonCodec.read(ctx, AdminRequest.Restore.class);
+    AdminJsonCodec.write(
         ctx, new AdminResult.NewCluster(isRestored(request), request.clusterId(), 0, 0));
   }
 

@@ -14,9 +14,9 @@ import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FsyncProbe;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.fault.Faults;
-import sys.storage.raft.node.http.Bodies;
+import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestBodyReader;
 
 /**
  * The routes that inject, list and remove faults. A member that was started without fault injection
@@ -37,7 +37,7 @@ public final class FaultRoutes {
    * @param send sends this member's messages through the path to which the faults apply
    */
   public record Injection(
-      Faults faults, MemberId self, Consumer<List<Message>> send, Fsync fsync) {}
+      MemberFaultInjector faults, MemberId self, Consumer<List<Message>> send, Fsync fsync) {}
 
   /** One fsync of the data directory. */
   @FunctionalInterface
@@ -64,7 +64,7 @@ public final class FaultRoutes {
     routes.get(PATH, allowed(FaultRoutes::report));
     routes.get(
         PATH + "/elections",
-        allowed((ctx, injecting) -> AdminBodies.write(ctx, injecting.faults().elections())));
+        allowed((ctx, injecting) -> AdminJsonCodec.write(ctx, injecting.faults().elections())));
     routes.post(PATH, allowed(FaultRoutes::inject));
     routes.delete(PATH, allowed(FaultRoutes::removeAll));
     routes.delete(PATH + "/{token}", allowed(FaultRoutes::remove));
@@ -91,11 +91,11 @@ public final class FaultRoutes {
   }
 
   private static void report(Context ctx, Injection injection) {
-    AdminBodies.write(ctx, injection.faults().report());
+    AdminJsonCodec.write(ctx, injection.faults().report());
   }
 
   private static void inject(Context ctx, Injection injection) {
-    var request = Bodies.json(ctx, MAX_BYTES, FaultRequest.Inject.class);
+    var request = RequestBodyReader.json(ctx, MAX_BYTES, FaultRequest.Inject.class);
     try {
       injection.faults().inject(request, injection.self().name());
     } catch (IllegalArgumentException e) {
@@ -119,14 +119,14 @@ public final class FaultRoutes {
   }
 
   private static void probe(Context ctx, Injection injection) {
-    var request = Bodies.json(ctx, MAX_BYTES, FaultRequest.Probe.class);
-    MemberId peer = MemberAccess.id(request.peer());
+    var request = RequestBodyReader.json(ctx, MAX_BYTES, FaultRequest.Probe.class);
+    MemberId peer = AdminPreconditions.id(request.peer());
     if (peer.name().equals(injection.self().name())) {
       throw ProblemException.badRequest(
           "peer '%s' is this member itself: specify another member".formatted(peer.name()));
     }
     UUID clusterId = request.clusterId();
-    injection.send().accept(List.of(Faults.probe(clusterId, injection.self(), peer)));
+    injection.send().accept(List.of(MemberFaultInjector.probe(clusterId, injection.self(), peer)));
     report(ctx, injection);
   }
 
@@ -135,9 +135,9 @@ public final class FaultRoutes {
     try {
       injection.fsync().run();
     } catch (IOException e) {
-      throw AdminCalls.diskFailed("the fsync failed", e);
+      throw AdminErrorMapper.diskFailed("the fsync failed", e);
     }
     long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - before);
-    AdminBodies.write(ctx, new FsyncProbe(micros));
+    AdminJsonCodec.write(ctx, new FsyncProbe(micros));
   }
 }

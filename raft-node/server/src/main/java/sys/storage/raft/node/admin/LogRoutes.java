@@ -6,8 +6,8 @@ import java.util.Optional;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.backup.member.ArchiveSource;
 import sys.storage.raft.node.backup.member.LogPage;
-import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.store.Store;
@@ -32,7 +32,7 @@ public final class LogRoutes {
   }
 
   private void entries(Context ctx) throws InterruptedException {
-    long after = AdminCalls.number(ctx, "after");
+    long after = AdminErrorMapper.number(ctx, "after");
     RaftMember member =
         node.member()
             .orElseThrow(
@@ -40,7 +40,7 @@ public final class LogRoutes {
                     ProblemException.conflict(
                         Problem.BLANK_NODE, node.self().name() + " is blank: it has no log"));
     Optional.ofNullable(ctx.queryParam(ARCHIVED_UNTIL))
-        .ifPresent(text -> source.archivedUntil(AdminCalls.number(ARCHIVED_UNTIL, text)));
+        .ifPresent(text -> source.archivedUntil(AdminErrorMapper.number(ARCHIVED_UNTIL, text)));
     LogPage page =
         source
             .read(member, after, store.isCurrent())
@@ -49,6 +49,6 @@ public final class LogRoutes {
                     ProblemException.compacted(
                         "the entry after %d was compacted: continue from a new backup"
                             .formatted(after)));
-    ctx.contentType(Bodies.BYTES).result(page.encode());
+    ctx.contentType(RequestBodyReader.BYTES).result(page.encode());
   }
 }

@@ -5,20 +5,20 @@ import io.javalin.http.HandlerType;
 import java.util.Optional;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.MemberFeed;
-import sys.storage.raft.node.standby.MemberCluster;
+import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.RequestMetrics;
 import sys.storage.raft.node.telemetry.StreamMetrics;
-import sys.storage.raft.node.tls.Callers;
+import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -45,7 +45,7 @@ public final class ApiPort implements AutoCloseable {
    *     ClientQuota#divided}
    */
   public ApiPort(
-      MemberCluster cluster,
+      MemberClusterAccess cluster,
       PeerAddresses addresses,
       NodeHttpClient calls,
       Optional<NodeTls> tls,
@@ -60,13 +60,13 @@ public final class ApiPort implements AutoCloseable {
     KeyValueState state = cluster.state();
     store = cluster.store();
     var storeCalls = new BlockingStore(node, store);
-    var forwarder = new Forwarder(node.self().name(), calls, storeCalls);
+    var forwarder = new HttpLeaderForwarder(node.self().name(), calls, storeCalls);
     var router = new LeaderRouter(node, state, addresses, forwarder, store, storeCalls);
     watch = new WatchRoute(router);
     page = new WebPageRoutes(member, new ClusterFeed(member, node.self(), addresses, calls));
     RequestMetrics.watches(metrics.registry(), "http", watch::open);
     var streams = new StreamMetrics(metrics.registry());
-    RequestMemory memory = RequestMemory.ofHeap();
+    RequestMemoryBudget memory = RequestMemoryBudget.ofHeap();
     var users = new RequestAuth(state, passwords);
     port =
         HttpPort.open(
@@ -76,13 +76,13 @@ public final class ApiPort implements AutoCloseable {
             memory,
             ClientQuota.divided("http", HttpPort.clientConnections(), connectionsPerClient)
                 .showIn(metrics.registry()),
-            tls.map(it -> new PortTls(it, Callers.CLIENTS)),
+            tls.map(it -> new PortTls(it, CallerKind.CLIENTS)),
             Optional.of(new FastPathKvHandler(node, state, memory, drain, metrics, store)),
             config -> {
               users.addTo(config.routes);
               new KvRoutes(router).addTo(config.routes);
               new KvListAndBatchRoutes(router).addTo(config.routes);
-              new ExampleApiRoutes(router, addresses).addTo(config.routes);
+              new RaftExampleCompatRoutes(router, addresses).addTo(config.routes);
               new HealthRoutes(
                       node,
                       member,

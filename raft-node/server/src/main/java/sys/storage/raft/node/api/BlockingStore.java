@@ -9,8 +9,8 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.Outcome;
@@ -47,8 +47,8 @@ final class BlockingStore {
     byte[] payload = RequestAuth.of(ctx).named(ctx, CommandCodec.encode(command));
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Store.TIMEOUT_MILLIS);
     CommandResult result = await(store.execute(payload, WhenBehind.ANSWER), true);
-    while (result instanceof NotNow(NotNow.Why why, String _)
-        && why == NotNow.Why.OVERLOADED
+    while (result instanceof RetryableRefusal(RetryableRefusal.Why why, String _)
+        && why == RetryableRefusal.Why.OVERLOADED
         && System.nanoTime() < deadline
         && pause()) {
       result = await(store.execute(payload, WhenBehind.ANSWER), true);
@@ -61,13 +61,13 @@ final class BlockingStore {
         yield new Executed(OutcomeCodec.decode(reply), index);
       }
       case CommandResult.Unknown(String why) -> throw ProblemException.outcomeUnknown(why);
-      case NotNow notNow -> throw refused(notNow);
+      case RetryableRefusal notNow -> throw refused(notNow);
     };
   }
 
   /** Blocks until this member's state is fresh enough to answer a read. */
   void awaitReadable(boolean lease) throws NotLeaderException {
-    if (await(store.readable(lease), false) instanceof NotNow notNow) {
+    if (await(store.readable(lease), false) instanceof RetryableRefusal notNow) {
       throw refused(notNow);
     }
   }
@@ -82,7 +82,7 @@ final class BlockingStore {
         await(store.executedHere(node.member().orElseThrow(), index, WhenBehind.ANSWER), true);
   }
 
-  private static NotLeaderException refused(NotNow notNow) {
+  private static NotLeaderException refused(RetryableRefusal notNow) {
     String text = notNow.text();
     return switch (notNow.why()) {
       case NOT_LEADING -> new NotLeaderException(text);

@@ -18,16 +18,16 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.NanoTime;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.kv.KvHeaders;
-import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.ProblemRenderer;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
-import sys.storage.raft.node.member.Uncaught;
-import sys.storage.raft.node.state.Read;
+import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -50,9 +50,9 @@ final class FastPathExchange {
   private static final Executor DIRECT = Runnable::run;
 
   private static final HttpField JSON =
-      new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, Bodies.JSON);
+      new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, RequestBodyReader.JSON);
   private static final HttpField BYTES =
-      new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, Bodies.BYTES);
+      new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, RequestBodyReader.BYTES);
   private static final HttpField NOT_STORED =
       new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
   private static final HttpField BY_ACCEPT = new PreEncodedHttpField(HttpHeader.VARY, "Accept");
@@ -62,7 +62,7 @@ final class FastPathExchange {
   private final Response response;
   private final Callback callback;
   private final SimpleKvRequest plain;
-  private final RequestMemory.Reservation taken;
+  private final RequestMemoryBudget.Reservation taken;
 
   FastPathExchange(
       FastPathKvHandler route,
@@ -70,7 +70,7 @@ final class FastPathExchange {
       Response response,
       Callback callback,
       SimpleKvRequest plain,
-      RequestMemory.Reservation taken) {
+      RequestMemoryBudget.Reservation taken) {
     this.route = route;
     this.request = request;
     this.response = response;
@@ -118,7 +118,7 @@ final class FastPathExchange {
                   if (failure == null) {
                     next.accept(found);
                   } else {
-                    Uncaught.report(failure);
+                    UncaughtErrors.report(failure);
                     fallBack();
                   }
                   return true;
@@ -149,7 +149,7 @@ final class FastPathExchange {
             done.results().getFirst() instanceof OperationResult.DeleteDone(boolean there) && there;
         written(existed, done.revision(), index);
       }
-      case NotNow _ -> fallBack();
+      case RetryableRefusal _ -> fallBack();
       case CommandResult.Unknown(String why) -> fail(ProblemException.outcomeUnknown(why));
     }
   }
@@ -173,7 +173,7 @@ final class FastPathExchange {
         });
   }
 
-  private void answer(Read.Found<Optional<KeyValue>> read) {
+  private void answer(StateReadResult.Found<Optional<KeyValue>> read) {
     int bytes = read.value().map(KeyValue::bytes).orElse(0);
     // The fast path does not check permissions. Test again whether authentication is enabled,
     // because a follower may have learned of it only after accepting this request.
@@ -213,7 +213,7 @@ final class FastPathExchange {
     try {
       byte[] body =
           plain.json()
-              ? Json.MAPPER.writeValueAsBytes(new KeyJson.Value(found, index, plain.local()))
+              ? Json.MAPPER.writeValueAsBytes(new KeyValueJson.Value(found, index, plain.local()))
               : found.value().bytes();
       response
           .getHeaders()

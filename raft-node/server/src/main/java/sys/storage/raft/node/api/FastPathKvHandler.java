@@ -9,7 +9,7 @@ import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.RequestLog;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.FastPathHandler;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
@@ -34,7 +34,7 @@ final class FastPathKvHandler extends FastPathHandler {
 
   private final RaftNode node;
   private final KeyValueState state;
-  private final RequestMemory memory;
+  private final RequestMemoryBudget memory;
   private final ShutdownDrain drain;
   private final NodeMetrics metrics;
   private final Store store;
@@ -42,7 +42,7 @@ final class FastPathKvHandler extends FastPathHandler {
   FastPathKvHandler(
       RaftNode node,
       KeyValueState state,
-      RequestMemory memory,
+      RequestMemoryBudget memory,
       ShutdownDrain drain,
       NodeMetrics metrics,
       Store store) {
@@ -95,7 +95,7 @@ final class FastPathKvHandler extends FastPathHandler {
     }
     boolean put = plain.get().method() == SimpleKvRequest.Method.PUT;
     long length = put ? request.getLength() : 0;
-    RequestMemory.Reservation taken = memory.newReservation();
+    RequestMemoryBudget.Reservation taken = memory.newReservation();
     if (length < 0 || length > MAX_BODY_BYTES || !taken.tryTake((int) length * COPIES)) {
       return false;
     }

@@ -13,7 +13,7 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.page.LogLine;
+import sys.storage.raft.node.page.LogEntrySummary;
 import sys.storage.raft.node.page.MemberFeed;
 
 /**
@@ -40,7 +40,7 @@ final class HealthRoutes {
    * The status and the latest log entries. The entries omit their keys, because any client may read
    * the status.
    */
-  private record StatusAndLog(@JsonUnwrapped NodeStatus status, List<LogLine> log) {}
+  private record StatusAndLog(@JsonUnwrapped NodeStatus status, List<LogEntrySummary> log) {}
 
   /**
    * @param copy tracks whether a read replica has received its initial data; empty for a member
@@ -62,12 +62,12 @@ final class HealthRoutes {
     }
     routes.get(
         HttpRoute.STATUS.path(),
-        ctx -> Replies.json(ctx, new StatusAndLog(member.status(), member.log())));
+        ctx -> KvResponseWriter.json(ctx, new StatusAndLog(member.status(), member.log())));
   }
 
   private static void answer(Context ctx, Optional<String> problem) {
     ctx.status(problem.isPresent() ? 503 : 200);
-    Replies.json(
+    KvResponseWriter.json(
         ctx,
         problem
             .map(reason -> Map.of("status", "unavailable", "reason", reason))

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import sys.storage.raft.client.kv.BatchOperation;
 import sys.storage.raft.client.kv.KvReply;
-import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.Page;
+import sys.storage.raft.node.state.RangePage;
 import sys.storage.raft.node.state.RangeQuery;
-import sys.storage.raft.node.state.Read;
+import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Condition;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
@@ -69,24 +69,27 @@ final class KvListAndBatchRoutes {
 
   private static void answer(Context ctx, KeyValueState state, RangeQuery query, boolean stale) {
     RequestAuth.of(ctx).requireRead(ctx, query.prefix());
-    switch (RequestMemory.of(ctx).read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)) {
-      case Read.Found<Page>(Page page, long revision, long index) -> {
-        Replies.position(ctx, index, revision);
-        Replies.json(ctx, new KeyJson.Range(page, revision, index, stale));
+    switch (RequestMemoryBudget.of(ctx)
+        .read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)) {
+      case StateReadResult.Found<RangePage>(RangePage page, long revision, long index) -> {
+        KvResponseWriter.position(ctx, index, revision);
+        KvResponseWriter.json(ctx, new KeyValueJson.Range(page, revision, index, stale));
       }
-      case Read.Compacted<Page>(long requested, long oldest) ->
+      case StateReadResult.Compacted<RangePage>(long requested, long oldest) ->
           throw ProblemException.compacted(
               "revision %d is compacted: read at a newer revision; the oldest available is %d"
                   .formatted(requested, oldest));
-      case Read.Future<Page>(long requested, long newest) ->
+      case StateReadResult.Future<RangePage>(long requested, long newest) ->
           throw ProblemException.badRequest(
               "revision %d does not exist yet, the newest is %d".formatted(requested, newest));
     }
   }
 
   /** Returns the size of a page's keys and values in bytes. */
-  static int pageBytes(Read<Page> read) {
-    return read instanceof Read.Found<Page>(Page page, long _, long _) ? page.bytes() : 0;
+  static int pageBytes(StateReadResult<RangePage> read) {
+    return read instanceof StateReadResult.Found<RangePage>(RangePage page, long _, long _)
+        ? page.bytes()
+        : 0;
   }
 
   private void batch(Context ctx) {
@@ -97,9 +100,10 @@ final class KvListAndBatchRoutes {
             header + " does not apply to a batch: use 'ifRevision' or 'ifAbsent' in an operation");
       }
     }
-    Bodies.requireJson(ctx);
-    byte[] body = Bodies.read(ctx, MAX_BATCH_BYTES);
-    List<BatchOperation> parts = Bodies.parse(body, BatchOperation.Batch.class).operations();
+    RequestBodyReader.requireJson(ctx);
+    byte[] body = RequestBodyReader.read(ctx, MAX_BATCH_BYTES);
+    List<BatchOperation> parts =
+        RequestBodyReader.parse(body, BatchOperation.Batch.class).operations();
     if (parts.isEmpty() || parts.size() > MAX_BATCH_OPERATIONS) {
       throw ProblemException.badRequest(
           "operations has %d elements, but must have 1 to %d"

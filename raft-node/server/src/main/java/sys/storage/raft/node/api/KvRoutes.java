@@ -6,12 +6,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.kv.KvReply;
-import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.Read;
+import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
@@ -59,7 +59,7 @@ final class KvRoutes {
   private void put(Context ctx) {
     RequestParser.checkParameters(ctx);
     Key key = RequestParser.pathKey(ctx);
-    byte[] body = Bodies.read(ctx, MAX_JSON_VALUE_BYTES);
+    byte[] body = RequestBodyReader.read(ctx, MAX_JSON_VALUE_BYTES);
     Value value = value(ctx, body);
     List<Operation> operations = List.of(new Operation.Put(key, value));
     var preconditions = Preconditions.of(ctx);
@@ -78,16 +78,19 @@ final class KvRoutes {
   }
 
   private static Value value(Context ctx, byte[] body) {
-    return switch (Bodies.mediaType(ctx)) {
-      case Bodies.BYTES -> checked(body);
-      case Bodies.JSON, CURL_DEFAULT -> {
-        PutBody json = Bodies.parse(body, PutBody.class);
+    return switch (RequestBodyReader.mediaType(ctx)) {
+      case RequestBodyReader.BYTES -> checked(body);
+      case RequestBodyReader.JSON, CURL_DEFAULT -> {
+        PutBody json = RequestBodyReader.parse(body, PutBody.class);
         yield value(json.value(), json.valueBase64());
       }
       default ->
           throw ProblemException.unsupportedMediaType(
               "Content-Type is '%s', but a value must be sent as %s {\"value\":\"…\"} or as %s"
-                  .formatted(Bodies.mediaType(ctx), Bodies.JSON, Bodies.BYTES));
+                  .formatted(
+                      RequestBodyReader.mediaType(ctx),
+                      RequestBodyReader.JSON,
+                      RequestBodyReader.BYTES));
     };
   }
 
@@ -126,31 +129,31 @@ final class KvRoutes {
   private static void answer(
       Context ctx, KeyValueState state, Key key, Preconditions preconditions, boolean stale) {
     RequestAuth.of(ctx).requireRead(ctx, key);
-    Read.Found<Optional<KeyValue>> read =
-        RequestMemory.of(ctx).read(() -> state.get(key), KvRoutes::valueBytes);
-    Replies.position(ctx, read.appliedIndex(), read.revision());
+    StateReadResult.Found<Optional<KeyValue>> read =
+        RequestMemoryBudget.of(ctx).read(() -> state.get(key), KvRoutes::valueBytes);
+    KvResponseWriter.position(ctx, read.appliedIndex(), read.revision());
     KeyValue found = read.value().orElseThrow(() -> absent(key, read));
     boolean wanted = preconditions.allowRead(found);
     ctx.header("ETag", "\"" + found.modRevision() + "\"");
     ctx.header("Vary", "Accept");
     if (!wanted) {
       ctx.status(304);
-    } else if (RequestParser.header(ctx, "Accept").orElse("").startsWith(Bodies.BYTES)) {
-      ctx.contentType(Bodies.BYTES).result(found.value().bytes());
+    } else if (RequestParser.header(ctx, "Accept").orElse("").startsWith(RequestBodyReader.BYTES)) {
+      ctx.contentType(RequestBodyReader.BYTES).result(found.value().bytes());
     } else {
-      Replies.json(ctx, new KeyJson.Value(found, read.appliedIndex(), stale));
+      KvResponseWriter.json(ctx, new KeyValueJson.Value(found, read.appliedIndex(), stale));
     }
   }
 
   /** Creates the 404 for a read whose key does not exist. */
-  static ProblemException absent(Key key, Read.Found<Optional<KeyValue>> read) {
+  static ProblemException absent(Key key, StateReadResult.Found<Optional<KeyValue>> read) {
     return ProblemException.notFound(
         "key '%s' does not exist (index %d, revision %d)"
             .formatted(key, read.appliedIndex(), read.revision()));
   }
 
   /** Returns the size of a read's result in bytes. */
-  static int valueBytes(Read.Found<Optional<KeyValue>> read) {
+  static int valueBytes(StateReadResult.Found<Optional<KeyValue>> read) {
     return read.value().map(KeyValue::bytes).orElse(0);
   }
 

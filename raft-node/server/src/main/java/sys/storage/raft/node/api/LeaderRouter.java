@@ -44,7 +44,7 @@ final class LeaderRouter {
   private final RaftNode node;
   private final KeyValueState state;
   private final PeerAddresses addresses;
-  private final Forwarder forwarder;
+  private final HttpLeaderForwarder forwarder;
   private final Store store;
   private final BlockingStore calls;
   private final Semaphore slots = new Semaphore(MAX_OPERATIONS);
@@ -56,7 +56,7 @@ final class LeaderRouter {
       RaftNode node,
       KeyValueState state,
       PeerAddresses addresses,
-      Forwarder forwarder,
+      HttpLeaderForwarder forwarder,
       Store store,
       BlockingStore calls) {
     this.node = node;

@@ -28,14 +28,14 @@ import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Passwords;
-import sys.storage.raft.node.state.auth.Rights;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.command.Key;
-import sys.storage.raft.node.tls.UserNames;
+import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 
 /**
  * Authenticates and authorizes requests on the client port while authentication is enabled. A
@@ -84,7 +84,7 @@ final class RequestAuth {
 
   /** Requires an authenticated user, with any permissions, if authentication is enabled. */
   void requireUser(Context ctx) {
-    Rights rights = state.rights();
+    PermissionChecker rights = state.rights();
     if (rights.areChecked()) {
       try {
         rights.requireUser(caller(ctx));
@@ -115,13 +115,13 @@ final class RequestAuth {
    */
   Predicate<Optional<ByteString>> reader(Context ctx) {
     return key -> {
-      Rights rights = state.rights();
+      PermissionChecker rights = state.rights();
       if (!rights.areChecked()) {
         return true;
       }
       try {
         if (key.isPresent()) {
-          rights.require(Rights.Use.READ, caller(ctx), key.get(), ByteString.EMPTY);
+          rights.require(PermissionChecker.Use.READ, caller(ctx), key.get(), ByteString.EMPTY);
         }
         return key.isPresent();
       } catch (EtcdFailure refused) {
@@ -159,7 +159,7 @@ final class RequestAuth {
     if (authorization.isEmpty()) {
       return certificate
           .get()
-          .flatMap(shown -> UserNames.of(shown.getSubjectX500Principal()))
+          .flatMap(shown -> CertificateUserNameExtractor.of(shown.getSubjectX500Principal()))
           .map(accounts::caller)
           .orElse(Caller.ANONYMOUS);
     }
@@ -241,10 +241,10 @@ final class RequestAuth {
   }
 
   private void requireRead(Context ctx, ByteString key, ByteString end) {
-    Rights rights = state.rights();
+    PermissionChecker rights = state.rights();
     if (rights.areChecked()) {
       try {
-        rights.require(Rights.Use.READ, caller(ctx), key, end);
+        rights.require(PermissionChecker.Use.READ, caller(ctx), key, end);
       } catch (EtcdFailure refused) {
         throw problem(ctx, refused);
       }

@@ -43,7 +43,7 @@ final class ServerSentEvents {
         (name.equals(MESSAGE) ? "" : "event: " + name + "\n")
             + id.map(number -> "id: " + number + "\n").orElse("");
     out.write((head + "data: ").getBytes(StandardCharsets.UTF_8));
-    Replies.write(out, data);
+    KvResponseWriter.write(out, data);
     out.write("\n\n".getBytes(StandardCharsets.UTF_8));
   }
 }

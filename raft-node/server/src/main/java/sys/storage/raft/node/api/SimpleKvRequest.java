@@ -13,7 +13,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.kv.KvHeaders;
-import sys.storage.raft.node.http.Bodies;
+import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.state.command.Key;
 
@@ -85,7 +85,7 @@ record SimpleKvRequest(
           return Optional.empty();
         }
         case ACCEPT -> {
-          boolean bytes = field.getValue().startsWith(Bodies.BYTES);
+          boolean bytes = field.getValue().startsWith(RequestBodyReader.BYTES);
           if (acceptSeen || (bytes && !reading)) {
             return Optional.empty();
           }
@@ -98,9 +98,9 @@ record SimpleKvRequest(
           if (reading) {
             continue; // There is no body.
           }
-          json = !field.getValue().equals(Bodies.BYTES);
+          json = !field.getValue().equals(RequestBodyReader.BYTES);
           if (json
-              && !field.getValue().equals(Bodies.JSON)
+              && !field.getValue().equals(RequestBodyReader.JSON)
               && !field.getValue().equals(KvRoutes.CURL_DEFAULT)) {
             return Optional.empty();
           }

@@ -12,21 +12,21 @@ import java.util.concurrent.CompletionException;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.backup.member.NewestSnapshot;
-import sys.storage.raft.node.http.Bodies;
+import sys.storage.raft.node.backup.member.BackupSnapshotTaker;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.snapshot.HeldSnapshot;
-import sys.storage.raft.node.snapshot.Pace;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
+import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.standby.Fencing;
-import sys.storage.raft.node.standby.HandedOver;
+import sys.storage.raft.node.standby.HandOverResponse;
 import sys.storage.raft.node.standby.LogSource;
-import sys.storage.raft.node.standby.MemberCluster;
+import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.SnapshotStream;
 import sys.storage.raft.node.state.lineage.Lineage;
-import sys.storage.raft.node.state.lineage.Position;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /**
@@ -39,9 +39,9 @@ final class StandbyRoutes {
   private static final int PART_BYTES = 64 << 10;
   private static final int MAX_REQUEST_BYTES = 1 << 10;
 
-  private final MemberCluster cluster;
+  private final MemberClusterAccess cluster;
 
-  StandbyRoutes(MemberCluster cluster) {
+  StandbyRoutes(MemberClusterAccess cluster) {
     this.cluster = cluster;
   }
 
@@ -73,7 +73,9 @@ final class StandbyRoutes {
     long after;
     try {
       epoch = UUID.fromString(String.valueOf(ctx.queryParam("epoch")));
-      after = Math.max(Position.UNKNOWN, Long.parseLong(String.valueOf(ctx.queryParam("after"))));
+      after =
+          Math.max(
+              ReplicationPosition.UNKNOWN, Long.parseLong(String.valueOf(ctx.queryParam("after"))));
     } catch (IllegalArgumentException _) {
       throw ProblemException.badRequest("specify a UUID as epoch, and a log index as after");
     }
@@ -97,12 +99,12 @@ final class StandbyRoutes {
   }
 
   private static DataOutputStream begin(Context ctx) throws IOException {
-    ctx.res().setContentType(Bodies.BYTES);
+    ctx.res().setContentType(RequestBodyReader.BYTES);
     return new DataOutputStream(new BufferedOutputStream(ctx.res().getOutputStream(), PART_BYTES));
   }
 
   private void snapshot(Context ctx) throws IOException, InterruptedException {
-    try (HeldSnapshot snapshot = take(member(ctx))) {
+    try (OpenSnapshotFile snapshot = take(member(ctx))) {
       DataOutputStream out = begin(ctx);
       SnapshotStream.writeHead(snapshot, cluster.state().memoryBytes(), out);
       for (long at = 0; at < snapshot.metadata().sizeBytes(); at += PART_BYTES) {
@@ -113,9 +115,9 @@ final class StandbyRoutes {
     }
   }
 
-  private HeldSnapshot take(RaftMember member) throws InterruptedException {
+  private OpenSnapshotFile take(RaftMember member) throws InterruptedException {
     try {
-      return NewestSnapshot.take(member, cluster.store(), Pace.UNLIMITED);
+      return BackupSnapshotTaker.take(member, cluster.store(), TransferThrottle.UNLIMITED);
     } catch (CompletionException e) {
       throw ProblemException.diskFull("the snapshot could not be written: " + e.getCause());
     }
@@ -123,14 +125,15 @@ final class StandbyRoutes {
 
   private void handOver(Context ctx) throws IOException, InterruptedException {
     var unused = member(ctx);
-    var request = Bodies.json(ctx, MAX_REQUEST_BYTES, StandbyCommand.HandOver.class);
+    var request = RequestBodyReader.json(ctx, MAX_REQUEST_BYTES, StandbyCommand.HandOver.class);
     boolean fenced;
     try {
       fenced = Fencing.handOver(cluster, request);
     } catch (IOException e) {
       throw notNow(e);
     }
-    ctx.contentType(Bodies.JSON).result(Json.MAPPER.writeValueAsBytes(new HandedOver(fenced)));
+    ctx.contentType(RequestBodyReader.JSON)
+        .result(Json.MAPPER.writeValueAsBytes(new HandOverResponse(fenced)));
   }
 
   private static ProblemException notNow(IOException cause) {

@@ -16,15 +16,15 @@ import sys.storage.raft.client.stream.StreamReply.Status;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.Read;
+import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
 import sys.storage.raft.node.state.command.CommandCodec;
@@ -53,8 +53,8 @@ final class StreamConnection {
   private final RaftNode node;
   private final KeyValueState state;
   private final PeerAddresses addresses;
-  private final RequestMemory memory;
-  private final StreamUser user;
+  private final RequestMemoryBudget memory;
+  private final StreamAuthenticator user;
   private final StreamMetrics metrics;
   private final Session session;
 
@@ -65,14 +65,14 @@ final class StreamConnection {
 
   /** A request in progress, with the memory that it holds until its reply is written. */
   private record PendingRequest(
-      long id, Method method, long sinceNanos, RequestMemory.Reservation memory) {}
+      long id, Method method, long sinceNanos, RequestMemoryBudget.Reservation memory) {}
 
   StreamConnection(
       RaftNode node,
       KeyValueState state,
       PeerAddresses addresses,
-      RequestMemory memory,
-      StreamUser user,
+      RequestMemoryBudget memory,
+      StreamAuthenticator user,
       StreamMetrics metrics,
       Session session) {
     this.node = node;
@@ -96,7 +96,7 @@ final class StreamConnection {
     }
     for (int next = 0; next < requests.size(); next++) {
       StreamRequest request = requests.get(next);
-      RequestMemory.Reservation taken = memory.newReservation();
+      RequestMemoryBudget.Reservation taken = memory.newReservation();
       if (!window.tryAcquire()) {
         return requests.subList(next, requests.size());
       }
@@ -132,7 +132,8 @@ final class StreamConnection {
     return request instanceof StreamRequest.Put put ? put.value().length : 0;
   }
 
-  private static PendingRequest asked(StreamRequest request, RequestMemory.Reservation taken) {
+  private static PendingRequest asked(
+      StreamRequest request, RequestMemoryBudget.Reservation taken) {
     return new PendingRequest(request.id(), method(request), System.nanoTime(), taken);
   }
 
@@ -208,7 +209,7 @@ final class StreamConnection {
     switch (result) {
       case CommandResult.Executed(long index, byte[] reply) -> executed(asked, index, reply);
       case CommandResult.Unknown(String why) -> error(asked, Status.OUTCOME_UNKNOWN, why);
-      case NotNow notNow -> refused(member, asked, notNow);
+      case RetryableRefusal notNow -> refused(member, asked, notNow);
     }
   }
 
@@ -265,7 +266,7 @@ final class StreamConnection {
                 result -> {
                   switch (result) {
                     case ReadResult.Ready _ -> found(asked, key, payload);
-                    case NotNow notNow -> refused(member, asked, notNow);
+                    case RetryableRefusal notNow -> refused(member, asked, notNow);
                   }
                 },
                 Thread::startVirtualThread)
@@ -281,7 +282,7 @@ final class StreamConnection {
       answer(asked, new StreamReply(asked.id(), Status.FORBIDDEN, 0, state.appliedIndex(), text));
       return;
     }
-    Read.Found<Optional<KeyValue>> read =
+    StateReadResult.Found<Optional<KeyValue>> read =
         asked.memory().read(() -> state.get(key), KvRoutes::valueBytes);
     answer(
         asked,
@@ -309,7 +310,7 @@ final class StreamConnection {
     return session.isSecure() ? address.replaceFirst("^http:", "https:") : address;
   }
 
-  private void refused(RaftMember member, PendingRequest asked, NotNow notNow) {
+  private void refused(RaftMember member, PendingRequest asked, RetryableRefusal notNow) {
     switch (notNow.why()) {
       case NOT_LEADING ->
           member
@@ -326,7 +327,7 @@ final class StreamConnection {
   }
 
   private Void failed(PendingRequest asked, Throwable failure) {
-    Uncaught.report(failure);
+    UncaughtErrors.report(failure);
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()

@@ -11,7 +11,7 @@ import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -31,7 +31,7 @@ final class StreamRoute {
   private final RaftNode node;
   private final KeyValueState state;
   private final PeerAddresses addresses;
-  private final RequestMemory memory;
+  private final RequestMemoryBudget memory;
   private final RequestAuth users;
   private final StreamMetrics metrics;
 
@@ -39,13 +39,13 @@ final class StreamRoute {
    * A separate memory budget for incoming frames. With a single budget, a frame could hold the very
    * memory that its own operations are waiting for.
    */
-  private final RequestMemory frames = RequestMemory.ofHeap();
+  private final RequestMemoryBudget frames = RequestMemoryBudget.ofHeap();
 
   StreamRoute(
       RaftNode node,
       KeyValueState state,
       PeerAddresses addresses,
-      RequestMemory memory,
+      RequestMemoryBudget memory,
       RequestAuth users,
       StreamMetrics metrics) {
     this.node = node;
@@ -76,9 +76,9 @@ final class StreamRoute {
     container.addMapping(
         PATH,
         (request, response) -> {
-          StreamUser user;
+          StreamAuthenticator user;
           try {
-            user = new StreamUser(state, login(request));
+            user = new StreamAuthenticator(state, login(request));
           } catch (EtcdFailure wrong) {
             response.sendError(401, wrong.reason().text());
             return null;
@@ -99,7 +99,7 @@ final class StreamRoute {
    * client without credentials may still open a stream, because followers of earlier releases do so
    * to learn the leader's applied index.
    */
-  private StreamUser.Login login(JettyServerUpgradeRequest request) {
+  private StreamAuthenticator.Login login(JettyServerUpgradeRequest request) {
     Optional<String> authorization = Optional.ofNullable(request.getHeader("Authorization"));
     Optional<X509Certificate> certificate = ClientCertificates.of(request.getHttpServletRequest());
     return () -> users.caller(authorization, () -> certificate);

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamRequest;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.WebSocketSpool;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 
@@ -31,7 +31,7 @@ public final class StreamSocket implements Session.Listener {
   private static final int TRY_AGAIN_LATER = 1013;
 
   private final Function<Session, StreamConnection> opener;
-  private final RequestMemory memory;
+  private final RequestMemoryBudget memory;
   private final StreamMetrics metrics;
   private final WebSocketSpool inbox = new WebSocketSpool();
 
@@ -44,7 +44,9 @@ public final class StreamSocket implements Session.Listener {
    * @param memory the budget for frames that are being decoded
    */
   StreamSocket(
-      Function<Session, StreamConnection> opener, RequestMemory memory, StreamMetrics metrics) {
+      Function<Session, StreamConnection> opener,
+      RequestMemoryBudget memory,
+      StreamMetrics metrics) {
     this.opener = opener;
     this.memory = memory;
     this.metrics = metrics;
@@ -65,7 +67,7 @@ public final class StreamSocket implements Session.Listener {
   public void onWebSocketPartialBinary(ByteBuffer part, boolean last, Callback callback) {
     Open stream = open.orElseThrow();
     if (Invocable.isNonBlockingInvocation()
-        && inbox.bytes() + part.remaining() > RequestMemory.SMALL_BYTES) {
+        && inbox.bytes() + part.remaining() > RequestMemoryBudget.SMALL_BYTES) {
       apart(() -> collect(stream, part, last, callback));
     } else {
       collect(stream, part, last, callback);
@@ -99,7 +101,7 @@ public final class StreamSocket implements Session.Listener {
    */
   private void take(Open stream) {
     int bytes = inbox.bytes();
-    if (bytes <= RequestMemory.SMALL_BYTES) {
+    if (bytes <= RequestMemoryBudget.SMALL_BYTES) {
       decode().ifPresent(requests -> accept(stream, requests));
     } else {
       apart(() -> takeLarge(stream, bytes));
@@ -107,7 +109,7 @@ public final class StreamSocket implements Session.Listener {
   }
 
   private void takeLarge(Open stream, int bytes) {
-    RequestMemory.Reservation taken = memory.newReservation();
+    RequestMemoryBudget.Reservation taken = memory.newReservation();
     try {
       taken.take(bytes);
       decode()

@@ -15,11 +15,11 @@ import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HeadAsGetHandler;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.Changes;
+import sys.storage.raft.node.state.ChangesResult;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -61,7 +61,7 @@ final class WatchRoute {
   private final ClientQuota quota = ClientQuota.ofWatches("api", MAX_WATCHES);
 
   /** A separate memory budget for watches, so that slow watchers delay only other watches. */
-  private final RequestMemory memory = RequestMemory.ofHeap();
+  private final RequestMemoryBudget memory = RequestMemoryBudget.ofHeap();
 
   private volatile boolean closed;
 
@@ -90,10 +90,10 @@ final class WatchRoute {
     var unused = router.member();
     KeyValueState state = router.state();
     long from = from(ctx, state.revision());
-    RequestMemory.Reservation taken = memory.newReservation();
-    Changes first = taken.read(() -> state.changes(prefix, from, 1), Changes::bytes);
+    RequestMemoryBudget.Reservation taken = memory.newReservation();
+    ChangesResult first = taken.read(() -> state.changes(prefix, from, 1), ChangesResult::bytes);
     taken.giveBack();
-    if (first instanceof Changes.Compacted(long oldest)) {
+    if (first instanceof ChangesResult.Compacted(long oldest)) {
       throw ProblemException.compacted(
           ("changes from revision %d are compacted: read the keys again; the oldest available"
                   + " revision is %d")
@@ -117,7 +117,7 @@ final class WatchRoute {
       KeyValueState state,
       Optional<Key> prefix,
       long from,
-      RequestMemory.Reservation taken) {
+      RequestMemoryBudget.Reservation taken) {
     try {
       OutputStream out = ServerSentEvents.begin(ctx);
       if (!HeadAsGetHandler.isHead(ctx)) {
@@ -153,7 +153,7 @@ final class WatchRoute {
       long from,
       OutputStream out,
       SpooledResponse answer,
-      RequestMemory.Reservation taken)
+      RequestMemoryBudget.Reservation taken)
       throws IOException, InterruptedException {
     long next = from;
     int quietLooks = 0;
@@ -165,15 +165,16 @@ final class WatchRoute {
         continue;
       }
       long first = next;
-      switch (taken.read(() -> state.changes(prefix, first, MAX_CHUNK_BYTES), Changes::bytes)) {
-        case Changes.Events(List<ChangeEvent> events, long nextRevision) -> {
+      switch (taken.read(
+          () -> state.changes(prefix, first, MAX_CHUNK_BYTES), ChangesResult::bytes)) {
+        case ChangesResult.Events(List<ChangeEvent> events, long nextRevision) -> {
           write(out, events);
           taken.giveBack();
           next = nextRevision;
           answer.awaitTaken();
           TimeUnit.NANOSECONDS.sleep(PAUSE_NANOS_PER_WATCH * (open() - 1));
         }
-        case Changes.Compacted(long oldest) -> {
+        case ChangesResult.Compacted(long oldest) -> {
           ServerSentEvents.write(
               out, "compacted", Optional.empty(), Map.of("oldestRevision", oldest));
           out.flush();
@@ -196,7 +197,7 @@ final class WatchRoute {
       Optional<Long> id = lastOfRevision ? Optional.of(change.revision()) : Optional.empty();
       switch (change) {
         case ChangeEvent.Written(KeyValue keyValue, Optional<KeyValue> _) ->
-            ServerSentEvents.write(out, "put", id, new KeyJson.Put(keyValue));
+            ServerSentEvents.write(out, "put", id, new KeyValueJson.Put(keyValue));
         case ChangeEvent.Deleted(Key key, long revision, Optional<KeyValue> _) ->
             ServerSentEvents.write(
                 out, "delete", id, Map.of("key", key.toString(), "revision", revision));

@@ -20,10 +20,10 @@ import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.page.ClusterFeed;
-import sys.storage.raft.node.page.ClusterSight;
+import sys.storage.raft.node.page.ClusterObservation;
 import sys.storage.raft.node.page.Feed;
 import sys.storage.raft.node.page.MemberFeed;
-import sys.storage.raft.node.page.MemberSight;
+import sys.storage.raft.node.page.MemberObservation;
 import sys.storage.raft.node.page.WebPage;
 
 /**
@@ -110,9 +110,9 @@ final class WebPageRoutes {
         return;
       }
       if (alone) {
-        follow(ctx, out, member, MemberSight::notices, MemberSight::shown);
+        follow(ctx, out, member, MemberObservation::notices, MemberObservation::shown);
       } else {
-        follow(ctx, out, cluster, ClusterSight::notices, ClusterSight::shown);
+        follow(ctx, out, cluster, ClusterObservation::notices, ClusterObservation::shown);
       }
     } catch (IOException e) {
       // The client disconnected, which is how a stream normally ends.

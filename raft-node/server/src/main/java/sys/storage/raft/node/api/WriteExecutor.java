@@ -33,9 +33,10 @@ final class WriteExecutor {
     var command = new Command(RequestParser.session(ctx), conditions, operations);
     BlockingStore.Executed executed = store.execute(ctx, command);
     Outcome outcome = executed.outcome();
-    Replies.position(ctx, executed.index(), outcome.revision());
+    KvResponseWriter.position(ctx, executed.index(), outcome.revision());
     switch (outcome) {
-      case Outcome.Done done -> Replies.json(ctx, answer.apply(new Done(done, executed.index())));
+      case Outcome.Done done ->
+          KvResponseWriter.json(ctx, answer.apply(new Done(done, executed.index())));
       case Outcome.ConditionFailed failed ->
           throw ProblemException.preconditionFailed(
               describe(conditions.get(failed.condition()), failed.found()));

@@ -45,9 +45,9 @@ final class ArchiveCommand implements Callable<Integer> {
   private static final long LAST_WRITE_SECONDS = 4;
 
   @Spec private CommandSpec spec;
-  @Mixin private Destination destination;
-  @Mixin private Access access;
-  @Mixin private Report report;
+  @Mixin private BackupStoreOptions destination;
+  @Mixin private AdminApiOptions access;
+  @Mixin private ResultReporter report;
 
   @Option(
       names = "--member",
@@ -76,9 +76,9 @@ final class ArchiveCommand implements Callable<Integer> {
   /** Called by picocli, which then sets the fields. */
   private ArchiveCommand() {
     spec = CommandSpec.create();
-    destination = new Destination();
-    access = new Access();
-    report = new Report();
+    destination = new BackupStoreOptions();
+    access = new AdminApiOptions();
+    report = new ResultReporter();
     members = List.of();
     cluster = "";
   }
@@ -89,14 +89,14 @@ final class ArchiveCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--interval must be at least 1");
     }
     Runtime.getRuntime().addShutdownHook(new Thread(this::end, "end"));
-    try (MemberCalls calls = access.open();
+    try (MemberAdminClient calls = access.open();
         BackupStore store = destination.open()) {
       var archive =
-          new Archive(
+          new LogArchiver(
               calls,
               store,
               Clock.systemUTC(),
-              new Archive.Options(cluster, members, Duration.ofSeconds(interval)));
+              new LogArchiver.Options(cluster, members, Duration.ofSeconds(interval)));
       long pauseMillis = 0;
       long workedNanos = System.nanoTime();
       while (!asked.await(pauseMillis, TimeUnit.MILLISECONDS)) {

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.backup.store.BackupStore;
-import sys.storage.raft.node.snapshot.SavedSnapshot;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 
 /**
  * A file with consecutive entries of a log. Files may overlap: if archiving was interrupted, an
@@ -113,7 +113,7 @@ record ArchivedLog(String name, long first, long last) {
           "%s has version %d, but this program reads only up to %d: use a newer release"
               .formatted(name, version, VERSION));
     }
-    MessageDigest hash = SavedSnapshot.newHash();
+    MessageDigest hash = EtcdctlSnapshotFormat.newHash();
     hash.update(bytes, 0, covered);
     if (!Arrays.equals(hash.digest(), Arrays.copyOfRange(bytes, covered, bytes.length))) {
       throw new UnusableBackupException(
@@ -169,7 +169,7 @@ record ArchivedLog(String name, long first, long last) {
     ArchivedLog write(BackupStore store, String folder) throws IOException {
       var file = new ArchivedLog("%s/%019d-%019d.log".formatted(folder, first, last), first, last);
       byte[] content = bytes.toByteArray();
-      byte[] hash = SavedSnapshot.newHash().digest(content);
+      byte[] hash = EtcdctlSnapshotFormat.newHash().digest(content);
       byte[] whole = Arrays.copyOf(content, content.length + HASH_BYTES);
       System.arraycopy(hash, 0, whole, content.length, HASH_BYTES);
       try (BackupStore.Upload upload = store.create(file.name())) {

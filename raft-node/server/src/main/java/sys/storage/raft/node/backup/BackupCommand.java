@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.node.backup.store.BackupStore;
-import sys.storage.raft.node.snapshot.Pace;
+import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /** Takes one backup. */
 @Command(
@@ -35,9 +35,9 @@ final class BackupCommand implements Callable<Integer> {
   private static final int MOST_NAMES = 30;
 
   @Spec private CommandSpec spec;
-  @Mixin private Destination destination;
-  @Mixin private Access access;
-  @Mixin private Report report;
+  @Mixin private BackupStoreOptions destination;
+  @Mixin private AdminApiOptions access;
+  @Mixin private ResultReporter report;
 
   @Option(
       names = "--member",
@@ -98,9 +98,9 @@ final class BackupCommand implements Callable<Integer> {
   /** Called by picocli, which then sets the fields. */
   private BackupCommand() {
     spec = CommandSpec.create();
-    destination = new Destination();
-    access = new Access();
-    report = new Report();
+    destination = new BackupStoreOptions();
+    access = new AdminApiOptions();
+    report = new ResultReporter();
     members = List.of();
     cluster = "";
     name = "";
@@ -123,11 +123,14 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (MemberCalls calls = access.open();
+    try (MemberAdminClient calls = access.open();
         BackupStore store = destination.open()) {
       Manifest made =
-          new Backup(calls, store, Clock.systemUTC())
-              .make(new Backup.Order(cluster, name, order, scheduled), members, new Pace(rate));
+          new BackupTaker(calls, store, Clock.systemUTC())
+              .make(
+                  new BackupTaker.Order(cluster, name, order, scheduled),
+                  members,
+                  new TransferThrottle(rate));
       List<String> deleted = deleted(store, made);
       report.done(
           spec.commandLine().getOut(),

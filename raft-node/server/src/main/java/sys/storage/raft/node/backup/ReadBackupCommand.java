@@ -32,8 +32,8 @@ final class ReadBackupCommand implements Callable<Integer> {
   private static final int ABSENT = 3;
 
   @Spec private CommandSpec spec;
-  @Mixin private Destination destination;
-  @Mixin private Moment moment;
+  @Mixin private BackupStoreOptions destination;
+  @Mixin private PointInTimeOptions moment;
 
   @Option(
       names = "--backup",
@@ -57,8 +57,8 @@ final class ReadBackupCommand implements Callable<Integer> {
   /** Called by picocli, which then sets the fields. */
   private ReadBackupCommand() {
     spec = CommandSpec.create();
-    destination = new Destination();
-    moment = new Moment();
+    destination = new BackupStoreOptions();
+    moment = new PointInTimeOptions();
     backup = "";
     directory = Path.of("");
     key = "";
@@ -67,7 +67,7 @@ final class ReadBackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (BackupStore store = destination.open();
-        PastState past = PastState.at(store, backup, moment, directory)) {
+        PointInTimeState past = PointInTimeState.at(store, backup, moment, directory)) {
       Optional<KeyValue> found = past.state().get(Key.of(key)).value();
       if (found.isEmpty()) {
         spec.commandLine()

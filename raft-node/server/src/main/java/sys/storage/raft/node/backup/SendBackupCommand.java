@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.backup.store.BackupStore;
-import sys.storage.raft.node.snapshot.Pace;
+import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /** Restores a backup to a running blank member. */
 @Command(
@@ -31,10 +31,10 @@ final class SendBackupCommand implements Callable<Integer> {
   private static final int FAILED = 1;
 
   @Spec private CommandSpec spec;
-  @Mixin private Destination destination;
-  @Mixin private Access access;
-  @Mixin private Report report;
-  @Mixin private Moment moment;
+  @Mixin private BackupStoreOptions destination;
+  @Mixin private AdminApiOptions access;
+  @Mixin private ResultReporter report;
+  @Mixin private PointInTimeOptions moment;
 
   @Option(
       names = "--backup",
@@ -91,10 +91,10 @@ final class SendBackupCommand implements Callable<Integer> {
   /** Called by picocli, which then sets the fields. */
   private SendBackupCommand() {
     spec = CommandSpec.create();
-    destination = new Destination();
-    access = new Access();
-    report = new Report();
-    moment = new Moment();
+    destination = new BackupStoreOptions();
+    access = new AdminApiOptions();
+    report = new ResultReporter();
+    moment = new PointInTimeOptions();
     directory = Path.of("");
     backup = "";
     member = URI.create("");
@@ -105,15 +105,15 @@ final class SendBackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (MemberCalls calls = access.open();
+    try (MemberAdminClient calls = access.open();
         BackupStore store = destination.open()) {
       boolean before =
-          new Restoration(calls, store, moment, directory)
+          new BackupSender(calls, store, moment, directory)
               .bring(
                   backup,
                   member,
                   new AdminRequest.Restore(clusterId, operatorEpoch, new Member(name, incarnation)),
-                  new Pace(Pace.UNLIMITED));
+                  new TransferThrottle(TransferThrottle.UNLIMITED));
       report.done(
           spec.commandLine().getOut(),
           Map.of("clusterId", clusterId),

@@ -70,7 +70,7 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
   }
 
   private static void check(Manifest manifest, int number, byte[] part) throws IOException {
-    if (!manifest.parts().get(number).equals(Backup.sha256(part))) {
+    if (!manifest.parts().get(number).equals(BackupTaker.sha256(part))) {
       throw new UnusableBackupException(
           "%s is damaged: the checksum of part %d has changed since the backup was taken; restore another backup"
               .formatted(manifest.name(), number + 1));

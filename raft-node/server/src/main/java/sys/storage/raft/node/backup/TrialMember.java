@@ -15,17 +15,17 @@ import sys.storage.raft.core.Effects;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.member.FatalErrors;
+import sys.storage.raft.node.member.FatalErrorHandler;
+import sys.storage.raft.node.member.MemberDependencies;
 import sys.storage.raft.node.member.MemberListener;
 import sys.storage.raft.node.member.MemberOptions;
-import sys.storage.raft.node.member.MemberSurroundings;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.ThreadLanes;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateHash;
-import sys.storage.raft.node.state.StateOptions;
 import sys.storage.raft.node.storage.WriteResult;
 
 /**
@@ -52,7 +52,9 @@ final class TrialMember implements AutoCloseable {
   static TrialMember start(Path directory) throws IOException {
     var options =
         MemberOptions.of(
-            ELECTION_TIMEOUT_MILLIS, Duration.ofHours(1), StateOptions.DEFAULTS.historyRevisions());
+            ELECTION_TIMEOUT_MILLIS,
+            Duration.ofHours(1),
+            HistoryLimits.DEFAULTS.historyRevisions());
     var failures = new Failures();
     var member =
         new TrialMember(
@@ -61,7 +63,7 @@ final class TrialMember implements AutoCloseable {
             failures);
     try {
       member.node.start(
-          new MemberSurroundings(
+          new MemberDependencies(
               new ThreadLanes(failures),
               ThreadLocalRandom.current(),
               member.state,
@@ -145,7 +147,7 @@ final class TrialMember implements AutoCloseable {
   }
 
   /** Records the first fatal error instead of exiting, so that the process can report the error. */
-  private static final class Failures implements FatalErrors {
+  private static final class Failures implements FatalErrorHandler {
 
     private final CompletableFuture<String> first = new CompletableFuture<>();
 

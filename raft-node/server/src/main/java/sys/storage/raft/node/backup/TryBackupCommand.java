@@ -26,8 +26,8 @@ final class TryBackupCommand implements Callable<Integer> {
   private static final int FAILED = 1;
 
   @Spec private CommandSpec spec;
-  @Mixin private Destination destination;
-  @Mixin private Report report;
+  @Mixin private BackupStoreOptions destination;
+  @Mixin private ResultReporter report;
 
   @Option(
       names = "--backup",
@@ -48,8 +48,8 @@ final class TryBackupCommand implements Callable<Integer> {
   /** Called by picocli, which then sets the fields. */
   private TryBackupCommand() {
     spec = CommandSpec.create();
-    destination = new Destination();
-    report = new Report();
+    destination = new BackupStoreOptions();
+    report = new ResultReporter();
     backup = "";
     directory = Path.of("");
   }
@@ -65,7 +65,8 @@ final class TryBackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (BackupStore store = destination.open()) {
-      Trial.Found found = new Trial(store, directory.resolve("trial-member")).run(backup);
+      TrialRestore.Found found =
+          new TrialRestore(store, directory.resolve("trial-member")).run(backup);
       String text = text(found);
       report.done(
           spec.commandLine().getOut(),
@@ -80,7 +81,7 @@ final class TryBackupCommand implements Callable<Integer> {
     }
   }
 
-  private static String text(Trial.Found found) {
+  private static String text(TrialRestore.Found found) {
     String contents =
         "revision %d with %d %s"
             .formatted(found.revision(), found.keys(), found.keys() == 1 ? "key" : "keys");

@@ -28,10 +28,11 @@ public final class DataDirectory implements Closeable {
   private final Disk disk;
   private final Path root;
   private final Closeable lock;
-  private final Place place;
-  private volatile Metadata metadata;
+  private final MemberLocation place;
+  private volatile DataDirectoryMetadata metadata;
 
-  private DataDirectory(Disk disk, Path root, Closeable lock, Place place, Metadata metadata) {
+  private DataDirectory(
+      Disk disk, Path root, Closeable lock, MemberLocation place, DataDirectoryMetadata metadata) {
     this.disk = disk;
     this.root = root;
     this.lock = lock;
@@ -53,7 +54,7 @@ public final class DataDirectory implements Closeable {
    *     format version is unknown, or the disk fails; the message says which
    */
   public static DataDirectory open(Disk disk, Path root, String memberName) throws IOException {
-    return open(disk, root, memberName, Place.UNKNOWN, UUID::randomUUID);
+    return open(disk, root, memberName, MemberLocation.UNKNOWN, UUID::randomUUID);
   }
 
   /**
@@ -64,7 +65,7 @@ public final class DataDirectory implements Closeable {
    * @throws IOException when the directory cannot be used, as in {@link #open(Disk, Path, String)}
    */
   public static DataDirectory open(
-      Disk disk, Path root, String memberName, Place place, Supplier<UUID> incarnations)
+      Disk disk, Path root, String memberName, MemberLocation place, Supplier<UUID> incarnations)
       throws IOException {
     try {
       disk.createDirectories(root);
@@ -85,7 +86,7 @@ public final class DataDirectory implements Closeable {
   }
 
   private static DataDirectory openLocked(
-      Disk disk, Path root, String memberName, Place place, Supplier<UUID> incarnations)
+      Disk disk, Path root, String memberName, MemberLocation place, Supplier<UUID> incarnations)
       throws IOException {
     Closeable lock = disk.lock(root.resolve("lock"));
     try {
@@ -145,7 +146,7 @@ public final class DataDirectory implements Closeable {
     write(metadata.at(Optional.of(clusterId), home));
   }
 
-  private void write(Metadata changed) throws IOException {
+  private void write(DataDirectoryMetadata changed) throws IOException {
     new MetadataFile(disk, root).write(changed);
     metadata = changed;
   }

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.Disk;
 
-/** Stores the member's {@link Metadata} in {@code metadata.json}. */
+/** Stores the member's {@link DataDirectoryMetadata} in {@code metadata.json}. */
 final class MetadataFile {
 
   private static final String NAME = "metadata.json";
@@ -29,14 +29,14 @@ final class MetadataFile {
     file = new JsonFile(disk, root, NAME);
   }
 
-  Metadata readOrCreate(String memberName, Place place, Supplier<UUID> incarnations)
-      throws IOException {
-    Optional<Metadata> found = file.read(MetadataFile::parse);
+  DataDirectoryMetadata readOrCreate(
+      String memberName, MemberLocation place, Supplier<UUID> incarnations) throws IOException {
+    Optional<DataDirectoryMetadata> found = file.read(MetadataFile::parse);
     if (found.isEmpty()) {
       requireNew();
       return begin(memberName, place, incarnations);
     }
-    Metadata metadata = found.orElseThrow();
+    DataDirectoryMetadata metadata = found.orElseThrow();
     if (!metadata.memberName().equals(memberName)) {
       throw new IOException(
           "%s is the data directory of member '%s', not of '%s': give each member its own directory"
@@ -49,7 +49,7 @@ final class MetadataFile {
       return begin(memberName, place, incarnations);
     }
     if (!home.equals(metadata.place())) {
-      Metadata settled = metadata.at(metadata.clusterId(), home);
+      DataDirectoryMetadata settled = metadata.at(metadata.clusterId(), home);
       write(settled);
       return settled;
     }
@@ -58,9 +58,11 @@ final class MetadataFile {
     return metadata;
   }
 
-  private Metadata begin(String memberName, Place place, Supplier<UUID> incarnations)
-      throws IOException {
-    var created = new Metadata(memberName, incarnations.get(), Optional.empty(), place.name(), 0);
+  private DataDirectoryMetadata begin(
+      String memberName, MemberLocation place, Supplier<UUID> incarnations) throws IOException {
+    var created =
+        new DataDirectoryMetadata(
+            memberName, incarnations.get(), Optional.empty(), place.name(), 0);
     write(created);
     return created;
   }
@@ -81,7 +83,7 @@ final class MetadataFile {
     }
   }
 
-  void write(Metadata metadata) throws IOException {
+  void write(DataDirectoryMetadata metadata) throws IOException {
     ObjectNode json =
         JsonFile.object()
             .put("memberName", metadata.memberName())
@@ -94,8 +96,8 @@ final class MetadataFile {
     file.write(json);
   }
 
-  private static Metadata parse(JsonNode json) {
-    return new Metadata(
+  private static DataDirectoryMetadata parse(JsonNode json) {
+    return new DataDirectoryMetadata(
         json.required("memberName").asText(),
         UUID.fromString(json.required("incarnation").asText()),
         Optional.ofNullable(json.get("clusterId")).map(id -> UUID.fromString(id.asText())),

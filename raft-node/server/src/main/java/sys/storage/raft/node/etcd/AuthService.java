@@ -49,7 +49,7 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Passwords;
-import sys.storage.raft.node.state.auth.Rights;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.User;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdChecks;
@@ -71,7 +71,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   private final KeyValueState state;
   private final EtcdRequestRouter leader;
-  private final LinearizableQueries fresh;
+  private final LinearizableQueryExecutor fresh;
   private final CallerAuthenticator credentials;
   private final Passwords passwords;
   private final SecureRandom random = new SecureRandom();
@@ -79,7 +79,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   AuthService(
       KeyValueState state,
       EtcdRequestRouter leader,
-      LinearizableQueries fresh,
+      LinearizableQueryExecutor fresh,
       CallerAuthenticator credentials,
       Passwords passwords) {
     this.state = state;
@@ -136,11 +136,11 @@ final class AuthService extends AuthGrpc.AuthImplBase {
    * @param hashed the hash that the forwarding member computed, if the call was forwarded
    */
   private void hash(String password, String hashed, StreamObserver<?> out, Consumer<String> then) {
-    if (CallHeaders.isForwarded()) {
+    if (CallHeadersInterceptor.isForwarded()) {
       then.accept(hashed);
       return;
     }
-    BlockingCalls.threads()
+    BlockingCallRunner.threads()
         .execute(
             () -> {
               try {
@@ -267,7 +267,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   /** Answers a query about users and roles, if the caller is permitted to see the answer. */
   @FunctionalInterface
   private interface Question<Q, A> {
-    A answer(RaftMember member, Q request, Rights rights) throws EtcdFailure;
+    A answer(RaftMember member, Q request, PermissionChecker rights) throws EtcdFailure;
   }
 
   private <Q, A> void look(

@@ -16,7 +16,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
-import sys.storage.raft.node.tls.UserNames;
+import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 
 /** Identifies the user of a call by its token or, without a token, by the client certificate. */
 final class CallerAuthenticator implements ServerInterceptor {
@@ -50,7 +50,7 @@ final class CallerAuthenticator implements ServerInterceptor {
     private Optional<String> userOfCertificate() {
       try {
         return session.isPresent()
-            ? UserNames.of(session.get().getPeerPrincipal())
+            ? CertificateUserNameExtractor.of(session.get().getPeerPrincipal())
             : Optional.empty();
       } catch (SSLPeerUnverifiedException e) {
         return Optional.empty();
@@ -60,12 +60,12 @@ final class CallerAuthenticator implements ServerInterceptor {
 
   private final KeyValueState state;
   private final Tokens tokens = new Tokens();
-  private final Optional<TlsDetection> tls;
+  private final Optional<OptionalTlsNegotiator> tls;
 
   /**
    * @param tls provides the client certificates; empty if the port accepts only plain text
    */
-  CallerAuthenticator(KeyValueState state, Optional<TlsDetection> tls) {
+  CallerAuthenticator(KeyValueState state, Optional<OptionalTlsNegotiator> tls) {
     this.state = state;
     this.tls = tls;
   }
@@ -83,7 +83,7 @@ final class CallerAuthenticator implements ServerInterceptor {
             .map(it -> it.startsWith(BEARER) ? it.substring(BEARER.length()) : it);
     // A forwarded call carries the forwarding member's certificate, not the user's.
     Optional<SSLSession> session =
-        CallHeaders.isForwarded()
+        CallHeadersInterceptor.isForwarded()
             ? Optional.empty()
             : tls.flatMap(it -> it.sessionOf(call.getAttributes()));
     return token.isEmpty() && session.isEmpty()

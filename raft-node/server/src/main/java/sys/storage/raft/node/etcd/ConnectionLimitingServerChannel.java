@@ -15,14 +15,15 @@ import sys.storage.raft.node.http.ClientQuota;
 final class ConnectionLimitingServerChannel extends NioServerSocketChannel {
 
   private final ClientQuota quota;
-  private final Optional<TlsDetection> tls;
+  private final Optional<OptionalTlsNegotiator> tls;
   private final Gateway gateway;
 
   /**
    * @param tls empty if the port accepts only plain text
    * @param gateway serves clients that do not speak gRPC
    */
-  ConnectionLimitingServerChannel(ClientQuota quota, Optional<TlsDetection> tls, Gateway gateway) {
+  ConnectionLimitingServerChannel(
+      ClientQuota quota, Optional<OptionalTlsNegotiator> tls, Gateway gateway) {
     this.quota = quota;
     this.tls = tls;
     this.gateway = gateway;
@@ -40,7 +41,7 @@ final class ConnectionLimitingServerChannel extends NioServerSocketChannel {
       connection.unsafe().closeForcibly();
       return 0;
     }
-    var grpc = new GrpcProtocolGate();
+    var grpc = new GrpcOutputBufferingHandler();
     connection.pipeline().addFirst(new ProtocolSwitch(grpc, gateway), grpc);
     tls.ifPresent(it -> it.take(connection));
     var unused = connection.closeFuture().addListener(_ -> quota.giveBack(client.getAddress()));

@@ -42,7 +42,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   @Override
   public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> observer) {
     var out = (ServerCallStreamObserver<CampaignResponse>) observer;
-    BlockingCalls.start(
+    BlockingCallRunner.start(
         out,
         () -> {
           LockQueue.Entry place =
@@ -71,7 +71,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> observer) {
     var out = (ServerCallStreamObserver<ProclaimResponse>) observer;
     LeaderKey leader = request.getLeader();
-    BlockingCalls.start(
+    BlockingCallRunner.start(
         out,
         () -> {
           var put =
@@ -99,7 +99,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   @Override
   public void leader(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
     var out = (ServerCallStreamObserver<LeaderResponse>) observer;
-    BlockingCalls.start(
+    BlockingCallRunner.start(
         out,
         () -> {
           RangeResponse first =
@@ -125,7 +125,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
     var out = (ServerCallStreamObserver<LeaderResponse>) observer;
-    BlockingCalls.start(
+    BlockingCallRunner.start(
         out,
         () -> {
           KeyValue told = KeyValue.getDefaultInstance();
@@ -145,7 +145,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   public void resign(ResignRequest request, StreamObserver<ResignResponse> observer) {
     var out = (ServerCallStreamObserver<ResignResponse>) observer;
     LeaderKey leader = request.getLeader();
-    BlockingCalls.start(
+    BlockingCallRunner.start(
         out,
         () -> {
           var deletion = DeleteRangeRequest.newBuilder().setKey(leader.getKey());

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.NodeBusyException;
-import sys.storage.raft.node.member.NotNow;
+import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
@@ -107,7 +107,7 @@ final class EtcdErrors {
     };
   }
 
-  static StatusRuntimeException of(NotNow notNow) {
+  static StatusRuntimeException of(RetryableRefusal notNow) {
     return switch (notNow.why()) {
       case NOT_LEADING -> noLeader();
       case OVERLOADED -> tooManyRequests(notNow.text());

@@ -21,9 +21,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import sys.storage.raft.node.gateway.Gateway;
-import sys.storage.raft.node.gateway.Pages;
+import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.state.KeyValueState;
@@ -89,21 +89,21 @@ public final class EtcdPort implements AutoCloseable {
       throws IOException {
     GRPC_LOG.setLevel(Level.SEVERE);
     var self = new LocalMember(node);
-    Optional<TlsDetection> channels = tls.map(TlsDetection::new);
+    Optional<OptionalTlsNegotiator> channels = tls.map(OptionalTlsNegotiator::new);
     var credentials = new CallerAuthenticator(state, channels);
     var leader = new EtcdRequestRouter(node, addresses, store, tls, credentials);
-    var fresh = new LinearizableQueries(self, leader, store, () -> store.readable(false));
+    var fresh = new LinearizableQueryExecutor(self, leader, store, () -> store.readable(false));
     // A standby cluster refuses linearizable reads, but users must still log in there for local
     // reads and watches. Account queries therefore wait only for this cluster's latest state.
-    var accounts = new LinearizableQueries(self, leader, store, () -> store.current(false));
-    var keys = new KvService(state, self, leader, fresh, credentials, RequestMemory.ofHeap());
+    var accounts = new LinearizableQueryExecutor(self, leader, store, () -> store.current(false));
+    var keys = new KvService(state, self, leader, fresh, credentials, RequestMemoryBudget.ofHeap());
     var leases = new LeaseService(node, state, leader, credentials);
     var watches = new WatchService(state, self, credentials);
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     var line = new LockQueue(state, keys, leases);
     EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     var inboundLimiter = new InboundRequestLimiter();
-    var calls = new OpenCalls();
+    var calls = new InFlightCallTracker();
     ClientQuota quota =
         ClientQuota.divided("etcd", HttpPort.clientConnections(), connectionsPerClient)
             .showIn(metrics.registry());
@@ -111,13 +111,13 @@ public final class EtcdPort implements AutoCloseable {
         threads.scheduleWithFixedDelay(
             () -> {
               inboundLimiter.endSlowOnes();
-              channels.ifPresent(TlsDetection::endForbidden);
+              channels.ifPresent(OptionalTlsNegotiator::endForbidden);
               store.connect();
             },
             1,
             1,
             TimeUnit.SECONDS);
-    var tracers = List.of(new CallMetrics(metrics.registry()), new CallLog());
+    var tracers = List.of(new CallMetrics(metrics.registry()), new GrpcCallLogger());
     List<ServerServiceDefinition> services =
         Stream.of(
                 keys,
@@ -138,13 +138,13 @@ public final class EtcdPort implements AutoCloseable {
                         inboundLimiter,
                         new AuthorizationInterceptor(state, credentials),
                         credentials,
-                        new CallHeaders(),
+                        new CallHeadersInterceptor(),
                         calls)) // The last interceptor runs first.
             .toList();
     var pages =
-        new Pages(
+        new MonitoringEndpoints(
             MaintenanceService.PROTOCOL_VERSION, new MemberHealth(node, keys), metrics::scrape);
-    var gateway = new Gateway(services, tracers, pages, RequestMemory.ofHeap());
+    var gateway = new Gateway(services, tracers, pages, RequestMemoryBudget.ofHeap());
     var address = new InetSocketAddress(bindAddress, port);
     NettyServerBuilder builder =
         NettyServerBuilder.forAddress(address)

@@ -21,11 +21,11 @@ import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.Rules;
+import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand;
@@ -82,7 +82,7 @@ final class EtcdRequestRouter implements AutoCloseable {
     this.store = store;
     this.channel = new LeaderChannel(tls);
     this.credentials = credentials;
-    this.mark = CallHeaders.forwardedBy(node.self().name());
+    this.mark = CallHeadersInterceptor.forwardedBy(node.self().name());
   }
 
   /** The work that the leader does for a request. */
@@ -142,7 +142,7 @@ final class EtcdRequestRouter implements AutoCloseable {
       MethodDescriptor<Q, A> method, Q request, AtLeader<Q, A> atLeader, boolean isCommand) {}
 
   private <Q, A> CompletableFuture<A> ask(Question<Q, A> question) {
-    boolean mayForward = !CallHeaders.isForwarded();
+    boolean mayForward = !CallHeadersInterceptor.isForwarded();
     Executor inContext = Context.current().fixedContextExecutor(Runnable::run);
     return attempt(question, mayForward, System.nanoTime() + PATIENCE_NANOS, inContext);
   }
@@ -219,7 +219,7 @@ final class EtcdRequestRouter implements AutoCloseable {
   /** Captures the current caller for a command that is executed later. */
   <A extends MessageLite> Supplier<CompletableFuture<A>> prepare(
       RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
-    boolean forwarded = CallHeaders.isForwarded();
+    boolean forwarded = CallHeadersInterceptor.isForwarded();
     try {
       Caller caller = credentials.caller();
       return () -> execute(member, caller, forwarded, kind, request, parser);
@@ -248,7 +248,8 @@ final class EtcdRequestRouter implements AutoCloseable {
       return CompletableFuture.failedFuture(
           EtcdErrors.notHere("etcdserver: some members still run a release without this API"));
     }
-    if (member.state().featureLevel() < Rules.LEVEL && EtcdChecks.writesLongValue(request)) {
+    if (member.state().featureLevel() < ReplicatedSettings.LEVEL
+        && EtcdChecks.writesLongValue(request)) {
       return CompletableFuture.failedFuture(new EtcdFailure(EtcdFailure.Reason.VALUE_TOO_LONG));
     }
     byte[] command = credentials.named(caller, EtcdCommand.encode(kind, request));
@@ -275,7 +276,7 @@ final class EtcdRequestRouter implements AutoCloseable {
         }
       }
       case CommandResult.Unknown _ -> throw EtcdErrors.timedOut();
-      case NotNow notNow -> throw EtcdErrors.of(notNow);
+      case RetryableRefusal notNow -> throw EtcdErrors.of(notNow);
     };
   }
 

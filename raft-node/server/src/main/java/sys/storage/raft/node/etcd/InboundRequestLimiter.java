@@ -34,7 +34,7 @@ final class InboundRequestLimiter implements ServerInterceptor {
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     // Two kinds of call are exempt. A client stream may be silent for a long time, and would block
     // a slot. A forwarded request has already fully arrived at another member, so it is not slow.
-    if (CallHeaders.isForwarded()
+    if (CallHeadersInterceptor.isForwarded()
         || !call.getMethodDescriptor().getType().clientSendsOneMessage()) {
       return next.startCall(call, headers);
     }

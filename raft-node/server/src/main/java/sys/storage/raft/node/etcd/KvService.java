@@ -20,11 +20,11 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RangeStreamResponse;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.state.EtcdRange;
+import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.auth.Rights.Use;
+import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -49,18 +49,18 @@ final class KvService extends KVGrpc.KVImplBase {
   private final KeyValueState state;
   private final LocalMember self;
   private final EtcdRequestRouter leader;
-  private final LinearizableQueries fresh;
+  private final LinearizableQueryExecutor fresh;
   private final CallerAuthenticator credentials;
-  private final RequestMemory memory;
+  private final RequestMemoryBudget memory;
   private final RangeDeleter deletion;
 
   KvService(
       KeyValueState state,
       LocalMember self,
       EtcdRequestRouter leader,
-      LinearizableQueries fresh,
+      LinearizableQueryExecutor fresh,
       CallerAuthenticator credentials,
-      RequestMemory memory) {
+      RequestMemoryBudget memory) {
     this.state = state;
     this.self = self;
     this.leader = leader;
@@ -96,14 +96,14 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
     if (passes(() -> EtcdChecks.check(request), observer)) {
-      Optional<String> refusal = EtcdRange.whyNotInParts(request);
+      Optional<String> refusal = EtcdRangeReader.whyNotInParts(request);
       if (refusal.isPresent()) {
         observer.onError(Status.UNIMPLEMENTED.withDescription(refusal.get()).asRuntimeException());
         return;
       }
       var out = (ServerCallStreamObserver<RangeStreamResponse>) observer;
-      BlockingCalls.start(
-          out, new RangeDownload(this, state, self.present(), credentials, memory, request, out));
+      BlockingCallRunner.start(
+          out, new RangeStreamTask(this, state, self.present(), credentials, memory, request, out));
     }
   }
 
@@ -113,19 +113,19 @@ final class KvService extends KVGrpc.KVImplBase {
   CompletableFuture<RangeResponse> range(RangeRequest request) {
     RaftMember member = self.present();
     return request.getSerializable()
-        ? CompletableFuture.supplyAsync(() -> read(member, request), BlockingCalls.threads())
+        ? CompletableFuture.supplyAsync(() -> read(member, request), BlockingCallRunner.threads())
         : fresh.ask(KVGrpc.getRangeMethod(), request, this::read);
   }
 
   private RangeResponse read(RaftMember member, RangeRequest request) {
-    RequestMemory.Reservation taken = memory.newReservation();
+    RequestMemoryBudget.Reservation taken = memory.newReservation();
     var bytes = new AtomicLong();
     try {
       state
           .rights()
           .require(Use.READ, credentials.caller(), request.getKey(), request.getRangeEnd());
       RangeResponse response =
-          EtcdRange.read(
+          EtcdRangeReader.read(
               state,
               request,
               PAGE_BYTES,
@@ -166,7 +166,7 @@ final class KvService extends KVGrpc.KVImplBase {
    */
   private <A> CompletableFuture<A> holding(
       MessageLite request, Supplier<CompletableFuture<A>> answer) {
-    RequestMemory.Reservation taken = memory.newReservation();
+    RequestMemoryBudget.Reservation taken = memory.newReservation();
     if (!taken.tryTakeAny(request.getSerializedSize() * COPIES)) {
       return CompletableFuture.failedFuture(
           EtcdErrors.tooManyRequests(

@@ -154,7 +154,7 @@ final class LeaderChannel implements AutoCloseable {
       var channel =
           NettyChannelBuilder.forAddress(leader.getHost(), leader.getPort())
               .directExecutor()
-              .intercept(new CallLog())
+              .intercept(new GrpcCallLogger())
               .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
               .maxInboundMessageSize(Integer.MAX_VALUE);
       certificate.ifPresentOrElse(

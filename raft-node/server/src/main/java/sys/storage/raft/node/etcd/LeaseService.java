@@ -24,13 +24,13 @@ import sys.storage.raft.etcd.api.LeaseStatus;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveResponse;
 import sys.storage.raft.node.lease.Lessor;
-import sys.storage.raft.node.lease.Renewal;
-import sys.storage.raft.node.member.NotNow;
+import sys.storage.raft.node.lease.RenewalResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.auth.Rights.Use;
+import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -67,7 +67,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
     this.state = state;
     this.leader = leader;
     this.credentials = credentials;
-    this.looking = Thread.ofVirtual().name("leases").start(Uncaught.reporting(this::watch));
+    this.looking = Thread.ofVirtual().name("leases").start(UncaughtErrors.reporting(this::watch));
   }
 
   private void watch() {
@@ -189,10 +189,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
     }
   }
 
-  private static LeaseKeepAliveResponse renewed(RaftMember member, long id, Renewal renewal) {
+  private static LeaseKeepAliveResponse renewed(RaftMember member, long id, RenewalResult renewal) {
     // A standby cluster refuses renewals. The primary cluster would not learn of the renewal, and
     // would revoke the lease anyway.
-    Optional<NotNow> refusal = member.admission().readRefusal();
+    Optional<RetryableRefusal> refusal = member.admission().readRefusal();
     if (refusal.isPresent()) {
       throw EtcdErrors.of(refusal.get());
     }
@@ -201,9 +201,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
         .setID(id)
         .setTTL(
             switch (renewal) {
-              case Renewal.Renewed(long seconds) -> seconds;
-              case Renewal.Over() -> 0;
-              case Renewal.NotLeading() -> throw EtcdErrors.noLeader();
+              case RenewalResult.Renewed(long seconds) -> seconds;
+              case RenewalResult.Over() -> 0;
+              case RenewalResult.NotLeading() -> throw EtcdErrors.noLeader();
             })
         .build();
   }
@@ -227,7 +227,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
               .readable(false)
               .thenApply(
                   result -> {
-                    if (result instanceof NotNow notNow) {
+                    if (result instanceof RetryableRefusal notNow) {
                       throw EtcdErrors.of(notNow);
                     }
                     return timeToLive(member, asked);

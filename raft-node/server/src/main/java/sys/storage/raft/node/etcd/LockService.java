@@ -22,7 +22,7 @@ final class LockService extends LockGrpc.LockImplBase {
   @Override
   public void lock(LockRequest request, StreamObserver<LockResponse> observer) {
     var out = (ServerCallStreamObserver<LockResponse>) observer;
-    BlockingCalls.start(
+    BlockingCallRunner.start(
         out,
         () -> {
           LockQueue.Entry place =
@@ -43,7 +43,7 @@ final class LockService extends LockGrpc.LockImplBase {
   @Override
   public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> observer) {
     var out = (ServerCallStreamObserver<UnlockResponse>) observer;
-    BlockingCalls.start(
+    BlockingCallRunner.start(
         out,
         () -> {
           out.onNext(UnlockResponse.newBuilder().setHeader(line.leave(request.getKey())).build());

@@ -27,7 +27,7 @@ import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.StatusResponse;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.state.EtcdRange;
+import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.store.Store;
@@ -124,7 +124,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> out) {
     RaftMember member = self.present();
-    long revision = state.revision() + EtcdRange.FIRST_REVISION;
+    long revision = state.revision() + EtcdRangeReader.FIRST_REVISION;
     if (request.getRevision() != 0 && request.getRevision() != revision) {
       out.onError(
           Status.OUT_OF_RANGE
@@ -142,7 +142,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             .setCompactRevision(
                 state.oldestRevision() == 0
                     ? -1
-                    : state.oldestRevision() + EtcdRange.FIRST_REVISION)
+                    : state.oldestRevision() + EtcdRangeReader.FIRST_REVISION)
             .build());
     out.onCompleted();
   }
@@ -150,7 +150,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
     var out = (ServerCallStreamObserver<SnapshotResponse>) observer;
-    BlockingCalls.start(out, new SnapshotDownload(self.present(), store, out));
+    BlockingCallRunner.start(out, new SnapshotStreamTask(self.present(), store, out));
   }
 
   @Override

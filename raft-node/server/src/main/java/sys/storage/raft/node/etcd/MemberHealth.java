@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.RangeRequest;
-import sys.storage.raft.node.gateway.Health;
+import sys.storage.raft.node.gateway.HealthIndicators;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 
 /** Answers etcd's health probes for this member. */
-final class MemberHealth implements Health {
+final class MemberHealth implements HealthIndicators {
 
   /** How long a probe waits for its read before it reports a failure. */
   private static final long READ_SECONDS = 7;

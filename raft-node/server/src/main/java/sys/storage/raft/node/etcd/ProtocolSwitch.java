@@ -32,11 +32,11 @@ final class ProtocolSwitch extends ByteToMessageDecoder {
    */
   private static final long PATIENCE_SECONDS = 1;
 
-  private final GrpcProtocolGate grpc;
+  private final GrpcOutputBufferingHandler grpc;
   private final Gateway gateway;
   private boolean greeted;
 
-  ProtocolSwitch(GrpcProtocolGate grpc, Gateway gateway) {
+  ProtocolSwitch(GrpcOutputBufferingHandler grpc, Gateway gateway) {
     this.grpc = grpc;
     this.gateway = gateway;
   }

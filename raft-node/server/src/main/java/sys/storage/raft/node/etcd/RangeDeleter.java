@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.DeleteRangeResponse;
 import sys.storage.raft.etcd.api.KVGrpc;
-import sys.storage.raft.node.state.EtcdRange;
+import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -38,10 +38,10 @@ final class RangeDeleter {
 
   /** Deletes the range with one command if possible, otherwise in parts. */
   CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request) {
-    Executor threads = BlockingCalls.threads();
+    Executor threads = BlockingCallRunner.threads();
     // Only the member that the client called splits the range. A leader that got the request
     // forwarded might lose its leadership between two parts.
-    boolean mayDivide = !CallHeaders.isForwarded() && !request.getPrevKv();
+    boolean mayDivide = !CallHeadersInterceptor.isForwarded() && !request.getPrevKv();
     return deleteAtOnce(request)
         .exceptionallyCompose(
             failure ->
@@ -74,7 +74,7 @@ final class RangeDeleter {
 
   private Optional<ByteString> keyBehindPart(DeleteRangeRequest rest) {
     try {
-      return EtcdRange.keyBehind(state, rest.getKey(), rest.getRangeEnd(), PART_BYTES);
+      return EtcdRangeReader.keyBehind(state, rest.getKey(), rest.getRangeEnd(), PART_BYTES);
     } catch (EtcdFailure refused) {
       throw new CompletionException(refused);
     }

@@ -6,7 +6,7 @@ import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.state.EtcdRange;
+import sys.storage.raft.node.state.EtcdRangeReader;
 
 /**
  * Builds the {@code ResponseHeader} of etcd responses, which describes the member and its cluster.
@@ -30,7 +30,7 @@ final class ResponseHeaders {
 
   /** Returns a header with the current revision. */
   static ResponseHeader of(RaftMember member) {
-    return of(member, member.state().revision() + EtcdRange.FIRST_REVISION);
+    return of(member, member.state().revision() + EtcdRangeReader.FIRST_REVISION);
   }
 
   /**

@@ -31,7 +31,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
             self.present(),
             (ServerCallStreamObserver<WatchResponse>) out,
             credentials,
-            CallHeaders.needsLeader(),
+            CallHeadersInterceptor.needsLeader(),
             streams::remove);
     streams.add(stream);
     stream.begin();

@@ -15,19 +15,19 @@ import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.auth.Rights.Use;
+import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
-import sys.storage.raft.node.watch.Watches;
-import sys.storage.raft.node.watch.WatchingClient;
+import sys.storage.raft.node.watch.WatchMultiplexer;
+import sys.storage.raft.node.watch.WatchResponseSink;
 
 /**
- * One client's gRPC stream with its {@link Watches}. A single thread does all the work for the
- * stream. That thread pauses until the client has read what was sent, so a slow client cannot fill
- * the heap.
+ * One client's gRPC stream with its {@link WatchMultiplexer}. A single thread does all the work for
+ * the stream. That thread pauses until the client has read what was sent, so a slow client cannot
+ * fill the heap.
  */
-final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient {
+final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSink {
 
   /** Each stream keeps up to this much data in memory until its client reads it. */
   private static final int MAX_CHUNK_BYTES = 64 << 10;
@@ -48,7 +48,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
   private final Consumer<WatchStream> ended;
   private final Semaphore news = new Semaphore(0);
   private final Queue<WatchRequest> requests = new ConcurrentLinkedQueue<>();
-  private final Watches watches;
+  private final WatchMultiplexer watches;
 
   private long lastProgressNanos = System.nanoTime();
   private long ledNanos = lastProgressNanos;
@@ -72,7 +72,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
     this.credentials = credentials;
     this.needsLeader = needsLeader;
     this.ended = ended;
-    this.watches = new Watches(state, this, MAX_CHUNK_BYTES);
+    this.watches = new WatchMultiplexer(state, this, MAX_CHUNK_BYTES);
   }
 
   void begin() {
@@ -80,7 +80,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchingClient 
     out.setOnCancelHandler(this::end);
     Thread.ofVirtual()
         .name("watch-stream")
-        .start(Uncaught.reporting(Context.current().fork().wrap(this::run)));
+        .start(UncaughtErrors.reporting(Context.current().fork().wrap(this::run)));
   }
 
   int open() {

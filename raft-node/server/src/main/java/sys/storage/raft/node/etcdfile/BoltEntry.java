@@ -16,7 +16,7 @@ record BoltEntry(
   /** etcd's own keys are short. Only the buckets that are keyed by name can have long keys. */
   private static final int MAX_KEY_BYTES = 1 << 20;
 
-  static BoltEntry at(ForeignFile file, long at) throws IOException {
+  static BoltEntry at(BoundsCheckedFile file, long at) throws IOException {
     long flags = file.unsigned32(at);
     long keyAt = at + file.unsigned32(at + 4);
     long keyBytes = file.unsigned32(at + 8);

@@ -23,19 +23,19 @@ final class BoltFile implements Closeable {
 
   private static final int BUCKET_BYTES = 16;
 
-  private final ForeignFile file;
+  private final BoundsCheckedFile file;
   private final BoltMeta meta;
   private final Map<String, BoltEntry> buckets = new HashMap<>();
   private long pagesRead;
 
-  private BoltFile(ForeignFile file, BoltMeta meta) {
+  private BoltFile(BoundsCheckedFile file, BoltMeta meta) {
     this.file = file;
     this.meta = meta;
   }
 
   /** Returns whether the file's first pages identify it as a bbolt file. */
   static boolean isOne(Path path) throws IOException {
-    try (ForeignFile file = ForeignFile.open(path)) {
+    try (BoundsCheckedFile file = BoundsCheckedFile.open(path)) {
       return BoltMeta.order(file).isPresent();
     }
   }
@@ -46,7 +46,7 @@ final class BoltFile implements Closeable {
    * @throws IOException when the file is damaged
    */
   static BoltFile open(Path path) throws IOException {
-    ForeignFile file = ForeignFile.open(path);
+    BoundsCheckedFile file = BoundsCheckedFile.open(path);
     try {
       file.setOrder(BoltMeta.order(file).orElse(ByteOrder.LITTLE_ENDIAN));
       var opened = new BoltFile(file, BoltMeta.newest(file));
@@ -158,7 +158,7 @@ final class BoltFile implements Closeable {
     return file.stream(entry.valueAt(), entry.valueBytes());
   }
 
-  /** See {@link ForeignFile#damaged}. */
+  /** See {@link BoundsCheckedFile#damaged}. */
   IOException damaged(long at, String finding) {
     return file.damaged(at, finding);
   }

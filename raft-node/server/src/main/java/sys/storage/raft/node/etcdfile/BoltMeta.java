@@ -32,7 +32,7 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
   private static final long FNV_PRIME = 0x100000001b3L;
 
   /** Returns the byte order of a bbolt file, or empty if the file is not a bbolt file. */
-  static Optional<ByteOrder> order(ForeignFile file) throws IOException {
+  static Optional<ByteOrder> order(BoundsCheckedFile file) throws IOException {
     // The first meta page may be damaged, so also look for the second at each possible page size.
     for (long page = 0; page <= MOST_PAGE_BYTES; page = Math.max(LEAST_PAGE_BYTES, 2 * page)) {
       long at = page + BoltPage.HEADER_BYTES;
@@ -56,7 +56,7 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
    * @throws IOException when neither meta page is valid, or the file is shorter than the meta page
    *     says
    */
-  static BoltMeta newest(ForeignFile file) throws IOException {
+  static BoltMeta newest(BoundsCheckedFile file) throws IOException {
     Optional<BoltMeta> first = at(file, 0);
     Optional<BoltMeta> second =
         first.isPresent() ? second(file, first.get().pageBytes) : second(file);
@@ -76,12 +76,13 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
     return found;
   }
 
-  private static Optional<BoltMeta> second(ForeignFile file, long pageBytes) throws IOException {
+  private static Optional<BoltMeta> second(BoundsCheckedFile file, long pageBytes)
+      throws IOException {
     return at(file, pageBytes).filter(found -> found.pageBytes == pageBytes);
   }
 
   /** Searches for the second meta page at each possible page size, if the first one is damaged. */
-  private static Optional<BoltMeta> second(ForeignFile file) throws IOException {
+  private static Optional<BoltMeta> second(BoundsCheckedFile file) throws IOException {
     Optional<BoltMeta> found = Optional.empty();
     for (long at = LEAST_PAGE_BYTES; at <= MOST_PAGE_BYTES && found.isEmpty(); at *= 2) {
       found = second(file, at);
@@ -89,7 +90,7 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
     return found;
   }
 
-  private static Optional<BoltMeta> at(ForeignFile file, long page) throws IOException {
+  private static Optional<BoltMeta> at(BoundsCheckedFile file, long page) throws IOException {
     long at = page + BoltPage.HEADER_BYTES;
     if (at + CHECKED_BYTES + Long.BYTES > file.size()) {
       return Optional.empty();

@@ -11,7 +11,7 @@ import java.io.IOException;
  * @param end the offset of the first byte after the page
  * @param count the number of elements
  */
-record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count) {
+record BoltPage(BoundsCheckedFile file, long at, long end, boolean isBranch, int count) {
 
   static final int HEADER_BYTES = 16;
 
@@ -24,7 +24,7 @@ record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count
   private static final int LEAF = 2;
 
   /** Reads the page with the given number. */
-  static BoltPage of(ForeignFile file, BoltMeta meta, long number) throws IOException {
+  static BoltPage of(BoundsCheckedFile file, BoltMeta meta, long number) throws IOException {
     long at = number * meta.pageBytes();
     file.load(at, meta.pageBytes());
     long found = file.signed64(at);
@@ -44,7 +44,7 @@ record BoltPage(ForeignFile file, long at, long end, boolean isBranch, int count
   }
 
   /** Reads a page at any offset, such as the inline page of a small bucket. */
-  static BoltPage at(ForeignFile file, long at, long end) throws IOException {
+  static BoltPage at(BoundsCheckedFile file, long at, long end) throws IOException {
     int flags = file.unsigned16(at + FLAGS_AT);
     if (flags != BRANCH && flags != LEAF) {
       throw file.damaged(at + FLAGS_AT, "a page has the unknown type %d".formatted(flags));

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import sys.storage.raft.etcd.api.AlarmMember;
 import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.Lease;
-import sys.storage.raft.node.snapshot.Progress;
-import sys.storage.raft.node.snapshot.SavedSnapshot;
-import sys.storage.raft.node.state.EtcdRange;
-import sys.storage.raft.node.state.ForeignState;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+import sys.storage.raft.node.snapshot.ProgressListener;
+import sys.storage.raft.node.state.EtcdRangeReader;
+import sys.storage.raft.node.state.ImportedState;
 import sys.storage.raft.node.state.auth.Accounts;
 
 /**
@@ -26,13 +26,13 @@ public final class EtcdFile implements Closeable {
   private static final int LEAST_PAGE_BYTES = 512;
 
   private final BoltFile file;
-  private final NewestKeys keys;
+  private final LatestKeyVersionIndex keys;
   private final Accounts accounts;
   private final SortedMap<Long, Long> leases = new TreeMap<>();
   private long revision;
   private boolean foundCorrupt;
 
-  private EtcdFile(BoltFile file, NewestKeys keys, Accounts accounts) {
+  private EtcdFile(BoltFile file, LatestKeyVersionIndex keys, Accounts accounts) {
     this.file = file;
     this.keys = keys;
     this.accounts = accounts;
@@ -49,19 +49,19 @@ public final class EtcdFile implements Closeable {
    *
    * @throws IOException when the file is damaged, or its data exceeds the limits of this store
    */
-  public static EtcdFile open(Path path, Progress progress) throws IOException {
-    if (SavedSnapshot.hasHash(path)) {
-      SavedSnapshot.checkHash(path, progress);
+  public static EtcdFile open(Path path, ProgressListener progress) throws IOException {
+    if (EtcdctlSnapshotFormat.hasHash(path)) {
+      EtcdctlSnapshotFormat.checkHash(path, progress);
     } else if (Files.size(path) % LEAST_PAGE_BYTES != 0) {
-      throw SavedSnapshot.damaged(path, Files.size(path), "it ends within a page");
+      throw EtcdctlSnapshotFormat.damaged(path, Files.size(path), "it ends within a page");
     }
     BoltFile file = BoltFile.open(path);
     try {
-      if (!file.has(NewestKeys.BUCKET)) {
+      if (!file.has(LatestKeyVersionIndex.BUCKET)) {
         throw new IOException(path + " is a bbolt file, but not an etcd database: it has no keys");
       }
-      Accounts accounts = StoredAccounts.read(file);
-      var opened = new EtcdFile(file, NewestKeys.read(file, progress), accounts);
+      Accounts accounts = AuthBucketReader.read(file);
+      var opened = new EtcdFile(file, LatestKeyVersionIndex.read(file, progress), accounts);
       try {
         file.forEach("lease", opened::lease);
         file.forEach("meta", opened::setting);
@@ -139,8 +139,8 @@ public final class EtcdFile implements Closeable {
   }
 
   /** Returns the initial state for a new cluster. */
-  public ForeignState state() {
-    return new ForeignState(revision - EtcdRange.FIRST_REVISION, accounts, leases, keys);
+  public ImportedState state() {
+    return new ImportedState(revision - EtcdRangeReader.FIRST_REVISION, accounts, leases, keys);
   }
 
   @Override

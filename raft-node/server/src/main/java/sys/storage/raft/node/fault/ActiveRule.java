@@ -24,7 +24,7 @@ final class ActiveRule {
   /**
    * Activates a rule.
    *
-   * @param rule must have passed {@link RuleCheck}
+   * @param rule must have passed {@link FaultRuleValidator}
    * @param endNanos when the rule expires, on the clock of {@link System#nanoTime}
    */
   ActiveRule(String token, FaultRule rule, long endNanos) {
@@ -79,6 +79,6 @@ final class ActiveRule {
 
   @Override
   public String toString() {
-    return "%s (%s)".formatted(RuleText.of(rule), token);
+    return "%s (%s)".formatted(FaultRuleFormatter.of(rule), token);
   }
 }

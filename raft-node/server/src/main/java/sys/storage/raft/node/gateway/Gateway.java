@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.gateway.Routes.Route;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 
 /**
  * Serves etcd clients that use HTTP and JSON instead of gRPC. Their calls go through the same
@@ -53,8 +53,8 @@ public final class Gateway implements AutoCloseable {
 
   private final Routes routes;
   private final List<? extends ServerStreamTracer.Factory> tracers;
-  private final Pages pages;
-  private final RequestMemory memory;
+  private final MonitoringEndpoints pages;
+  private final RequestMemoryBudget memory;
 
   /** One action per open connection, which closes it after its current requests are answered. */
   private final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
@@ -68,8 +68,8 @@ public final class Gateway implements AutoCloseable {
   public Gateway(
       List<ServerServiceDefinition> services,
       List<? extends ServerStreamTracer.Factory> tracers,
-      Pages pages,
-      RequestMemory memory) {
+      MonitoringEndpoints pages,
+      RequestMemoryBudget memory) {
     this.routes = new Routes(services);
     this.tracers = tracers;
     this.pages = pages;
@@ -83,7 +83,7 @@ public final class Gateway implements AutoCloseable {
    * @param client supplies the client's current attributes
    */
   public void serve(ChannelPipeline pipeline, String behind, Supplier<Attributes> client) {
-    var requests = new HttpRequests(this, client, memory);
+    var requests = new HttpRequestAggregator(this, client, memory);
     pipeline.addAfter(behind, "requests", requests);
     pipeline.addAfter(behind, "continue", new HttpServerExpectContinueHandler());
     pipeline.addAfter(behind, "keep-alive", new HttpServerKeepAliveHandler());
@@ -113,7 +113,7 @@ public final class Gateway implements AutoCloseable {
                 stream
                     .pipeline()
                     .addLast(new Http2StreamFrameToHttpObjectCodec(true))
-                    .addLast(new HttpRequests(Gateway.this, client, memory));
+                    .addLast(new HttpRequestAggregator(Gateway.this, client, memory));
               }
             }));
     ChannelHandlerContext context = pipeline.context(codec);
@@ -134,7 +134,7 @@ public final class Gateway implements AutoCloseable {
         "grpc: received message larger than max (%d vs. %d)".formatted(bytes, most));
   }
 
-  void answer(Exchange exchange) {
+  void answer(GatewayHttpExchange exchange) {
     String path = exchange.path();
     if (exchange.method().equals(HttpMethod.OPTIONS)) {
       exchange.answer(HttpResponseStatus.OK);
@@ -152,7 +152,7 @@ public final class Gateway implements AutoCloseable {
   }
 
   /** Handles a request on a virtual thread, because all connections share one event loop. */
-  private static void work(Exchange exchange, Runnable answer) {
+  private static void work(GatewayHttpExchange exchange, Runnable answer) {
     Thread.startVirtualThread(
         () -> {
           try {
@@ -167,7 +167,7 @@ public final class Gateway implements AutoCloseable {
         });
   }
 
-  private void call(Exchange exchange, Route route) {
+  private void call(GatewayHttpExchange exchange, Route route) {
     boolean one = route.method().getMethodDescriptor().getType().clientSendsOneMessage();
     List<Message> sent =
         JsonReader.read(route.request(), exchange.body(), one ? 1 : Integer.MAX_VALUE);
@@ -180,16 +180,17 @@ public final class Gateway implements AutoCloseable {
     new JsonCall(exchange, route, whole, tracers).start();
   }
 
-  static void refuse(Exchange exchange, Status status) {
+  static void refuse(GatewayHttpExchange exchange, Status status) {
     refuse(exchange, status, JsonWriter.text(status));
   }
 
-  static void refuse(Exchange exchange, Status status, ByteBuf text) {
+  static void refuse(GatewayHttpExchange exchange, Status status, ByteBuf text) {
     String[] more =
         status.getCode() == Status.Code.UNAUTHENTICATED
             ? new String[] {"WWW-Authenticate", String.valueOf(status.getDescription())}
             : new String[0];
-    exchange.answer(HttpCodes.of(status.getCode()), Exchange.JSON, text, more);
+    exchange.answer(
+        GrpcHttpStatusMapper.of(status.getCode()), GatewayHttpExchange.JSON, text, more);
   }
 
   /** Closes each connection after its current requests are answered. */

@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.gateway.Routes.Route;
 
 /** Presents a JSON request to its service as an ordinary gRPC call. Thread-safe. */
-final class JsonCall extends ServerCall<Message, Message> implements Exchange.Listener {
+final class JsonCall extends ServerCall<Message, Message> implements GatewayHttpExchange.Listener {
 
   /** gRPC gateways send this response header, and some of their clients check for it. */
   private static final String[] BY_GRPC = {"Grpc-Metadata-Content-Type", "application/grpc"};
 
   private static final Logger log = LoggerFactory.getLogger(JsonCall.class);
 
-  private final Exchange exchange;
+  private final GatewayHttpExchange exchange;
   private final Route route;
   private final Metadata headers;
   private final List<ServerStreamTracer> tracers;
@@ -57,14 +57,14 @@ final class JsonCall extends ServerCall<Message, Message> implements Exchange.Li
    * @param sent all request messages of the client
    */
   JsonCall(
-      Exchange exchange,
+      GatewayHttpExchange exchange,
       Route route,
       List<Message> sent,
       List<? extends ServerStreamTracer.Factory> tracers) {
     this.exchange = exchange;
     this.route = route;
     this.sent = new ArrayDeque<>(sent);
-    this.headers = CallMetadata.of(exchange.headers());
+    this.headers = GrpcMetadataConverter.of(exchange.headers());
     String name = getMethodDescriptor().getFullMethodName();
     this.tracers =
         tracers.stream().map(factory -> factory.newServerStreamTracer(name, headers)).toList();
@@ -155,7 +155,7 @@ final class JsonCall extends ServerCall<Message, Message> implements Exchange.Li
     }
     if (!begun) {
       begun = true;
-      exchange.begin(HttpResponseStatus.OK, Exchange.JSON, BY_GRPC);
+      exchange.begin(HttpResponseStatus.OK, GatewayHttpExchange.JSON, BY_GRPC);
     }
     exchange.send(JsonWriter.result(message));
   }
@@ -185,7 +185,7 @@ final class JsonCall extends ServerCall<Message, Message> implements Exchange.Li
 
   private void send(Message whole) {
     try {
-      var out = new Answer(exchange, Exchange.JSON, BY_GRPC);
+      var out = new ResponseBodyStream(exchange, GatewayHttpExchange.JSON, BY_GRPC);
       JsonWriter.write(whole, out);
       out.finish();
     } catch (IOException _) {

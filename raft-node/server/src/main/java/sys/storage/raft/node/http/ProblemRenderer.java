@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.UncaughtErrors;
 
 /**
  * Turns every failure of a request into {@code application/problem+json} (RFC 9457).
@@ -163,7 +163,7 @@ public final class ProblemRenderer {
           e.toString());
       return;
     }
-    Uncaught.report(e);
+    UncaughtErrors.report(e);
     RequestLog.failed(ctx, e);
     write(
         ctx,

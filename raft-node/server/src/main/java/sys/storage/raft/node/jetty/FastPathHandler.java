@@ -11,7 +11,7 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.UncaughtErrors;
 
 /**
  * The fast path: handles common requests directly on Jetty's selector thread, without a thread
@@ -104,7 +104,7 @@ public abstract class FastPathHandler extends Handler.Wrapper {
   /** Answers a request that hit an internal error. After an {@link Error}, the node exits. */
   protected static void crashed(
       Request request, Response response, Callback callback, Throwable fault) {
-    Uncaught.report(fault);
+    UncaughtErrors.report(fault);
     Response.writeError(request, response, callback, fault);
   }
 

@@ -18,8 +18,8 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.ProblemRenderer;
 import sys.storage.raft.node.http.RequestLog;
-import sys.storage.raft.node.http.RequestMemory;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.tls.PortTls;
 
 /**
@@ -58,7 +58,7 @@ public final class HttpPort implements AutoCloseable {
   private static final long MAX_POOLED_BYTES = 8 << 20;
 
   /** The memory and disk budget for buffering the data of slow clients. All ports share it. */
-  static final SpoolSpace SPOOLS = SpoolSpace.ofProcess();
+  static final SpoolBudget SPOOLS = SpoolBudget.ofProcess();
 
   private static final Duration ANSWER_TIME = Duration.ofMillis(300);
   private static final long LOOK_AGAIN_MILLIS = 5;
@@ -78,13 +78,13 @@ public final class HttpPort implements AutoCloseable {
    * Opens a port without a {@link FastPathHandler}.
    *
    * @param connections how many connections may be open at once
-   * @see #open(String, String, int, RequestMemory, ClientQuota, Optional, Optional, Consumer)
+   * @see #open(String, String, int, RequestMemoryBudget, ClientQuota, Optional, Optional, Consumer)
    */
   public static HttpPort open(
       String name,
       String bindAddress,
       int port,
-      RequestMemory memory,
+      RequestMemoryBudget memory,
       int connections,
       Optional<PortTls> tls,
       Consumer<JavalinConfig> routes) {
@@ -112,7 +112,7 @@ public final class HttpPort implements AutoCloseable {
       String name,
       String bindAddress,
       int port,
-      RequestMemory memory,
+      RequestMemoryBudget memory,
       ClientQuota quota,
       Optional<PortTls> tls,
       Optional<FastPathHandler> quick,
@@ -126,7 +126,7 @@ public final class HttpPort implements AutoCloseable {
               config.startup.showJavalinBanner = false;
               config.startup.showOldJavalinVersionWarning = false;
               config.startup.startupWatcherEnabled = false;
-              config.router.javaLangErrorHandler((_, error) -> Uncaught.report(error));
+              config.router.javaLangErrorHandler((_, error) -> UncaughtErrors.report(error));
               config.http.prefer405over404 = true;
               config.router.ignoreTrailingSlashes = false;
               config.http.compressionStrategy = CompressionStrategy.NONE;

@@ -19,8 +19,8 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemory;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.member.UncaughtErrors;
 
 /**
  * Decides whether, when and on which thread a request reaches its route.
@@ -44,17 +44,17 @@ final class RequestIntakeHandler extends Handler.Wrapper {
 
   private static final String PROBLEM = "application/problem+json";
 
-  private final RequestMemory memory;
+  private final RequestMemoryBudget memory;
   private final ConnectionLimiter connections;
-  private final SpoolSpace space;
+  private final SpoolBudget space;
   private final MinimumDataRateEnforcer rate;
   private final Semaphore platformSlots = new Semaphore(PLATFORM_SLOTS);
   private final AtomicInteger inHand = new AtomicInteger();
 
   RequestIntakeHandler(
-      RequestMemory memory,
+      RequestMemoryBudget memory,
       ConnectionLimiter connections,
-      SpoolSpace space,
+      SpoolBudget space,
       MinimumDataRateEnforcer rate) {
     this.memory = memory;
     this.connections = connections;
@@ -152,7 +152,7 @@ final class RequestIntakeHandler extends Handler.Wrapper {
   /** One request and its answer. */
   private final class Exchange {
 
-    private final RequestMemory.Reservation taken = memory.newReservation();
+    private final RequestMemoryBudget.Reservation taken = memory.newReservation();
     private final SpooledRequest request;
     private final SpooledResponse response;
 
@@ -171,7 +171,7 @@ final class RequestIntakeHandler extends Handler.Wrapper {
               space,
               rate,
               this::written);
-      RequestMemory.note(this.request, taken);
+      RequestMemoryBudget.note(this.request, taken);
     }
 
     private void begin() {
@@ -205,7 +205,7 @@ final class RequestIntakeHandler extends Handler.Wrapper {
       } catch (Exception e) {
         Response.writeError(request, response, response, e);
       } catch (Error e) {
-        Uncaught.report(e);
+        UncaughtErrors.report(e);
         throw e;
       }
     }

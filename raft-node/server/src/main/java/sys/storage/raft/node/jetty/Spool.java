@@ -14,7 +14,7 @@ final class Spool implements AutoCloseable {
 
   static final int MEMORY_BYTES = 16 << 10;
 
-  private final SpoolSpace space;
+  private final SpoolBudget space;
 
   private byte[] memory = new byte[0];
   private int inMemory;
@@ -22,7 +22,7 @@ final class Spool implements AutoCloseable {
   private long written;
   private long read;
 
-  Spool(SpoolSpace space) {
+  Spool(SpoolBudget space) {
     this.space = space;
   }
 
@@ -105,7 +105,7 @@ final class Spool implements AutoCloseable {
   public void close() {
     space.giveMemoryBack(memory.length);
     space.giveDiskBack(written - inMemory);
-    file.ifPresent(SpoolSpace::close);
+    file.ifPresent(SpoolBudget::close);
     file = Optional.empty();
     memory = new byte[0];
     inMemory = 0;

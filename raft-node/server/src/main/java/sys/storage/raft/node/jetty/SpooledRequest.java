@@ -22,7 +22,7 @@ final class SpooledRequest extends Request.Wrapper {
 
   private static final int PART_BYTES = 32 << 10;
 
-  private final SpoolSpace space;
+  private final SpoolBudget space;
   private final MinimumDataRateEnforcer rate;
   private final Spool spool;
   private final Runnable onSpooled;
@@ -40,7 +40,7 @@ final class SpooledRequest extends Request.Wrapper {
    *     returned false; must not block
    */
   SpooledRequest(
-      Request request, SpoolSpace space, MinimumDataRateEnforcer rate, Runnable onSpooled) {
+      Request request, SpoolBudget space, MinimumDataRateEnforcer rate, Runnable onSpooled) {
     super(request);
     this.space = space;
     this.rate = rate;

@@ -31,7 +31,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
 
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
-  private final SpoolSpace space;
+  private final SpoolBudget space;
   private final MinimumDataRateEnforcer rate;
   private final EndPoint client;
   private final Callback exchange;
@@ -68,7 +68,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
       Request request,
       Response response,
       Callback exchange,
-      SpoolSpace space,
+      SpoolBudget space,
       MinimumDataRateEnforcer rate,
       Runnable whenWritten) {
     super(request, response);

@@ -26,7 +26,7 @@ public final class Lessor {
 
   private final Leases leases;
   private final LongSupplier clock;
-  private final Deadlines deadlines = new Deadlines(LOOK_NANOS);
+  private final LeaseExpiryTracker deadlines = new LeaseExpiryTracker(LOOK_NANOS);
 
   /**
    * The pending revocations by lease id, each with a future that completes when it ends. Prevents a
@@ -111,20 +111,20 @@ public final class Lessor {
   }
 
   /** Resets a lease to its full TTL. */
-  public CompletableFuture<Renewal> renew(RaftMember member, long id) {
+  public CompletableFuture<RenewalResult> renew(RaftMember member, long id) {
     // Confirms leadership first. A deposed leader's renewal would be unknown to the new leader.
     return member.read(false).thenApply(reply -> renewed(member, reply, id));
   }
 
-  private Renewal renewed(RaftMember member, Reply reply, long id) {
+  private RenewalResult renewed(RaftMember member, Reply reply, long id) {
     if (!(reply instanceof Reply.ReadReady)) {
-      return new Renewal.NotLeading();
+      return new RenewalResult.NotLeading();
     }
     OptionalLong seconds = leases.secondsOf(id);
     return seconds.isPresent()
             && deadlines.renew(id, seconds.getAsLong(), member.status().term(), clock.getAsLong())
-        ? new Renewal.Renewed(seconds.getAsLong())
-        : new Renewal.Over();
+        ? new RenewalResult.Renewed(seconds.getAsLong())
+        : new RenewalResult.Over();
   }
 
   /** Returns a lease's remaining whole seconds, or empty if it has no deadline here yet. */

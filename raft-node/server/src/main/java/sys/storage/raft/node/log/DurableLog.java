@@ -38,7 +38,7 @@ public final class DurableLog implements LogReader, Closeable {
   private static final int STAGING_BYTES = 256 << 10;
   private static final int FIRST_GENERATION = 1;
 
-  private final SegmentSupply supply;
+  private final SegmentPreallocator supply;
   private final Disk disk;
   private final Path directory;
   private final FrameEncoder encoder;
@@ -59,7 +59,7 @@ public final class DurableLog implements LogReader, Closeable {
       Disk disk,
       Path directory,
       UUID identity,
-      SegmentSupply supply,
+      SegmentPreallocator supply,
       Segments segments,
       LogRecovery.Recovered recovered) {
     this.disk = disk;
@@ -94,9 +94,9 @@ public final class DurableLog implements LogReader, Closeable {
       disk.delete(directory.resolve(name));
     }
     disk.syncDirectory(directory);
-    var supply = new SegmentSupply(disk, directory, segmentBytes, background);
+    var supply = new SegmentPreallocator(disk, directory, segmentBytes, background);
     var segments = new Segments();
-    segments.add(supply.take(FIRST_GENERATION, Sectors.BYTES));
+    segments.add(supply.take(FIRST_GENERATION, TornWriteDetection.BYTES));
     var empty =
         new LogRecovery.Recovered(
             new LogContents(0), 1, 0, new SegmentEnd(0, SegmentEnd.Kind.OPEN), Optional.empty());
@@ -113,7 +113,7 @@ public final class DurableLog implements LogReader, Closeable {
   public static DurableLog open(
       Disk disk, Path directory, UUID identity, int segmentBytes, Executor background)
       throws IOException {
-    var supply = new SegmentSupply(disk, directory, segmentBytes, background);
+    var supply = new SegmentPreallocator(disk, directory, segmentBytes, background);
     supply.deleteLeftovers();
     var segments = new Segments();
     try {

@@ -18,7 +18,7 @@ final class FrameEncoder {
   }
 
   private static byte[] padding() {
-    var sector = new byte[Sectors.BYTES];
+    var sector = new byte[TornWriteDetection.BYTES];
     Arrays.fill(sector, (byte) 0xFF);
     return sector;
   }
@@ -44,7 +44,9 @@ final class FrameEncoder {
 
   private void finish(Segment segment, long sequence, ByteBuffer frame) {
     int bodyLength = frame.position() - FrameHeader.BYTES;
-    frame.put(PADDING, 0, (int) Sectors.roundUp(frame.position()) - frame.position()).flip();
+    frame
+        .put(PADDING, 0, (int) TornWriteDetection.roundUp(frame.position()) - frame.position())
+        .flip();
     for (int i = 0; i < FrameHeader.BYTES; i += Long.BYTES) {
       frame.putLong(i, 0); // Bits left by an earlier frame must not make the sector look dense.
     }
@@ -61,10 +63,10 @@ final class FrameEncoder {
    */
   private static int whiten(ByteBuffer frame, int bodyLength, long sequence) {
     int salt = 0;
-    while (Sectors.anySparse(frame)) {
-      Sectors.whiten(frame, FrameHeader.BYTES, bodyLength, salt, sequence);
+    while (TornWriteDetection.anySparse(frame)) {
+      TornWriteDetection.whiten(frame, FrameHeader.BYTES, bodyLength, salt, sequence);
       salt++;
-      Sectors.whiten(frame, FrameHeader.BYTES, bodyLength, salt, sequence);
+      TornWriteDetection.whiten(frame, FrameHeader.BYTES, bodyLength, salt, sequence);
     }
     return salt;
   }

@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
  *
  * @param generation of the segment, so that a frame is never taken for one of another segment
  * @param segmentBytes size of the segment's file, so that a file that was cut off is noticed
- * @param salt 0, or how the body is {@linkplain Sectors#whiten whitened}
+ * @param salt 0, or how the body is {@linkplain TornWriteDetection#whiten whitened}
  * @param sequence consecutive over all frames of the log
  * @param bodyLength bytes between header and padding; 0 for a {@linkplain #isSeal seal}
  * @param restCrc CRC32C of body and padding, as they are on the disk
@@ -24,13 +24,13 @@ record FrameHeader(
   static final int BYTES = 40;
 
   /** The size of a seal: one sector, so that it cannot be torn. */
-  static final int SEAL_BYTES = Sectors.BYTES;
+  static final int SEAL_BYTES = TornWriteDetection.BYTES;
 
   private static final int MAGIC = 0xD7A5_F10C;
 
   /** Whole sectors that a frame with such a body takes. */
   static long frameBytes(long bodyLength) {
-    return Sectors.roundUp(BYTES + bodyLength);
+    return TornWriteDetection.roundUp(BYTES + bodyLength);
   }
 
   long frameBytes() {

@@ -15,7 +15,7 @@ final class FrameIndex {
   private int size;
 
   /**
-   * @param position in bytes, a multiple of {@link Sectors#BYTES}
+   * @param position in bytes, a multiple of {@link TornWriteDetection#BYTES}
    */
   record Location(int generation, long position) {}
 
@@ -26,7 +26,8 @@ final class FrameIndex {
     }
     firstEntries[size] = firstEntry;
     locations[size] =
-        (long) location.generation() << Integer.SIZE | location.position() / Sectors.BYTES;
+        (long) location.generation() << Integer.SIZE
+            | location.position() / TornWriteDetection.BYTES;
     size++;
   }
 
@@ -89,7 +90,8 @@ final class FrameIndex {
   Location location(int frame) {
     long packed = locations[frame];
     return new Location(
-        (int) (packed >>> Integer.SIZE), Integer.toUnsignedLong((int) packed) * Sectors.BYTES);
+        (int) (packed >>> Integer.SIZE),
+        Integer.toUnsignedLong((int) packed) * TornWriteDetection.BYTES);
   }
 
   /** The last live entry of the frame, given the last of the log. */

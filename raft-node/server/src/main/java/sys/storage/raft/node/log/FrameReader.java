@@ -49,7 +49,7 @@ final class FrameReader {
    */
   static ByteBuffer body(FrameHeader header, ByteBuffer frame) {
     ByteBuffer body = frame.slice(FrameHeader.BYTES, header.bodyLength());
-    Sectors.whiten(body, 0, header.bodyLength(), header.salt(), header.sequence());
+    TornWriteDetection.whiten(body, 0, header.bodyLength(), header.salt(), header.sequence());
     return body;
   }
 }

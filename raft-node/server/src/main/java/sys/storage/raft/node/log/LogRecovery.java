@@ -21,7 +21,7 @@ import sys.storage.raft.node.disk.CorruptionException;
  *       durable. The next segment gets its first frame only after the seal is fsynced.
  *   <li>A sector is written completely or not at all. Frames share no sectors, so no write touches
  *       an older frame.
- *   <li>No complete frame has a zero sector ({@link Sectors}).
+ *   <li>No complete frame has a zero sector ({@link TornWriteDetection}).
  * </ul>
  *
  * <p>Only the last frame can therefore be unconfirmed, and these rules follow:
@@ -150,7 +150,8 @@ final class LogRecovery {
   /** Applies the frames of the segment, and returns how the segment ends. */
   private SegmentEnd readFrames(Segment segment) throws IOException {
     var scanner = new SegmentScanner(segment);
-    if (segment.bytes() < 2 * Sectors.BYTES || segment.bytes() % Sectors.BYTES != 0) {
+    if (segment.bytes() < 2 * TornWriteDetection.BYTES
+        || segment.bytes() % TornWriteDetection.BYTES != 0) {
       throw new CorruptionException(
           segment.path(),
           segment.bytes(),
@@ -158,8 +159,8 @@ final class LogRecovery {
     }
     long position = 0;
     while (position < segment.bytes()) {
-      ByteBuffer sector = scanner.at(position, Sectors.BYTES);
-      if (Sectors.isZero(sector, 0, FrameHeader.BYTES)) {
+      ByteBuffer sector = scanner.at(position, TornWriteDetection.BYTES);
+      if (TornWriteDetection.isZero(sector, 0, FrameHeader.BYTES)) {
         refuseFrameBehind(segment, scanner, position);
         boolean clean = scanner.findEndOfData(position).isEmpty();
         return new SegmentEnd(position, clean ? SegmentEnd.Kind.OPEN : SegmentEnd.Kind.TORN);
@@ -214,7 +215,7 @@ final class LogRecovery {
   /** Throws unless the frame is torn. {@link #run} checks that no later segment holds frames. */
   private static void refuseUnlessTorn(
       Segment segment, SegmentScanner scanner, long position, ByteBuffer frame) throws IOException {
-    if (!Sectors.anyZero(frame)) {
+    if (!TornWriteDetection.anyZero(frame)) {
       throw new CorruptionException(
           segment.path(), position, "the checksum of a completely written frame is wrong");
     }

@@ -69,8 +69,8 @@ public final class LogTail {
     try (Segment segment = Segment.open(disk, directory, generation.getAsInt())) {
       var scanner = new SegmentScanner(segment);
       while (position < segment.bytes()) {
-        ByteBuffer sector = scanner.at(position, Sectors.BYTES);
-        if (Sectors.isZero(sector, 0, FrameHeader.BYTES) || isSeal(sector)) {
+        ByteBuffer sector = scanner.at(position, TornWriteDetection.BYTES);
+        if (TornWriteDetection.isZero(sector, 0, FrameHeader.BYTES) || isSeal(sector)) {
           return;
         }
         if (!takeFrame(segment, scanner, sector, taker)) {

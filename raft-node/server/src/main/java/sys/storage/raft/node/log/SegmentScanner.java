@@ -40,8 +40,8 @@ final class SegmentScanner {
 
   /** Position of the first sector from here on that begins with a valid frame header. */
   OptionalLong findHeader(UUID identity, long from) throws IOException {
-    for (long position = from; position < segment.bytes(); position += Sectors.BYTES) {
-      if (FrameHeader.isValid(identity, at(position, Sectors.BYTES))) {
+    for (long position = from; position < segment.bytes(); position += TornWriteDetection.BYTES) {
+      if (FrameHeader.isValid(identity, at(position, TornWriteDetection.BYTES))) {
         return OptionalLong.of(position);
       }
     }
@@ -51,9 +51,10 @@ final class SegmentScanner {
   /** End of the last sector from here on that is not all zero. */
   OptionalLong findEndOfData(long from) throws IOException {
     OptionalLong end = OptionalLong.empty();
-    for (long position = from; position < segment.bytes(); position += Sectors.BYTES) {
-      if (!Sectors.isZero(at(position, Sectors.BYTES), 0, Sectors.BYTES)) {
-        end = OptionalLong.of(position + Sectors.BYTES);
+    for (long position = from; position < segment.bytes(); position += TornWriteDetection.BYTES) {
+      if (!TornWriteDetection.isZero(
+          at(position, TornWriteDetection.BYTES), 0, TornWriteDetection.BYTES)) {
+        end = OptionalLong.of(position + TornWriteDetection.BYTES);
       }
     }
     return end;

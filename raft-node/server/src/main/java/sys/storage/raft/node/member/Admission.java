@@ -10,12 +10,12 @@ public interface Admission {
   Admission OPEN = new Admission() {};
 
   /** Why a client's command is refused; empty if the member may propose it. */
-  default Optional<NotNow> writeRefusal() {
+  default Optional<RetryableRefusal> writeRefusal() {
     return Optional.empty();
   }
 
   /** Why a linearizable read is refused, although the member has its cluster's latest state. */
-  default Optional<NotNow> readRefusal() {
+  default Optional<RetryableRefusal> readRefusal() {
     return Optional.empty();
   }
 
@@ -28,7 +28,7 @@ public interface Admission {
 
   /** Applies {@link #readRefusal} to a read that has been confirmed. */
   default ReadResult admit(ReadResult read) {
-    Optional<NotNow> refusal = readRefusal();
+    Optional<RetryableRefusal> refusal = readRefusal();
     return refusal.isPresent() ? refusal.get() : read;
   }
 }

@@ -34,11 +34,11 @@ final class Applier implements Work {
 
   private final StateMachine state;
   private final NodeStorage storage;
-  private final Pending pending;
+  private final PendingRequests pending;
   private final Mailbox mailbox;
   private final StateHashes hashes;
 
-  private final Intake<Effects.ToApply> waiting;
+  private final LaneQueue<Effects.ToApply> waiting;
 
   private List<Effects.ToApply> taken = List.of();
 
@@ -58,11 +58,11 @@ final class Applier implements Work {
       Lane execution,
       StateMachine state,
       NodeStorage storage,
-      Pending pending,
+      PendingRequests pending,
       Mailbox mailbox,
       StateHashes hashes,
       long maxApplyBytes) {
-    this.waiting = new Intake<>(execution);
+    this.waiting = new LaneQueue<>(execution);
     this.state = state;
     this.storage = storage;
     this.pending = pending;

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import sys.storage.raft.node.member.NotNow.Why;
+import sys.storage.raft.node.member.RetryableRefusal.Why;
 import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.EtcdCommand;

@@ -8,7 +8,7 @@ import sys.storage.raft.node.state.lineage.StandbyCodec;
  * The outcome of a command as its client sees it. Each API encodes the three cases in its own way.
  */
 public sealed interface CommandResult
-    permits CommandResult.Executed, NotNow, CommandResult.Unknown {
+    permits CommandResult.Executed, RetryableRefusal, CommandResult.Unknown {
 
   /**
    * The command was committed and executed.
@@ -23,22 +23,25 @@ public sealed interface CommandResult
   record Unknown(String why) implements CommandResult {}
 
   /** Converts a pending proposal into the pending result for the client. */
-  static CompletableFuture<CommandResult> of(CompletableFuture<Proposal> proposal) {
-    return proposal.handle((end, failure) -> failure == null ? of(end) : NotNow.of(failure));
+  static CompletableFuture<CommandResult> of(CompletableFuture<ProposalResult> proposal) {
+    return proposal.handle(
+        (end, failure) -> failure == null ? of(end) : RetryableRefusal.of(failure));
   }
 
   /** Converts the outcome of a proposal into the result for the client. */
-  static CommandResult of(Proposal proposal) {
+  static CommandResult of(ProposalResult proposal) {
     return switch (proposal) {
-      case Proposal.Applied(long _, byte[] reply) when StandbyCodec.isReadOnlyReply(reply) ->
-          new NotNow(NotNow.Why.STANDBY, "this cluster has stopped being the primary");
-      case Proposal.Applied(long index, byte[] reply) -> new Executed(index, reply);
-      case Proposal.Refused(Refusal.LostLeadership lost) -> new Unknown(lost.text());
-      case Proposal.Refused(Refusal refusal) -> NotNow.of(refusal);
-      case Proposal.Superseded(long index) ->
-          new NotNow(
-              NotNow.Why.NOT_LEADING, "another leader's entry took index %d".formatted(index));
-      case Proposal.Unknown(String why) -> new Unknown(why);
+      case ProposalResult.Applied(long _, byte[] reply) when StandbyCodec.isReadOnlyReply(reply) ->
+          new RetryableRefusal(
+              RetryableRefusal.Why.STANDBY, "this cluster has stopped being the primary");
+      case ProposalResult.Applied(long index, byte[] reply) -> new Executed(index, reply);
+      case ProposalResult.Refused(Refusal.LostLeadership lost) -> new Unknown(lost.text());
+      case ProposalResult.Refused(Refusal refusal) -> RetryableRefusal.of(refusal);
+      case ProposalResult.Superseded(long index) ->
+          new RetryableRefusal(
+              RetryableRefusal.Why.NOT_LEADING,
+              "another leader's entry took index %d".formatted(index));
+      case ProposalResult.Unknown(String why) -> new Unknown(why);
     };
   }
 }

@@ -40,7 +40,7 @@ final class CoreLoop implements Work {
   private final Mailbox mailbox;
   private final LogWriter logWriter;
   private final Applier applier;
-  private final Pending pending;
+  private final PendingRequests pending;
   private final Consumer<List<Message>> send;
   private final MemberListener listener;
   private final GroupCommit groupCommit;
@@ -61,7 +61,7 @@ final class CoreLoop implements Work {
       Mailbox mailbox,
       LogWriter logWriter,
       Applier applier,
-      Pending pending,
+      PendingRequests pending,
       Consumer<List<Message>> send,
       MemberListener listener) {
     this.core = core;

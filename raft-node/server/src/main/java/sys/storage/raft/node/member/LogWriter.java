@@ -15,12 +15,12 @@ final class LogWriter implements Work {
   private final Mailbox mailbox;
   private final MemberListener listener;
 
-  private final Intake<PersistBatch> waiting;
+  private final LaneQueue<PersistBatch> waiting;
 
   private List<PersistBatch> writing = List.of();
 
   LogWriter(Lane disk, Lanes clock, NodeStorage storage, Mailbox mailbox, MemberListener listener) {
-    this.waiting = new Intake<>(disk);
+    this.waiting = new LaneQueue<>(disk);
     this.clock = clock;
     this.storage = storage;
     this.mailbox = mailbox;

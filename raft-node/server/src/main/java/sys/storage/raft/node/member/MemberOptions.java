@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.UUID;
 import sys.storage.raft.core.CoreOptions;
 import sys.storage.raft.core.SafetyMode;
-import sys.storage.raft.node.state.StateOptions;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 
 /**
@@ -20,7 +20,7 @@ import sys.storage.raft.node.storage.StorageOptions;
 public record MemberOptions(
     CoreOptions core,
     StorageOptions storage,
-    StateOptions state,
+    HistoryLimits state,
     Duration snapshotInterval,
     long snapshotLogBytes,
     long stateBytes,
@@ -35,7 +35,7 @@ public record MemberOptions(
     return new MemberOptions(
         CoreOptions.withElectionTimeoutMillis(electionTimeoutMillis),
         storage,
-        new StateOptions(historyRevisions, StateOptions.DEFAULTS.historyBytes()),
+        new HistoryLimits(historyRevisions, HistoryLimits.DEFAULTS.historyBytes()),
         snapshotInterval,
         2L * storage.segmentBytes(),
         DirectMemory.forState(),

@@ -1,6 +1,6 @@
 package sys.storage.raft.node.member;
 
-import sys.storage.raft.node.member.NotNow.Why;
+import sys.storage.raft.node.member.RetryableRefusal.Why;
 
 /** The node did not take a request; nothing has changed. The message says why. */
 public final class NodeBusyException extends RuntimeException {
@@ -14,7 +14,7 @@ public final class NodeBusyException extends RuntimeException {
     this.why = why;
   }
 
-  public NotNow reason() {
-    return new NotNow(why, String.valueOf(getMessage()));
+  public RetryableRefusal reason() {
+    return new RetryableRefusal(why, String.valueOf(getMessage()));
   }
 }

@@ -18,9 +18,9 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.LogReader;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.snapshot.HeldSnapshot;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.SnapshotInput;
-import sys.storage.raft.node.state.Rules;
+import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
 
@@ -43,14 +43,14 @@ public final class RaftMember implements AutoCloseable {
   private final Mailbox mailbox;
   private final RequestQueue requests;
   private final Admission admission;
-  private final Pending pending = new Pending();
+  private final PendingRequests pending = new PendingRequests();
   private final StateHashes hashes = new StateHashes();
   private final Applier applier;
   private final LogWriter logWriter;
   private final CoreLoop turns;
-  private final ReadRounds<Reply> readRounds = new ReadRounds<>(() -> readIndex(false));
+  private final ReadIndexBatcher<Reply> readRounds = new ReadIndexBatcher<>(() -> readIndex(false));
   private final CapacityCheck room = new CapacityCheck();
-  private final Snapshots snapshots;
+  private final SnapshotScheduler snapshots;
   private final LongAdder proposals = new LongAdder();
   private final LongAdder reads = new LongAdder();
 
@@ -65,7 +65,7 @@ public final class RaftMember implements AutoCloseable {
       MemberId self,
       NodeStorage storage,
       MemberOptions options,
-      MemberSurroundings surroundings)
+      MemberDependencies dependencies)
       throws IOException {
     RaftCore core;
     try {
@@ -77,19 +77,19 @@ public final class RaftMember implements AutoCloseable {
               storage.restored(),
               storage.log(),
               storage.snapshots(),
-              surroundings.electionTimeouts());
+              dependencies.electionTimeouts());
     } catch (UncheckedIOException unreadLog) {
       throw unreadLog.getCause();
     }
-    surroundings.listener().started(core, storage);
+    dependencies.listener().started(core, storage);
     if (storage.newestSnapshot().index() > 0) {
       try (SnapshotInput input = storage.openNewestSnapshot()) {
-        surroundings.state().restore(input);
+        dependencies.state().restore(input);
       }
     }
-    var member = new RaftMember(clusterId, self, core, storage, options, surroundings);
+    var member = new RaftMember(clusterId, self, core, storage, options, dependencies);
     if (storage.newestSnapshot().index() > 0) {
-      member.hashes.keepOfSnapshot(surroundings.state().hash());
+      member.hashes.keepOfSnapshot(dependencies.state().hash());
     }
     member.disk.begin(member.logWriter);
     member.execution.begin(member.applier);
@@ -104,23 +104,23 @@ public final class RaftMember implements AutoCloseable {
       RaftCore core,
       NodeStorage storage,
       MemberOptions options,
-      MemberSurroundings surroundings) {
+      MemberDependencies dependencies) {
     this.clusterId = clusterId;
     this.self = self;
     this.storage = storage;
-    state = surroundings.state();
-    lanes = surroundings.lanes();
+    state = dependencies.state();
+    lanes = dependencies.lanes();
     loop = lanes.loop();
     disk = lanes.disk();
     execution = lanes.execution();
     snapshotLane = lanes.snapshots();
     mailbox = new Mailbox(loop, options.queuedRequests(), options.queuedMessages());
     requests = new RequestQueue(self.name(), pending, mailbox);
-    admission = surroundings.admission();
+    admission = dependencies.admission();
     applier =
         new Applier(
             execution, state, storage, pending, mailbox, hashes, options.core().maxApplyBytes());
-    logWriter = new LogWriter(disk, lanes, storage, mailbox, surroundings.listener());
+    logWriter = new LogWriter(disk, lanes, storage, mailbox, dependencies.listener());
     turns =
         new CoreLoop(
             core,
@@ -129,12 +129,12 @@ public final class RaftMember implements AutoCloseable {
             logWriter,
             applier,
             pending,
-            surroundings.send(),
-            surroundings.listener());
-    var volume = new VolumeWatch(self.name(), storage, mailbox, room);
-    var memory = new MemoryWatch(self.name(), state, room, options.stateBytes());
+            dependencies.send(),
+            dependencies.listener());
+    var volume = new DiskSpaceMonitor(self.name(), storage, mailbox, room);
+    var memory = new MemoryMonitor(self.name(), state, room, options.stateBytes());
     snapshots =
-        new Snapshots(
+        new SnapshotScheduler(
             snapshotLane, lanes, storage, state, volume, memory, mailbox, hashes, options);
   }
 
@@ -205,7 +205,7 @@ public final class RaftMember implements AutoCloseable {
    *
    * @return fails with {@link NodeBusyException} when it was not taken
    */
-  public CompletableFuture<Proposal> propose(byte[] payload) {
+  public CompletableFuture<ProposalResult> propose(byte[] payload) {
     Optional<NodeBusyException> refusal =
         admission.refusalOf(payload).or(() -> room.refusal(payload));
     return refusal.isPresent()
@@ -217,7 +217,7 @@ public final class RaftMember implements AutoCloseable {
    * Replicates and executes a small internal command, such as the expiry of a lease. The command is
    * accepted even when clients write faster than the disks allow.
    */
-  public CompletableFuture<Proposal> proposeForCluster(byte[] payload) {
+  public CompletableFuture<ProposalResult> proposeForCluster(byte[] payload) {
     return propose(Entry.Kind.COMMAND, payload, true);
   }
 
@@ -227,11 +227,12 @@ public final class RaftMember implements AutoCloseable {
    * @param rules the new rules, whose level every member must support
    * @return as {@link #propose(byte[])}
    */
-  public CompletableFuture<Proposal> changeRules(Rules rules) {
+  public CompletableFuture<ProposalResult> changeRules(ReplicatedSettings rules) {
     return propose(Entry.Kind.FEATURE_LEVEL, rules.encode(), true);
   }
 
-  private CompletableFuture<Proposal> propose(Entry.Kind kind, byte[] payload, boolean essential) {
+  private CompletableFuture<ProposalResult> propose(
+      Entry.Kind kind, byte[] payload, boolean essential) {
     proposals.increment();
     return requests.command(kind, payload, essential);
   }
@@ -250,7 +251,9 @@ public final class RaftMember implements AutoCloseable {
   /** Waits until a linearizable read of a client may be answered from {@link #state}. */
   public CompletableFuture<ReadResult> readable(boolean lease) {
     return read(lease)
-        .handle((reply, failure) -> failure == null ? ReadResult.of(reply) : NotNow.of(failure));
+        .handle(
+            (reply, failure) ->
+                failure == null ? ReadResult.of(reply) : RetryableRefusal.of(failure));
   }
 
   /**
@@ -258,7 +261,7 @@ public final class RaftMember implements AutoCloseable {
    *
    * @param rounds the rounds that ask the leader for the index to wait for
    */
-  public CompletableFuture<ReadResult> readable(ReadRounds<ReadResult> rounds) {
+  public CompletableFuture<ReadResult> readable(ReadIndexBatcher<ReadResult> rounds) {
     reads.increment();
     return rounds.join();
   }
@@ -342,13 +345,13 @@ public final class RaftMember implements AutoCloseable {
     return wait.isZero() ? freshStatus() : turns.await(wanted, wait.toNanos());
   }
 
-  /** Saves a snapshot now: see {@link Snapshots#order}. */
+  /** Saves a snapshot now: see {@link SnapshotScheduler#order}. */
   public CompletableFuture<SnapshotMetadata> takeSnapshot(int mebibytesPerSecond) {
     return snapshots.order(mebibytesPerSecond);
   }
 
   /** Opens the file of the newest snapshot. */
-  public HeldSnapshot holdSnapshot() throws IOException {
+  public OpenSnapshotFile holdSnapshot() throws IOException {
     return storage.holdNewestSnapshot();
   }
 

@@ -17,10 +17,10 @@ import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.directory.NewClusterDecision;
 import sys.storage.raft.node.etcdfile.EtcdFile;
-import sys.storage.raft.node.snapshot.Progress;
-import sys.storage.raft.node.snapshot.SavedSnapshot;
-import sys.storage.raft.node.state.Rules;
-import sys.storage.raft.node.storage.NewClusterFounding;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+import sys.storage.raft.node.snapshot.ProgressListener;
+import sys.storage.raft.node.state.ReplicatedSettings;
+import sys.storage.raft.node.storage.ForceNewClusterProcedure;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.SnapshotRestoration;
 
@@ -42,10 +42,10 @@ public final class RaftNode implements AutoCloseable {
   private final MemberOptions options;
   private final MemberId self;
 
-  private Optional<MemberSurroundings> surroundings = Optional.empty();
+  private Optional<MemberDependencies> dependencies = Optional.empty();
   private boolean closed;
   private volatile Optional<RaftMember> member = Optional.empty();
-  private volatile Optional<CopiedData> copy = Optional.empty();
+  private volatile Optional<CopiedDataDirectory> copy = Optional.empty();
 
   /** The outcome of a bootstrap request. */
   public enum BootstrapResult {
@@ -68,8 +68,8 @@ public final class RaftNode implements AutoCloseable {
    *
    * @throws sys.storage.raft.node.disk.CorruptionException when the directory is damaged
    */
-  public synchronized void start(MemberSurroundings around) throws IOException {
-    surroundings = Optional.of(around);
+  public synchronized void start(MemberDependencies around) throws IOException {
+    dependencies = Optional.of(around);
     if (options.safetyMode() != SafetyMode.UNSAFE_EARLY_VOTE
         && directory.staticPeers().isPresent()) {
       throw new IOException(
@@ -77,18 +77,18 @@ public final class RaftNode implements AutoCloseable {
               .formatted(directory.root(), SafetyMode.UNSAFE_EARLY_VOTE.text()));
     }
     SnapshotRestoration.forgetUnfinished(directory);
-    NewClusterFounding.carryOut(
+    ForceNewClusterProcedure.carryOut(
         directory,
         options.storage(),
         around.lanes().background(),
         uncommitted ->
-            Rules.ofNewCluster(options.state(), around.lanes().wallNanos())
+            ReplicatedSettings.ofNewCluster(options.state(), around.lanes().wallNanos())
                 .after(uncommitted)
                 .encode());
     Optional<UUID> clusterId = directory.clusterId();
     Optional<String> home = directory.copiedFrom();
     if (clusterId.isPresent() && home.isPresent()) {
-      copy = Optional.of(CopiedData.read(directory, home.get(), options, around));
+      copy = Optional.of(CopiedDataDirectory.read(directory, home.get(), options, around));
       log.warn("{}", copy.get().text(self));
     } else if (clusterId.isPresent()) {
       activate(
@@ -165,19 +165,19 @@ public final class RaftNode implements AutoCloseable {
           arrivingBackup(),
           new SnapshotRestoration(directory, clusterId, OptionalLong.of(operatorEpoch)));
       log.info("{} has restored a backup and creates cluster {} from it", self, clusterId);
-      surroundings.orElseThrow().fatal().newClusterDecided(clusterId);
+      dependencies.orElseThrow().fatal().newClusterDecided(clusterId);
     }
     return possible;
   }
 
   /** Restores a backup, which may come from RaftCluster or from etcd. */
   private static void takeOver(Path file, SnapshotRestoration restoration) throws IOException {
-    if (SavedSnapshot.isOne(file) || !EtcdFile.isOne(file)) {
-      long bytes = SavedSnapshot.check(file, Progress.UNSEEN);
-      var unused = restoration.restore(file, bytes, Progress.UNSEEN);
+    if (EtcdctlSnapshotFormat.isOne(file) || !EtcdFile.isOne(file)) {
+      long bytes = EtcdctlSnapshotFormat.check(file, ProgressListener.UNSEEN);
+      var unused = restoration.restore(file, bytes, ProgressListener.UNSEEN);
       return;
     }
-    try (EtcdFile etcd = EtcdFile.open(file, Progress.UNSEEN)) {
+    try (EtcdFile etcd = EtcdFile.open(file, ProgressListener.UNSEEN)) {
       restoration.restore(etcd.state());
     }
   }
@@ -209,7 +209,7 @@ public final class RaftNode implements AutoCloseable {
         decision.clusterId(),
         decision.newClusterId());
     stop();
-    FatalErrors fatal = surroundings.orElseThrow().fatal();
+    FatalErrorHandler fatal = dependencies.orElseThrow().fatal();
     try {
       directory.decide(decision);
     } catch (IOException e) {
@@ -225,7 +225,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /** What the directory holds, when it is a copy; there is no member then. */
-  public Optional<CopiedData> copy() {
+  public Optional<CopiedDataDirectory> copy() {
     return copy;
   }
 
@@ -265,7 +265,7 @@ public final class RaftNode implements AutoCloseable {
     boolean blank = directory.clusterId().isEmpty();
     if (closed
         || !blank
-        || surroundings.isEmpty()
+        || dependencies.isEmpty()
         || !message.envelope().to().equals(self)
         || !concernsBlankNode(message)) {
       return member;
@@ -275,7 +275,7 @@ public final class RaftNode implements AutoCloseable {
       format(clusterId, List.of(), HardState.INITIAL);
       log.info("{} joins cluster {}, contacted by {}", self, clusterId, message.envelope().from());
     } catch (IOException e) {
-      surroundings.get().fatal().storageFailed(e);
+      dependencies.get().fatal().storageFailed(e);
     }
     return member;
   }
@@ -289,7 +289,7 @@ public final class RaftNode implements AutoCloseable {
             entries,
             hardState,
             options.storage(),
-            surroundings.orElseThrow().lanes().background()));
+            dependencies.orElseThrow().lanes().background()));
   }
 
   private void activate(UUID clusterId, NodeStorage storage) throws IOException {
@@ -297,8 +297,8 @@ public final class RaftNode implements AutoCloseable {
       storage.close();
       throw new IOException(self.name() + " is shutting down");
     }
-    MemberSurroundings around =
-        surroundings.orElseThrow(() -> new IllegalStateException("the member is not started"));
+    MemberDependencies around =
+        dependencies.orElseThrow(() -> new IllegalStateException("the member is not started"));
     storage.promise(options.core().electionTimeoutNanos());
     member = Optional.of(RaftMember.start(clusterId, self, storage, options, around));
   }

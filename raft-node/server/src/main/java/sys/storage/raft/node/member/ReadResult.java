@@ -3,7 +3,7 @@ package sys.storage.raft.node.member;
 import sys.storage.raft.core.Reply;
 
 /** Whether a linearizable read may be answered. */
-public sealed interface ReadResult permits ReadResult.Ready, NotNow {
+public sealed interface ReadResult permits ReadResult.Ready, RetryableRefusal {
 
   /**
    * The read may be answered from a state that has executed the log up to an index.
@@ -16,7 +16,7 @@ public sealed interface ReadResult permits ReadResult.Ready, NotNow {
   static ReadResult of(Reply reply) {
     return switch (reply) {
       case Reply.ReadReady(long _, long index) -> new Ready(index);
-      case Reply.Refused refused -> NotNow.of(refused.refusal());
+      case Reply.Refused refused -> RetryableRefusal.of(refused.refusal());
       case Reply.Proposed _, Reply.MembershipDone _, Reply.TransferDone _ ->
           throw new IllegalStateException("unexpected result of a read: " + reply);
     };

@@ -13,26 +13,28 @@ import sys.storage.raft.core.log.Entry;
 final class RequestQueue {
 
   private final String member;
-  private final Pending pending;
+  private final PendingRequests pending;
   private final Mailbox mailbox;
 
-  RequestQueue(String member, Pending pending, Mailbox mailbox) {
+  RequestQueue(String member, PendingRequests pending, Mailbox mailbox) {
     this.member = member;
     this.pending = pending;
     this.mailbox = mailbox;
   }
 
-  CompletableFuture<Proposal> command(Entry.Kind kind, byte[] payload, boolean essential) {
-    Pending.Numbered<Event.Propose, Proposal> command = pending.command(kind, payload, essential);
+  CompletableFuture<ProposalResult> command(Entry.Kind kind, byte[] payload, boolean essential) {
+    PendingRequests.Numbered<Event.Propose, ProposalResult> command =
+        pending.command(kind, payload, essential);
     return enqueued(command, mailbox.offerCommand(command.event()));
   }
 
   CompletableFuture<Reply> request(LongFunction<Event> event) {
-    Pending.Numbered<Event, Reply> request = pending.request(event);
+    PendingRequests.Numbered<Event, Reply> request = pending.request(event);
     return enqueued(request, mailbox.offerRequest(request.event()));
   }
 
-  private <T> CompletableFuture<T> enqueued(Pending.Numbered<?, T> numbered, boolean taken) {
+  private <T> CompletableFuture<T> enqueued(
+      PendingRequests.Numbered<?, T> numbered, boolean taken) {
     if (taken) {
       return numbered.answer();
     }
@@ -40,9 +42,9 @@ final class RequestQueue {
     return CompletableFuture.failedFuture(
         mailbox.isClosed()
             ? new NodeBusyException(
-                NotNow.Why.STOPPING, member + " is shutting down: try another member")
+                RetryableRefusal.Why.STOPPING, member + " is shutting down: try another member")
             : new NodeBusyException(
-                NotNow.Why.OVERLOADED,
+                RetryableRefusal.Why.OVERLOADED,
                 "too many requests are queued at %s: retry later".formatted(member)));
   }
 }

@@ -42,7 +42,7 @@ final class ThreadLane implements Lane {
   private static final ThreadLocal<Optional<Queue<ThreadLane>>> AFTERWARDS = new ThreadLocal<>();
 
   private final String name;
-  private final FatalErrors fatal;
+  private final FatalErrorHandler fatal;
   private final boolean takesHelp;
 
   /**
@@ -63,7 +63,7 @@ final class ThreadLane implements Lane {
   /**
    * @param takesHelp whether rounds are short, and never wait for a disk
    */
-  ThreadLane(String name, FatalErrors fatal, boolean takesHelp) {
+  ThreadLane(String name, FatalErrorHandler fatal, boolean takesHelp) {
     this.name = name;
     this.fatal = fatal;
     this.takesHelp = takesHelp;

@@ -8,9 +8,9 @@ import java.util.concurrent.Executor;
  */
 public final class ThreadLanes implements Lanes {
 
-  private final FatalErrors fatal;
+  private final FatalErrorHandler fatal;
 
-  public ThreadLanes(FatalErrors fatal) {
+  public ThreadLanes(FatalErrorHandler fatal) {
     this.fatal = fatal;
   }
 

@@ -6,7 +6,7 @@ import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** A feed of the whole cluster's state, which this member collects from all members. */
-public final class ClusterFeed extends Feed<ClusterSight> {
+public final class ClusterFeed extends Feed<ClusterObservation> {
 
   private final MemberFeed own;
   private final MemberId self;
@@ -27,9 +27,11 @@ public final class ClusterFeed extends Feed<ClusterSight> {
   }
 
   @Override
-  protected Runnable begin(Consumer<ClusterSight> taker) {
-    var gathering = new Gathering(self, new MemberStream(addresses, calls, self), taker);
-    gathering.begin(own);
-    return gathering::end;
+  protected Runnable begin(Consumer<ClusterObservation> taker) {
+    var aggregator =
+        new ClusterStateAggregator(
+            self, new MemberEventStreamClient(addresses, calls, self), taker);
+    aggregator.begin(own);
+    return aggregator::end;
   }
 }

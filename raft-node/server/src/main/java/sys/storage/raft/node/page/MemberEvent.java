@@ -11,7 +11,7 @@ import sys.storage.raft.client.admin.NodeStatus;
  * @param notices descriptions of what has happened; empty if, for example, only the log has grown
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
-public record MemberEvent(NodeStatus status, List<LogLine> log, List<String> notices) {
+public record MemberEvent(NodeStatus status, List<LogEntrySummary> log, List<String> notices) {
 
   public MemberEvent {
     log = List.copyOf(log);

@@ -13,18 +13,18 @@ import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Notice;
 import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.core.RaftCore;
-import sys.storage.raft.node.admin.StatusView;
+import sys.storage.raft.node.admin.MemberStatusBuilder;
 import sys.storage.raft.node.member.MemberListener;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
-import sys.storage.raft.node.telemetry.NoticeLog;
+import sys.storage.raft.node.telemetry.RaftNoticeLogger;
 
 /**
  * A feed of this member's state. Publishes the state whenever the Raft core emits a notice, so that
  * even a brief state is visible. Also polls for other changes, such as a growing log.
  */
-public final class MemberFeed extends Feed<MemberSight> implements MemberListener {
+public final class MemberFeed extends Feed<MemberObservation> implements MemberListener {
 
   /**
    * The queue's capacity. Notices beyond it are dropped, because no viewer could follow so many.
@@ -35,7 +35,7 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
   private static final long LOOK_MILLIS = 100;
 
   private final RaftNode node;
-  private final StatusView view;
+  private final MemberStatusBuilder view;
   private final BlockingQueue<Turn> turns = new ArrayBlockingQueue<>(MAX_WAITING);
   private volatile Optional<Running> running = Optional.empty();
   private volatile boolean watched;
@@ -45,7 +45,7 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
   /** The notices of one step of the core, and the core's status after that step. */
   private record Turn(CoreStatus status, List<String> notices) {}
 
-  public MemberFeed(RaftNode node, StatusView view) {
+  public MemberFeed(RaftNode node, MemberStatusBuilder view) {
     this.node = node;
     this.view = view;
   }
@@ -64,7 +64,7 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
     List<String> notices =
         effects.notices().stream()
             .filter(notice -> !(notice instanceof Notice.MessageRefused))
-            .map(NoticeLog::words)
+            .map(RaftNoticeLogger::words)
             .toList();
     if (!notices.isEmpty()) {
       running.ifPresent(
@@ -83,12 +83,14 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
   }
 
   /** Returns the last entries of the log, without their keys and values. */
-  public List<LogLine> log() {
-    return sight(new LastEntries()).log().stream().map(entry -> entry.line().withoutKey()).toList();
+  public List<LogEntrySummary> log() {
+    return sight(new RecentLogEntryCache()).log().stream()
+        .map(entry -> entry.line().withoutKey())
+        .toList();
   }
 
   @Override
-  protected Runnable begin(Consumer<MemberSight> taker) {
+  protected Runnable begin(Consumer<MemberObservation> taker) {
     turns.clear();
     watched = true;
     Thread thread = Thread.ofVirtual().name("member-feed").start(() -> watch(taker));
@@ -98,14 +100,14 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
     };
   }
 
-  private void watch(Consumer<MemberSight> taker) {
-    var entries = new LastEntries();
-    MemberSight last = sight(entries);
+  private void watch(Consumer<MemberObservation> taker) {
+    var entries = new RecentLogEntryCache();
+    MemberObservation last = sight(entries);
     taker.accept(last);
     try {
       while (true) {
         Optional<Turn> turn = Optional.ofNullable(turns.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS));
-        MemberSight now =
+        MemberObservation now =
             turn.map(it -> sight(it.status, entries, it.notices)).orElseGet(() -> sight(entries));
         if (turn.isPresent() || now.differs(last)) {
           taker.accept(now);
@@ -117,14 +119,15 @@ public final class MemberFeed extends Feed<MemberSight> implements MemberListene
     }
   }
 
-  private MemberSight sight(LastEntries entries) {
+  private MemberObservation sight(RecentLogEntryCache entries) {
     return node.member()
         .map(member -> sight(member.status(), entries, List.of()))
-        .orElseGet(() -> new MemberSight(view.status(), List.of(), List.of()));
+        .orElseGet(() -> new MemberObservation(view.status(), List.of(), List.of()));
   }
 
-  private MemberSight sight(CoreStatus core, LastEntries entries, List<String> notices) {
-    return new MemberSight(
+  private MemberObservation sight(
+      CoreStatus core, RecentLogEntryCache entries, List<String> notices) {
+    return new MemberObservation(
         node.member().map(member -> view.of(member, core)).orElseGet(view::status),
         running.map(member -> entries.read(member.storage.log(), core)).orElse(List.of()),
         notices);

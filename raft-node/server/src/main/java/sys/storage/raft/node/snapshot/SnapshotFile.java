@@ -29,7 +29,7 @@ final class SnapshotFile {
 
   /** Writes and fsyncs a new file. */
   static void write(
-      Disk disk, Path path, UUID clusterId, SnapshotMetadata metadata, SnapshotContent content)
+      Disk disk, Path path, UUID clusterId, SnapshotMetadata metadata, SnapshotBodyWriter content)
       throws IOException {
     try (DiskFile file = disk.create(path)) {
       var out = new ChecksummedOutput(file);
@@ -93,11 +93,11 @@ final class SnapshotFile {
   }
 
   /** Opens a checked file for reading its raw bytes. */
-  static HeldSnapshot hold(Disk disk, Path path, UUID clusterId) throws IOException {
+  static OpenSnapshotFile hold(Disk disk, Path path, UUID clusterId) throws IOException {
     DiskFile file = disk.open(path);
     try {
       Header header = header(file, clusterId);
-      return new HeldSnapshot(header.metadata, file, header.bytes);
+      return new OpenSnapshotFile(header.metadata, file, header.bytes);
     } catch (IOException | RuntimeException failure) {
       file.close();
       throw failure;

@@ -8,7 +8,7 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 /**
  * A checked snapshot, opened to be read once.
  *
- * @param body what {@link SnapshotContent} wrote; ends where that ended
+ * @param body what {@link SnapshotBodyWriter} wrote; ends where that ended
  */
 public record SnapshotInput(SnapshotMetadata metadata, DataInputStream body) implements Closeable {
 

@@ -170,7 +170,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
    *
    * @throws IOException when there is none, or it cannot be read
    */
-  public HeldSnapshot holdNewest() throws IOException {
+  public OpenSnapshotFile holdNewest() throws IOException {
     Map.Entry<Long, Path> found = files.lastEntry();
     if (found == null) {
       throw new IOException("there is no snapshot in " + directory);
@@ -204,7 +204,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
    * @param metadata its size field is ignored
    * @return the metadata with its size, or that of a newer snapshot that was received meanwhile
    */
-  public SnapshotMetadata save(SnapshotMetadata metadata, SnapshotContent content)
+  public SnapshotMetadata save(SnapshotMetadata metadata, SnapshotBodyWriter content)
       throws IOException {
     Path temporary = directory.resolve(SAVING);
     disk.delete(temporary);

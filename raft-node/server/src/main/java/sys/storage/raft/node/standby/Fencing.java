@@ -1,7 +1,7 @@
 package sys.storage.raft.node.standby;
 
 import java.io.IOException;
-import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
@@ -15,10 +15,10 @@ public final class Fencing {
    *
    * @throws IOException when the former primary has not confirmed
    */
-  public static void fence(OwnCluster cluster, Primary former)
+  public static void fence(LocalClusterAccess cluster, PrimaryClient former)
       throws IOException, InterruptedException {
     Lineage lineage = cluster.state().lineage();
-    Epochs epochs = lineage.epochs();
+    EpochHistory epochs = lineage.epochs();
     if (!lineage.mustFenceFormer()) {
       return;
     }
@@ -31,8 +31,8 @@ public final class Fencing {
     cluster.execute(new StandbyCommand.FormerFenced(epochs.id()));
   }
 
-  /** The former primary's side: see {@link Primary#handOver}. */
-  public static boolean handOver(OwnCluster cluster, StandbyCommand.HandOver request)
+  /** The former primary's side: see {@link PrimaryClient#handOver}. */
+  public static boolean handOver(LocalClusterAccess cluster, StandbyCommand.HandOver request)
       throws IOException, InterruptedException {
     // Execute even a request that has no effect, so that the response never reflects a stale state.
     cluster.execute(request);

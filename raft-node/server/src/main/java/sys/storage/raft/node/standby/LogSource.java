@@ -7,7 +7,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.lineage.Lineage;
-import sys.storage.raft.node.state.lineage.Position;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
 
 /** Reads a member's committed log for a standby. The member keeps no entries for standbys. */
 public final class LogSource {
@@ -32,10 +32,10 @@ public final class LogSource {
    * Reads the next page of committed entries.
    *
    * @param epoch the standby's current epoch
-   * @param after the standby's {@link Position#index}
-   * @param confirmed see {@link SourcePage#confirmed}
+   * @param after the standby's {@link ReplicationPosition#index}
+   * @param confirmed see {@link PrimaryLogPage#confirmed}
    */
-  public static SourcePage read(
+  public static PrimaryLogPage read(
       KeyValueState state, Log log, UUID epoch, long after, boolean confirmed) {
     long revision = state.revision();
     StateHash hash = state.hash();
@@ -46,9 +46,10 @@ public final class LogSource {
     // Read the lineage last, because the epoch may have ended while the entries were read.
     Lineage lineage = state.lineage();
     boolean continues = entries.isPresent() && isCurrent(epoch, lineage);
-    SourcePage.Kind kind = continues ? SourcePage.Kind.ENTRIES : SourcePage.Kind.NO_ENTRIES;
-    return new SourcePage(
-        lineage.isSource() ? kind : SourcePage.Kind.NO_SOURCE,
+    PrimaryLogPage.Kind kind =
+        continues ? PrimaryLogPage.Kind.ENTRIES : PrimaryLogPage.Kind.NO_ENTRIES;
+    return new PrimaryLogPage(
+        lineage.isSource() ? kind : PrimaryLogPage.Kind.NO_SOURCE,
         lineage.epochs(),
         confirmed,
         state.featureLevel(),
@@ -59,7 +60,7 @@ public final class LogSource {
 
   private static Optional<List<Entry>> entries(
       KeyValueState state, Log log, UUID epoch, long after, long last) {
-    return after != Position.UNKNOWN && isCurrent(epoch, state.lineage())
+    return after != ReplicationPosition.UNKNOWN && isCurrent(epoch, state.lineage())
         ? log.read(after + 1, last, PAGE_BYTES)
         : Optional.empty();
   }

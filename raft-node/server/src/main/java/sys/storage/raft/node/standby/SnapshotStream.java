@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
-import sys.storage.raft.node.snapshot.HeldSnapshot;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 
 /**
  * The wire format of a snapshot that is sent to a standby. The header is a format number (4),
@@ -22,7 +22,7 @@ public final class SnapshotStream {
   private SnapshotStream() {}
 
   /** Writes the header that precedes the snapshot file. */
-  public static void writeHead(HeldSnapshot snapshot, long memoryBytes, DataOutputStream out)
+  public static void writeHead(OpenSnapshotFile snapshot, long memoryBytes, DataOutputStream out)
       throws IOException {
     out.writeInt(FORMAT);
     out.writeLong(snapshot.metadata().index());
@@ -32,7 +32,7 @@ public final class SnapshotStream {
     out.writeLong(snapshot.bodyAt());
   }
 
-  static Primary.Snapshot read(InputStream stream) throws IOException {
+  static PrimaryClient.Snapshot read(InputStream stream) throws IOException {
     var in = new DataInputStream(stream);
     if (in.readInt() != FORMAT) {
       throw new IOException("the response is not a snapshot of a RaftCluster");
@@ -48,7 +48,7 @@ public final class SnapshotStream {
     if (bodyBytes <= 0) {
       throw new IOException("the primary's snapshot is empty");
     }
-    return new Primary.Snapshot(
+    return new PrimaryClient.Snapshot(
         index, logTimeMillis, memoryBytes, bodyBytes, new Body(in, checked, bodyBytes));
   }
 

@@ -4,24 +4,24 @@ import java.util.Optional;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.Admission;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.lineage.Lineage;
 
 /** Refuses the requests of clients that the cluster's role does not allow. Thread-safe. */
 final class StandbyAdmission implements Admission {
 
-  private static final NotNow WAITING =
-      new NotNow(
-          NotNow.Why.NOT_LEADING,
+  private static final RetryableRefusal WAITING =
+      new RetryableRefusal(
+          RetryableRefusal.Why.NOT_LEADING,
           "the cluster has just restarted, and checks whether a standby has taken over");
 
   private final RaftNode node;
   private final KeyValueState state;
   private final StoredPrimaryAccess access;
-  private final ReturnHold hold = new ReturnHold(System.nanoTime());
+  private final FencingGracePeriod hold = new FencingGracePeriod(System.nanoTime());
 
   /** Until the member has executed this index, its state may not show that there is a standby. */
   private volatile long recoveredIndex;
@@ -38,9 +38,11 @@ final class StandbyAdmission implements Admission {
   }
 
   @Override
-  public Optional<NotNow> writeRefusal() {
+  public Optional<RetryableRefusal> writeRefusal() {
     if (isRecovering()) {
-      return Optional.of(new NotNow(NotNow.Why.NOT_LEADING, "the member is replaying its log"));
+      return Optional.of(
+          new RetryableRefusal(
+              RetryableRefusal.Why.NOT_LEADING, "the member is replaying its log"));
     }
     long standbyTerm = state.lineage().standbyTerm();
     return readRefusal()
@@ -64,14 +66,14 @@ final class StandbyAdmission implements Admission {
     return status.filter(it -> it.term() > standbyTerm && observe(it)).isPresent();
   }
 
-  /** See {@link ReturnHold#sawLeader}. */
+  /** See {@link FencingGracePeriod#sawLeader}. */
   boolean observe(CoreStatus status) {
     return status.leader().isPresent()
         && hold.sawLeader(status.role() == Role.LEADER, System.nanoTime());
   }
 
   @Override
-  public Optional<NotNow> readRefusal() {
+  public Optional<RetryableRefusal> readRefusal() {
     Lineage lineage = state.lineage();
     return switch (lineage.role()) {
       case PRIMARY -> isNewStandby(lineage) ? standby() : Optional.empty();
@@ -89,13 +91,13 @@ final class StandbyAdmission implements Admission {
     return state.revision() == 0 && lineage.equals(Lineage.NONE) && access.get().isPresent();
   }
 
-  private Optional<NotNow> standby() {
+  private Optional<RetryableRefusal> standby() {
     return refusal(
         "this cluster is a standby and serves only local reads: use the primary"
             + access.get().map(it -> " at " + String.join(", ", it.endpoints())).orElse(""));
   }
 
-  private static Optional<NotNow> refusal(String text) {
-    return Optional.of(new NotNow(NotNow.Why.STANDBY, text));
+  private static Optional<RetryableRefusal> refusal(String text) {
+    return Optional.of(new RetryableRefusal(RetryableRefusal.Why.STANDBY, text));
   }
 }

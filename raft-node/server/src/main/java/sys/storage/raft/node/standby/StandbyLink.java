@@ -14,14 +14,14 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.Admission;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.state.lineage.Lineage;
-import sys.storage.raft.node.tls.PrimaryTls;
+import sys.storage.raft.node.tls.StandbyClientTls;
 
 /**
- * A member's thread for calls to another cluster. The leader of a standby runs a {@link Copier}.
- * After a promotion without a hand-over, every member that has the former primary's endpoints and
- * credentials fences that cluster.
+ * A member's thread for calls to another cluster. The leader of a standby runs a {@link
+ * StandbyReplicator}. After a promotion without a hand-over, every member that has the former
+ * primary's endpoints and credentials fences that cluster.
  */
 public final class StandbyLink implements AutoCloseable {
 
@@ -34,18 +34,18 @@ public final class StandbyLink implements AutoCloseable {
 
   private final StoredPrimaryAccess access;
   private final StandbyAdmission admission;
-  private final MemberCluster cluster;
+  private final MemberClusterAccess cluster;
   private final Semaphore wake = new Semaphore(0);
   private final Thread thread;
-  private volatile Optional<Copier> copier = Optional.empty();
-  private volatile Optional<RemotePrimary> primary = Optional.empty();
+  private volatile Optional<StandbyReplicator> copier = Optional.empty();
+  private volatile Optional<HttpPrimaryClient> primary = Optional.empty();
   private String logged = "";
 
-  public StandbyLink(MemberCluster cluster, StandbyFiles files) {
+  public StandbyLink(MemberClusterAccess cluster, StandbyFiles files) {
     this.cluster = cluster;
     this.access = new StoredPrimaryAccess(cluster.node(), files);
     this.admission = new StandbyAdmission(cluster.node(), cluster.state(), access);
-    this.thread = Thread.ofVirtual().name("standby").unstarted(Uncaught.reporting(this::run));
+    this.thread = Thread.ofVirtual().name("standby").unstarted(UncaughtErrors.reporting(this::run));
   }
 
   public Admission admission() {
@@ -58,7 +58,7 @@ public final class StandbyLink implements AutoCloseable {
     thread.start();
   }
 
-  public MemberCluster cluster() {
+  public MemberClusterAccess cluster() {
     return cluster;
   }
 
@@ -69,7 +69,7 @@ public final class StandbyLink implements AutoCloseable {
         lineage.standing().version(),
         lineage.epochs().number(),
         access.get().map(PrimaryAccess::version),
-        copier.filter(_ -> lineage.role().copies()).map(Copier::status),
+        copier.filter(_ -> lineage.role().copies()).map(StandbyReplicator::status),
         lineage.promotion().filter(_ -> lineage.standing().acceptsWrites()),
         lineage.diverged());
   }
@@ -84,7 +84,7 @@ public final class StandbyLink implements AutoCloseable {
   public boolean setAccess(UUID clusterId, Optional<PrimaryAccess> next) throws IOException {
     try {
       if (next.isPresent()) {
-        var unused = PrimaryTls.context(next.get());
+        var unused = StandbyClientTls.context(next.get());
       }
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
@@ -98,7 +98,7 @@ public final class StandbyLink implements AutoCloseable {
 
   /** Abandons the call that is in progress, so that a new role or access takes effect at once. */
   public void reconsider() {
-    primary.ifPresent(RemotePrimary::abort);
+    primary.ifPresent(HttpPrimaryClient::abort);
     wake.release();
   }
 
@@ -124,7 +124,7 @@ public final class StandbyLink implements AutoCloseable {
         return copy();
       }
       stopCopying();
-      Optional<Primary> former = lineage.mustFenceFormer() ? connect() : Optional.empty();
+      Optional<PrimaryClient> former = lineage.mustFenceFormer() ? connect() : Optional.empty();
       if (former.isPresent()) {
         Fencing.fence(cluster, former.get());
         log.info("the former primary accepts no more writes");
@@ -138,7 +138,7 @@ public final class StandbyLink implements AutoCloseable {
   }
 
   private Duration copy() throws IOException, InterruptedException {
-    Copier running = copier.orElseGet(() -> new Copier(cluster));
+    StandbyReplicator running = copier.orElseGet(() -> new StandbyReplicator(cluster));
     copier = Optional.of(running);
     Duration pause = running.step(connect());
     Lineage lineage = cluster.state().lineage();
@@ -157,23 +157,23 @@ public final class StandbyLink implements AutoCloseable {
     }
   }
 
-  private Optional<Primary> connect() throws IOException {
+  private Optional<PrimaryClient> connect() throws IOException {
     Optional<PrimaryAccess> wanted = access.get();
-    if (!wanted.equals(primary.map(RemotePrimary::access))) {
+    if (!wanted.equals(primary.map(HttpPrimaryClient::access))) {
       disconnect();
       primary =
-          wanted.isPresent() ? Optional.of(new RemotePrimary(wanted.get())) : Optional.empty();
+          wanted.isPresent() ? Optional.of(new HttpPrimaryClient(wanted.get())) : Optional.empty();
     }
-    return primary.map(Primary.class::cast);
+    return primary.map(PrimaryClient.class::cast);
   }
 
   private void stopCopying() {
-    copier.ifPresent(Copier::close);
+    copier.ifPresent(StandbyReplicator::close);
     copier = Optional.empty();
   }
 
   private void disconnect() {
-    Optional<RemotePrimary> open = primary;
+    Optional<HttpPrimaryClient> open = primary;
     primary = Optional.empty();
     try {
       if (open.isPresent()) {

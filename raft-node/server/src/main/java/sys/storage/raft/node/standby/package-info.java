@@ -1,7 +1,8 @@
 /**
  * Replication between clusters. The leader of a standby cluster reads the primary's committed log,
- * and proposes it to its own log. {@link sys.storage.raft.node.standby.Copier} is the standby's
- * side and {@link sys.storage.raft.node.standby.LogSource} the primary's; the simulator runs both.
+ * and proposes it to its own log. {@link sys.storage.raft.node.standby.StandbyReplicator} is the
+ * standby's side and {@link sys.storage.raft.node.standby.LogSource} the primary's; the simulator
+ * runs both.
  */
 @NullMarked
 package sys.storage.raft.node.standby;

@@ -18,10 +18,10 @@ final class ByteRing implements AutoCloseable {
   private static final int CHUNK_BYTES = 256 << 10;
   private static final int CHUNKS_PER_SPARE = 8;
 
-  private final List<Chunk> chunks = new ArrayList<>();
+  private final List<OffHeapChunk> chunks = new ArrayList<>();
 
   /** Dropped chunks, kept for reuse because freeing a chunk pauses all threads of the JVM. */
-  private final ArrayDeque<Chunk> spare = new ArrayDeque<>();
+  private final ArrayDeque<OffHeapChunk> spare = new ArrayDeque<>();
 
   /** Number of the first chunk, counted from position 0. */
   private long firstChunk;
@@ -47,7 +47,7 @@ final class ByteRing implements AutoCloseable {
     int done = 0;
     while (done < length) {
       if (end == (firstChunk + chunks.size()) * CHUNK_BYTES) {
-        chunks.add(spare.isEmpty() ? Chunk.allocate(CHUNK_BYTES) : spare.pop());
+        chunks.add(spare.isEmpty() ? OffHeapChunk.allocate(CHUNK_BYTES) : spare.pop());
       }
       int offset = (int) (end % CHUNK_BYTES);
       int part = Math.min(length - done, CHUNK_BYTES - offset);
@@ -79,7 +79,7 @@ final class ByteRing implements AutoCloseable {
   void dropBefore(long position) {
     start = position;
     int dropped = (int) (position / CHUNK_BYTES - firstChunk);
-    List<Chunk> old = chunks.subList(0, Math.min(dropped, chunks.size()));
+    List<OffHeapChunk> old = chunks.subList(0, Math.min(dropped, chunks.size()));
     spare.addAll(old);
     firstChunk += old.size();
     old.clear();
@@ -94,7 +94,7 @@ final class ByteRing implements AutoCloseable {
 
   @Override
   public void close() {
-    chunks.forEach(Chunk::close);
-    spare.forEach(Chunk::close);
+    chunks.forEach(OffHeapChunk::close);
+    spare.forEach(OffHeapChunk::close);
   }
 }

@@ -88,7 +88,7 @@ final class CommandExecutor {
         case Operation.Get(Key key) ->
             results.add(new OperationResult.GetDone(keyspace.get(key).map(KeyValue::withoutValue)));
         case Operation.Compact(long revision) -> {
-          keyspace.horizon().compact(revision);
+          keyspace.compactor().compact(revision);
           results.add(new OperationResult.CompactDone(keyspace.oldestForAll()));
         }
       }

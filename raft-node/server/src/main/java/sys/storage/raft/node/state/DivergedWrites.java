@@ -46,7 +46,7 @@ public final class DivergedWrites {
       forEachCompacted(sink);
     }
     for (long from = compactedRevision() + 1; from <= keyspace.revision(); ) {
-      Changes.Events slice = keyspace.changes(KeyRange.ALL, from, SLICE_BYTES, false);
+      ChangesResult.Events slice = keyspace.changes(KeyRange.ALL, from, SLICE_BYTES, false);
       for (ChangeEvent write : slice.events()) {
         sink.add(write);
       }

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.StandbyStatus.Promotion;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.lineage.ClusterRoleState;
 import sys.storage.raft.node.state.lineage.Epoch;
-import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
-import sys.storage.raft.node.state.lineage.Position;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
-import sys.storage.raft.node.state.lineage.Standing;
 
 /**
  * Executes the entries of a cluster's own log. The cluster's role decides whether an entry may
@@ -23,21 +23,21 @@ final class EntryExecutor implements AutoCloseable {
   private static final byte[] NO_REPLY = {};
 
   private final StoredData data;
-  private final ArrivingSnapshot arriving;
-  private final CopyExecutor copies;
+  private final PartialPrimarySnapshot arriving;
+  private final StandbyCopyExecutor copies;
   private Lineage lineage = Lineage.NONE;
 
   EntryExecutor(StoredData data, StandbyStorage storage) {
     this.data = data;
-    this.arriving = new ArrivingSnapshot(storage);
-    this.copies = new CopyExecutor(data, arriving, storage);
+    this.arriving = new PartialPrimarySnapshot(storage);
+    this.copies = new StandbyCopyExecutor(data, arriving, storage);
   }
 
   Lineage lineage() {
     return lineage;
   }
 
-  Optional<ArrivingSnapshot.Parts> arriving() {
+  Optional<PartialPrimarySnapshot.Parts> arriving() {
     return arriving.parts();
   }
 
@@ -69,7 +69,7 @@ final class EntryExecutor implements AutoCloseable {
           arriving.close();
         }
       }
-      case FEATURE_LEVEL -> apply(Rules.decode(entry.payload()), entry);
+      case FEATURE_LEVEL -> apply(ReplicatedSettings.decode(entry.payload()), entry);
       case BLANK, CONFIGURATION -> {}
     }
     return NO_REPLY;
@@ -80,11 +80,11 @@ final class EntryExecutor implements AutoCloseable {
   }
 
   private long copiedClockAt(Entry entry) {
-    return lineage.position().map(Position::clockMillis).orElse(clockAt(entry));
+    return lineage.position().map(ReplicationPosition::clockMillis).orElse(clockAt(entry));
   }
 
   /** A standby takes its rules from the primary's log, or the two would compact differently. */
-  private void apply(Rules rules, Entry entry) {
+  private void apply(ReplicatedSettings rules, Entry entry) {
     boolean newCluster = rules.usedRevisions() > 0;
     if (lineage.standing().acceptsWrites()) {
       // A standby may have other writes in place of the uncommitted ones (rule 29).
@@ -95,7 +95,9 @@ final class EntryExecutor implements AutoCloseable {
       }
     } else if (newCluster) {
       // A recovered log may differ from the one that was copied, so a snapshot has to follow.
-      var lost = new Position(Position.UNKNOWN, Standing.primary(0), copiedClockAt(entry), 0);
+      var lost =
+          new ReplicationPosition(
+              ReplicationPosition.UNKNOWN, ClusterRoleState.primary(0), copiedClockAt(entry), 0);
       lineage = lineage.copying(lineage.epochs(), lost);
     }
   }
@@ -105,7 +107,7 @@ final class EntryExecutor implements AutoCloseable {
    * does not increase, so that a standby which was promoted meanwhile can still fence this cluster.
    */
   private void branch(UUID id, long revision, Entry entry) {
-    Epochs epochs = lineage.epochs();
+    EpochHistory epochs = lineage.epochs();
     long version = lineage.standing().version();
     var next =
         new Epoch(
@@ -121,7 +123,7 @@ final class EntryExecutor implements AutoCloseable {
   }
 
   private Lineage after(StandbyCommand command, Entry entry) throws IOException {
-    Standing standing = lineage.standing();
+    ClusterRoleState standing = lineage.standing();
     return switch (command) {
       case StandbyCommand.RoleChange change -> lineage.with(standing.after(change));
       case StandbyCommand.HandOver handOver ->
@@ -167,7 +169,10 @@ final class EntryExecutor implements AutoCloseable {
     // A cluster that was restored from a standby's backup must never fence the real primary.
     boolean restored =
         !takeOver.hasAccess()
-            && lineage.position().filter(it -> it.index() == Position.UNKNOWN).isPresent();
+            && lineage
+                .position()
+                .filter(it -> it.index() == ReplicationPosition.UNKNOWN)
+                .isPresent();
     return restored ? primary : primary.with(new Promotion(revision, lossless, lossless));
   }
 
@@ -188,7 +193,7 @@ final class EntryExecutor implements AutoCloseable {
     }
     long version = lineage.standing().version();
     var first = new Epoch(1, firstEpoch, false, 0, entry.index(), version, clockAt(entry), 0);
-    return lineage.owning(Epochs.NONE.then(first), version).seenIn(entry.term());
+    return lineage.owning(EpochHistory.NONE.then(first), version).seenIn(entry.term());
   }
 
   @Override

@@ -28,7 +28,7 @@ import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.state.auth.AccountChanges;
 import sys.storage.raft.node.state.auth.Accounts;
-import sys.storage.raft.node.state.auth.Rights;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand;
@@ -60,7 +60,7 @@ final class EtcdExecutor {
     try {
       var executor = new EtcdExecutor(keyspace, featureLevel);
       MessageLite request = EtcdCommand.decode(command);
-      CommandRights.check(request, caller, keyspace);
+      CommandAuthorizer.check(request, caller, keyspace);
       MessageLite response = executor.execute(request);
       if (executor.changed) {
         keyspace.commit();
@@ -96,7 +96,7 @@ final class EtcdExecutor {
       case LeaseRevokeRequest lease -> revoke(lease);
       default -> {
         Accounts accounts = AccountChanges.apply(request, keyspace.rights().accounts());
-        keyspace.setRights(new Rights(accounts));
+        keyspace.setRights(new PermissionChecker(accounts));
         // All auth responses consist only of a header, in the same field, so one type serves all.
         yield AuthEnableResponse.newBuilder().setHeader(header()).build();
       }
@@ -109,7 +109,7 @@ final class EtcdExecutor {
   }
 
   private ResponseHeader header() {
-    return EtcdRange.header(revision() + EtcdRange.FIRST_REVISION);
+    return EtcdRangeReader.header(revision() + EtcdRangeReader.FIRST_REVISION);
   }
 
   // Checks.
@@ -133,7 +133,7 @@ final class EtcdExecutor {
   }
 
   private boolean holds(Compare compare) throws EtcdFailure {
-    KeyRange range = EtcdRange.range(compare.getKey(), compare.getRangeEnd());
+    KeyRange range = EtcdRangeReader.range(compare.getKey(), compare.getRangeEnd());
     boolean any = false;
     Optional<Key> after = Optional.empty();
     do {
@@ -158,11 +158,11 @@ final class EtcdExecutor {
               Long.compare(item.map(KeyValue::version).orElse(0L), compare.getVersion());
           case CREATE ->
               Long.compare(
-                  item.map(it -> it.createRevision() + EtcdRange.FIRST_REVISION).orElse(0L),
+                  item.map(it -> it.createRevision() + EtcdRangeReader.FIRST_REVISION).orElse(0L),
                   compare.getCreateRevision());
           case MOD ->
               Long.compare(
-                  item.map(it -> it.modRevision() + EtcdRange.FIRST_REVISION).orElse(0L),
+                  item.map(it -> it.modRevision() + EtcdRangeReader.FIRST_REVISION).orElse(0L),
                   compare.getModRevision());
           case LEASE -> Long.compare(item.map(KeyValue::lease).orElse(0L), compare.getLease());
           case VALUE ->
@@ -211,7 +211,7 @@ final class EtcdExecutor {
   }
 
   private void checkRange(RangeRequest range, EtcdSizeLimit size) throws EtcdFailure {
-    long revision = range.getRevision() - EtcdRange.FIRST_REVISION;
+    long revision = range.getRevision() - EtcdRangeReader.FIRST_REVISION;
     if (range.getRevision() > 0 && revision > keyspace.revision()) {
       throw new EtcdFailure(Reason.FUTURE_REVISION);
     }
@@ -246,9 +246,11 @@ final class EtcdExecutor {
 
   private RangeResponse range(RangeRequest request) throws EtcdFailure {
     long at =
-        request.getRevision() > 0 ? request.getRevision() - EtcdRange.FIRST_REVISION : revision();
+        request.getRevision() > 0
+            ? request.getRevision() - EtcdRangeReader.FIRST_REVISION
+            : revision();
     var slices =
-        new EtcdRange.Slices() {
+        new EtcdRangeReader.Slices() {
           @Override
           public Keyspace.Slice read(KeyRange range, Optional<Key> after) {
             return keyspace.scan(range, after, at, MANY);
@@ -259,7 +261,7 @@ final class EtcdExecutor {
             return keyspace.count(range, after, at);
           }
         };
-    return EtcdRange.answer(request, slices).toBuilder().setHeader(header()).build();
+    return EtcdRangeReader.answer(request, slices).toBuilder().setHeader(header()).build();
   }
 
   private static Key key(PutRequest put) {
@@ -283,13 +285,13 @@ final class EtcdExecutor {
     changed = true;
     var response = PutResponse.newBuilder().setHeader(header());
     if (put.getPrevKv()) {
-      before.map(EtcdRange::message).ifPresent(response::setPrevKv);
+      before.map(EtcdRangeReader::message).ifPresent(response::setPrevKv);
     }
     return response.build();
   }
 
   private DeleteRangeResponse delete(DeleteRangeRequest request) throws EtcdFailure {
-    KeyRange range = EtcdRange.range(request.getKey(), request.getRangeEnd());
+    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
     var response = DeleteRangeResponse.newBuilder();
     long deleted = 0;
     Optional<Key> after = Optional.empty();
@@ -297,7 +299,7 @@ final class EtcdExecutor {
       Keyspace.Slice slice = keyspace.scan(range, after, revision(), MANY);
       for (KeyValue item : slice.items()) {
         if (request.getPrevKv()) {
-          response.addPrevKvs(EtcdRange.message(item));
+          response.addPrevKvs(EtcdRangeReader.message(item));
         }
         delete(item.key());
       }
@@ -312,7 +314,7 @@ final class EtcdExecutor {
   }
 
   private CompactionResponse compact(CompactionRequest request) throws EtcdFailure {
-    long revision = request.getRevision() - EtcdRange.FIRST_REVISION;
+    long revision = request.getRevision() - EtcdRangeReader.FIRST_REVISION;
     if (revision > keyspace.revision()) {
       throw new EtcdFailure(Reason.FUTURE_REVISION);
     }
@@ -320,7 +322,7 @@ final class EtcdExecutor {
         || (revision > 0 && revision == keyspace.oldestForAll())) {
       throw new EtcdFailure(Reason.COMPACTED);
     }
-    keyspace.horizon().compact(revision);
+    keyspace.compactor().compact(revision);
     return CompactionResponse.newBuilder().setHeader(header()).build();
   }
 

@@ -65,7 +65,7 @@ final class EtcdSizeLimit {
    * @param revision the revision that the request reads
    */
   void add(RangeRequest request, long revision) throws EtcdFailure {
-    KeyRange range = EtcdRange.range(request.getKey(), request.getRangeEnd());
+    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
     if (request.getCountOnly()) {
       return;
     }
@@ -75,7 +75,7 @@ final class EtcdSizeLimit {
           range, revision, request.getSortOrder() == RangeRequest.SortOrder.NONE ? limit : ALL);
       return;
     }
-    long loaded = EtcdRange.loadsWholeRange(request) ? ALL : limit;
+    long loaded = EtcdRangeReader.loadsWholeRange(request) ? ALL : limit;
     boolean seesCommand = request.getRevision() <= 0;
     addStored(range, revision, loaded, seesCommand, MIN_RETURNED_BYTES);
     if (seesCommand) {
@@ -84,7 +84,7 @@ final class EtcdSizeLimit {
   }
 
   void add(DeleteRangeRequest request) throws EtcdFailure {
-    KeyRange range = EtcdRange.range(request.getKey(), request.getRangeEnd());
+    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
     if (!countsAllReads) {
       addSlices(range, keyspace.revision(), ALL);
     } else if (!isEmpty(range)) {

@@ -44,7 +44,7 @@ final class History implements AutoCloseable {
    *
    * @return its position
    */
-  long append(Change change) {
+  long append(HistoryRecord change) {
     long position = ring.end();
     if (change.revision() == newest + 1) {
       newest++;
@@ -58,7 +58,8 @@ final class History implements AutoCloseable {
     ring.append(encoded, encoded.length);
     if (holds(change.previous())) {
       ring.overwrite(
-          change.previous() + Change.NEXT_AT, ByteBuffer.allocate(8).putLong(position).array());
+          change.previous() + HistoryRecord.NEXT_AT,
+          ByteBuffer.allocate(8).putLong(position).array());
     }
     return position;
   }
@@ -75,15 +76,15 @@ final class History implements AutoCloseable {
     positions[slot(revision)] = ring.end();
   }
 
-  /** Whether the change at a position is still retained. False for {@link Change#NONE}. */
+  /** Whether the change at a position is still retained. False for {@link HistoryRecord#NONE}. */
   boolean holds(long position) {
     return position >= ring.start();
   }
 
-  Change at(long position) {
+  HistoryRecord at(long position) {
     byte[] encoded = new byte[sizeAt(position)];
     ring.read(position, encoded, encoded.length);
-    return Change.decode(encoded);
+    return HistoryRecord.decode(encoded);
   }
 
   /** Returns the position that follows the change at a position. */
@@ -93,11 +94,11 @@ final class History implements AutoCloseable {
 
   /** Returns the revision of the change at a position, without decoding the whole change. */
   long revisionAt(long position) {
-    return number(position + Change.REVISION_AT);
+    return number(position + HistoryRecord.REVISION_AT);
   }
 
   long previousOf(long position) {
-    return number(position + Change.PREVIOUS_AT);
+    return number(position + HistoryRecord.PREVIOUS_AT);
   }
 
   /**
@@ -130,11 +131,11 @@ final class History implements AutoCloseable {
    *
    * @param next the position that follows the last of the changes
    */
-  record Slice(List<Change> changes, long next) {}
+  record Slice(List<HistoryRecord> changes, long next) {}
 
   /** Reads the changes between two positions. Stops early at the size or count limit of a slice. */
   Slice slice(long from, long to) {
-    var changes = new ArrayList<Change>();
+    var changes = new ArrayList<HistoryRecord>();
     long position = from;
     while (position < to && position - from < SLICE_BYTES && changes.size() < SLICE_CHANGES) {
       changes.add(at(position));
@@ -144,7 +145,7 @@ final class History implements AutoCloseable {
   }
 
   private int sizeAt(long position) {
-    byte[] size = new byte[Change.SIZE_BYTES];
+    byte[] size = new byte[HistoryRecord.SIZE_BYTES];
     ring.read(position, size, size.length);
     return ByteBuffer.wrap(size).getInt();
   }

@@ -39,7 +39,7 @@ final class KeyIndex implements AutoCloseable {
   /** The last key that was moved to the new tree. Initially empty, and so less than any key. */
   private byte[] moved = new byte[0];
 
-  private final RecentKeys recent = new RecentKeys();
+  private final KeyLookupCache recent = new KeyLookupCache();
 
   /** The minimum memory that the live keys need. */
   private long liveBytes;

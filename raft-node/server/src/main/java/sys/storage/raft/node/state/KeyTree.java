@@ -24,9 +24,9 @@ public final class KeyTree implements AutoCloseable {
   /** The keys per node after a bulk load. Leaves room for later insertions. */
   private static final int LOADED_NODE_KEYS = 12;
 
-  private static final GroupSerializer<byte[]> KEYS = new KeyArrays();
+  private static final GroupSerializer<byte[]> KEYS = new BTreeKeySerializer();
 
-  private final TreeNodes nodes;
+  private final BTreeNodeStore nodes;
   private final BTreeMap<byte[], Integer> map;
 
   /** Creates an empty tree. */
@@ -84,7 +84,7 @@ public final class KeyTree implements AutoCloseable {
 
   /** Bulk-loads a tree from sorted keys, which is several times faster than inserting them. */
   static final class Loader implements AutoCloseable {
-    private final TreeNodes nodes = new TreeNodes();
+    private final BTreeNodeStore nodes = new BTreeNodeStore();
     private final Pump.Sink<Pair<byte[], Integer>, Unit> sink =
         Pump.INSTANCE.treeMap(
             nodes,

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
-import sys.storage.raft.node.state.auth.Rights;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
@@ -69,17 +69,17 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   private volatile int featureLevel;
   private volatile long memoryBytes;
-  private volatile Rights rights = Rights.OF_ALL;
+  private volatile PermissionChecker rights = PermissionChecker.OF_ALL;
 
   private volatile Lineage lineage = Lineage.NONE;
 
   /** Creates an empty state, for a process without a data directory. */
-  public KeyValueState(StateOptions options) {
+  public KeyValueState(HistoryLimits options) {
     this(options, StandbyStorage.inMemory(_ -> {}));
   }
 
   /** Creates an empty state. */
-  public KeyValueState(StateOptions options, StandbyStorage storage) {
+  public KeyValueState(HistoryLimits options, StandbyStorage storage) {
     this.data = new StoredData(options);
     this.executor = new EntryExecutor(data, storage);
     this.keyspace = data.keyspace();
@@ -162,7 +162,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   public StateCapture capture() {
     lock.writeLock().lock();
     try {
-      keyspace.horizon().pin();
+      keyspace.compactor().pin();
       var bytes = new ByteArrayOutputStream();
       data.sessions().write(new DataOutputStream(bytes));
       return new StateCapture(
@@ -195,7 +195,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   void release(Keyspace captured) {
     lock.writeLock().lock();
     try {
-      captured.horizon().unpin();
+      captured.compactor().unpin();
     } finally {
       lock.writeLock().unlock();
     }
@@ -221,8 +221,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   }
 
   /** The history limits from the log, or this member's own limits until the log sets them. */
-  public StateOptions historyLimits() {
-    return read(() -> keyspace.horizon().reach().limits());
+  public HistoryLimits historyLimits() {
+    return read(() -> keyspace.compactor().reach().limits());
   }
 
   @Override
@@ -257,27 +257,28 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   }
 
   /** Reads a key at the newest revision. */
-  public Read.Found<Optional<KeyValue>> get(Key key) {
-    return read(() -> new Read.Found<>(keyspace.get(key), keyspace.revision(), applied.index()));
+  public StateReadResult.Found<Optional<KeyValue>> get(Key key) {
+    return read(
+        () -> new StateReadResult.Found<>(keyspace.get(key), keyspace.revision(), applied.index()));
   }
 
-  public Read<Optional<KeyValue>> get(Key key, long revision) {
+  public StateReadResult<Optional<KeyValue>> get(Key key, long revision) {
     return read(() -> at(revision, () -> keyspace.get(key, revision)));
   }
 
-  /** Reads one page of keys, in key order. A page ends early at {@link Page#MAX_BYTES}. */
-  public Read<Page> range(RangeQuery query) {
+  /** Reads one page of keys, in key order. A page ends early at {@link RangePage#MAX_BYTES}. */
+  public StateReadResult<RangePage> range(RangeQuery query) {
     return RangeReader.read(query, this::slice);
   }
 
   /** Reads one slice of a range, at the newest revision if none is given. */
-  Read<Keyspace.Slice> slice(RangeQuery query) {
+  StateReadResult<Keyspace.Slice> slice(RangeQuery query) {
     KeyRange range = query.prefix().map(KeyRange::withPrefix).orElse(KeyRange.ALL);
     return slice(range, query.after(), query.revision(), query.limit());
   }
 
   /** Reads the slice of a range that follows {@code after}, by default at the newest revision. */
-  Read<Keyspace.Slice> slice(
+  StateReadResult<Keyspace.Slice> slice(
       KeyRange range, Optional<Key> after, OptionalLong revision, int limit) {
     return read(
         () -> {
@@ -287,19 +288,19 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   }
 
   /** Counts the keys in the slice of a range that follows {@code after}. */
-  Read<Keyspace.Count> count(KeyRange range, Optional<Key> after, long revision) {
+  StateReadResult<Keyspace.Count> count(KeyRange range, Optional<Key> after, long revision) {
     return read(() -> at(revision, () -> keyspace.count(range, after, revision)));
   }
 
   /** Runs a read if the revision is readable. The caller must hold the lock. */
-  private <T> Read<T> at(long revision, Supplier<T> read) {
+  private <T> StateReadResult<T> at(long revision, Supplier<T> read) {
     if (revision > keyspace.revision()) {
-      return new Read.Future<>(revision, keyspace.revision());
+      return new StateReadResult.Future<>(revision, keyspace.revision());
     }
     if (revision < keyspace.oldestRevision()) {
-      return new Read.Compacted<>(revision, keyspace.oldestRevision());
+      return new StateReadResult.Compacted<>(revision, keyspace.oldestRevision());
     }
-    return new Read.Found<>(read.get(), revision, applied.index());
+    return new StateReadResult.Found<>(read.get(), revision, applied.index());
   }
 
   /**
@@ -309,7 +310,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    * @param fromRevision the first revision to include
    * @param maxBytes the batch ends with the revision that reaches this size, at the latest
    */
-  public Changes changes(Optional<Key> prefix, long fromRevision, int maxBytes) {
+  public ChangesResult changes(Optional<Key> prefix, long fromRevision, int maxBytes) {
     KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
     return changes(range, fromRevision, maxBytes, false);
   }
@@ -319,21 +320,23 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    *
    * @param withBefore whether the events include the previous version of the key
    */
-  public Changes changes(KeyRange range, long fromRevision, int maxBytes, boolean withBefore) {
+  public ChangesResult changes(
+      KeyRange range, long fromRevision, int maxBytes, boolean withBefore) {
     return read(
         () ->
-            fromRevision < keyspace.horizon().firstWatched()
-                ? new Changes.Compacted(keyspace.horizon().firstWatched())
+            fromRevision < keyspace.compactor().firstWatched()
+                ? new ChangesResult.Compacted(keyspace.compactor().firstWatched())
                 : keyspace.changes(range, fromRevision, maxBytes, withBefore));
   }
 
   /** The permissions of callers, as of the last applied entry. Never blocks. */
-  public Rights rights() {
+  public PermissionChecker rights() {
     return rights;
   }
 
   /** Requires that the caller has permission for all keys that are attached to a lease. */
-  public void requireKeysOfLease(Rights.Use use, Caller caller, long id) throws EtcdFailure {
+  public void requireKeysOfLease(PermissionChecker.Use use, Caller caller, long id)
+      throws EtcdFailure {
     lock.readLock().lock();
     try {
       keyspace.rights().requireAll(use, caller, from -> keyspace.leases().firstKey(id, from));

@@ -5,7 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import sys.storage.raft.node.state.auth.Rights;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
@@ -24,20 +24,20 @@ final class Keyspace implements AutoCloseable {
 
   private static final int SLICE_BYTES = 256 << 10;
 
-  private final Records records;
+  private final KeyRecordStore records;
   private final History history;
-  private final Horizon horizon;
+  private final HistoryCompactor compactor;
   private final ContentHash hash;
   private final Leases leases;
   private long revision;
   private long size;
-  private Rights rights = Rights.OF_ALL;
+  private PermissionChecker rights = PermissionChecker.OF_ALL;
 
   /** Creates an empty keyspace. */
-  Keyspace(StateOptions limits) {
+  Keyspace(HistoryLimits limits) {
     this(
-        Horizon.Reach.from(0, limits),
-        new Records(),
+        HistoryCompactor.Reach.from(0, limits),
+        new KeyRecordStore(),
         new History(0),
         new ContentHash(),
         new Leases(),
@@ -49,8 +49,8 @@ final class Keyspace implements AutoCloseable {
    * Creates a keyspace that takes ownership of existing data, such as that of a loaded snapshot.
    */
   Keyspace(
-      Horizon.Reach reach,
-      Records records,
+      HistoryCompactor.Reach reach,
+      KeyRecordStore records,
       History history,
       ContentHash hash,
       Leases leases,
@@ -58,7 +58,7 @@ final class Keyspace implements AutoCloseable {
       long size) {
     this.records = records;
     this.history = history;
-    this.horizon = new Horizon(history, records, reach);
+    this.compactor = new HistoryCompactor(history, records, reach);
     this.hash = hash;
     this.leases = leases;
     this.revision = revision;
@@ -71,11 +71,11 @@ final class Keyspace implements AutoCloseable {
    * @return this keyspace, or a new one if revisions were skipped. In that case, this keyspace must
    *     no longer be used. An open capture detects from the new object that its history is gone
    */
-  Keyspace goingOnBy(Rules rules) {
-    if (rules.level() < Rules.LEVEL) {
+  Keyspace goingOnBy(ReplicatedSettings rules) {
+    if (rules.level() < ReplicatedSettings.LEVEL) {
       return this;
     }
-    horizon.setLimits(rules.history(), revision);
+    compactor.setLimits(rules.history(), revision);
     return rules.usedRevisions() == 0 ? this : after(rules.lastSkipped(revision));
   }
 
@@ -85,10 +85,10 @@ final class Keyspace implements AutoCloseable {
    * @param last the last revision that another cluster may have used
    */
   private Keyspace after(long last) {
-    horizon.forgetAll(revision);
+    compactor.forgetAll(revision);
     history.pass(last);
-    Horizon.Reach reach = horizon.reach();
-    var passed = new Horizon.Reach(last, last, reach.limits(), reach.agreed());
+    HistoryCompactor.Reach reach = compactor.reach();
+    var passed = new HistoryCompactor.Reach(last, last, reach.limits(), reach.agreed());
     var following = new Keyspace(passed, records, history, hash, leases, last, size);
     following.rights = rights;
     return following;
@@ -100,16 +100,16 @@ final class Keyspace implements AutoCloseable {
 
   /** The oldest revision that this member can read. */
   long oldestRevision() {
-    return horizon.oldest();
+    return compactor.oldest();
   }
 
   /** The oldest revision that a command may refer to, which is the same on all members. */
   long oldestForAll() {
-    return horizon.oldestForAll();
+    return compactor.oldestForAll();
   }
 
-  Horizon horizon() {
-    return horizon;
+  HistoryCompactor compactor() {
+    return compactor;
   }
 
   long size() {
@@ -117,11 +117,11 @@ final class Keyspace implements AutoCloseable {
   }
 
   /** The permissions of callers. */
-  Rights rights() {
+  PermissionChecker rights() {
     return rights;
   }
 
-  void setRights(Rights changed) {
+  void setRights(PermissionChecker changed) {
     rights = changed;
   }
 
@@ -132,7 +132,7 @@ final class Keyspace implements AutoCloseable {
 
   long hash() {
     long content = ContentHash.mix(hash.sum() ^ ContentHash.mix(revision));
-    return content + leases.hash() + rights.hash() + horizon.hash();
+    return content + leases.hash() + rights.hash() + compactor.hash();
   }
 
   Optional<KeyValue> get(Key key) {
@@ -215,15 +215,16 @@ final class Keyspace implements AutoCloseable {
   }
 
   private long remember(Key key, Optional<KeyRecord> old, boolean deletion) {
-    long previous = old.map(KeyRecord::lastChange).orElse(Change.NONE);
+    long previous = old.map(KeyRecord::lastChange).orElse(HistoryRecord.NONE);
     Optional<KeyValue> before = old.flatMap(KeyRecord::live);
-    return history.append(new Change(revision + 1, Change.NONE, previous, deletion, key, before));
+    return history.append(
+        new HistoryRecord(revision + 1, HistoryRecord.NONE, previous, deletion, key, before));
   }
 
   /** Completes the next revision, which consists of the changes since the last commit. */
   void commit() {
     revision++;
-    horizon.advance(revision);
+    compactor.advance(revision);
   }
 
   /**
@@ -242,9 +243,9 @@ final class Keyspace implements AutoCloseable {
     var items = new ArrayList<KeyValue>();
     int looked = 0;
     int bytes = 0;
-    Iterator<Records.Entry> entries = entriesFrom(range, after);
+    Iterator<KeyRecordStore.Entry> entries = entriesFrom(range, after);
     while (entries.hasNext()) {
-      Records.Entry entry = entries.next();
+      KeyRecordStore.Entry entry = entries.next();
       Key key = entry.key();
       if (!range.endsBehind(key)) {
         return new Slice(items, Optional.empty());
@@ -274,9 +275,9 @@ final class Keyspace implements AutoCloseable {
   Count count(KeyRange range, Optional<Key> after, long at) {
     int keys = 0;
     int looked = 0;
-    Iterator<Records.Entry> entries = entriesFrom(range, after);
+    Iterator<KeyRecordStore.Entry> entries = entriesFrom(range, after);
     while (entries.hasNext()) {
-      Records.Entry entry = entries.next();
+      KeyRecordStore.Entry entry = entries.next();
       if (!range.endsBehind(entry.key())) {
         break;
       }
@@ -292,7 +293,7 @@ final class Keyspace implements AutoCloseable {
     return new Count(keys, Optional.empty());
   }
 
-  private Iterator<Records.Entry> entriesFrom(KeyRange range, Optional<Key> after) {
+  private Iterator<KeyRecordStore.Entry> entriesFrom(KeyRange range, Optional<Key> after) {
     if (after.isPresent() && range.from().map(p -> p.compareTo(after.get()) <= 0).orElse(true)) {
       return records.from(after.get(), false);
     }
@@ -302,11 +303,11 @@ final class Keyspace implements AutoCloseable {
   /**
    * Returns a batch of the events in a range.
    *
-   * @param from the first revision, which must be at least {@link Horizon#firstWatched}
+   * @param from the first revision, which must be at least {@link HistoryCompactor#firstWatched}
    * @param maxBytes the batch ends with the revision that reaches this size, at the latest
    * @param withBefore whether the events include the previous version of the key
    */
-  Changes.Events changes(KeyRange range, long from, int maxBytes, boolean withBefore) {
+  ChangesResult.Events changes(KeyRange range, long from, int maxBytes, boolean withBefore) {
     var events = new ArrayList<ChangeEvent>();
     int bytes = 0;
     int looked = 0;
@@ -316,7 +317,7 @@ final class Keyspace implements AutoCloseable {
       for (long position = history.startOf(at);
           position < end;
           position = history.after(position)) {
-        Change change = history.at(position);
+        HistoryRecord change = history.at(position);
         looked++;
         if (range.contains(change.key())) {
           ChangeEvent event = event(change, withBefore);
@@ -326,16 +327,18 @@ final class Keyspace implements AutoCloseable {
       }
       at++;
     }
-    return new Changes.Events(events, at);
+    return new ChangesResult.Events(events, at);
   }
 
-  private ChangeEvent event(Change change, boolean withBefore) {
+  private ChangeEvent event(HistoryRecord change, boolean withBefore) {
     Optional<KeyValue> before = withBefore ? change.before() : Optional.empty();
     if (change.deletion()) {
       return new ChangeEvent.Deleted(change.key(), change.revision(), before);
     }
     Optional<KeyValue> written =
-        change.next() == Change.NONE ? get(change.key()) : history.at(change.next()).before();
+        change.next() == HistoryRecord.NONE
+            ? get(change.key())
+            : history.at(change.next()).before();
     return new ChangeEvent.Written(written.orElseThrow(), before);
   }
 

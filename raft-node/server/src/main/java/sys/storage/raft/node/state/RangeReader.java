@@ -19,47 +19,51 @@ final class RangeReader {
 
   private RangeReader() {}
 
-  static Read<Page> read(RangeQuery query, Function<RangeQuery, Read<Keyspace.Slice>> slices) {
+  static StateReadResult<RangePage> read(
+      RangeQuery query, Function<RangeQuery, StateReadResult<Keyspace.Slice>> slices) {
     while (true) {
       switch (slices.apply(query)) {
-        case Read.Compacted<Keyspace.Slice>(long requested, long oldest) -> {
-          return new Read.Compacted<>(requested, oldest);
+        case StateReadResult.Compacted<Keyspace.Slice>(long requested, long oldest) -> {
+          return new StateReadResult.Compacted<>(requested, oldest);
         }
-        case Read.Future<Keyspace.Slice>(long requested, long newest) -> {
-          return new Read.Future<>(requested, newest);
+        case StateReadResult.Future<Keyspace.Slice>(long requested, long newest) -> {
+          return new StateReadResult.Future<>(requested, newest);
         }
-        case Read.Found<Keyspace.Slice>(Keyspace.Slice first, long revision, long appliedIndex) -> {
-          Page page = page(query, first, revision, slices);
+        case StateReadResult.Found<Keyspace.Slice>(
+                Keyspace.Slice first,
+                long revision,
+                long appliedIndex) -> {
+          RangePage page = page(query, first, revision, slices);
           // If more keys may follow, the caller needs at least one key to continue from.
           if (!page.items().isEmpty() || !page.more()) {
-            return new Read.Found<>(page, revision, appliedIndex);
+            return new StateReadResult.Found<>(page, revision, appliedIndex);
           }
         }
       }
     }
   }
 
-  private static Page page(
+  private static RangePage page(
       RangeQuery query,
       Keyspace.Slice first,
       long revision,
-      Function<RangeQuery, Read<Keyspace.Slice>> slices) {
+      Function<RangeQuery, StateReadResult<Keyspace.Slice>> slices) {
     var items = new ArrayList<KeyValue>(first.items());
     long bytes = bytes(first.items());
     Optional<Key> resumeAfter = first.resumeAfter();
-    while (resumeAfter.isPresent() && items.size() < query.limit() && bytes < Page.MAX_BYTES) {
+    while (resumeAfter.isPresent() && items.size() < query.limit() && bytes < RangePage.MAX_BYTES) {
       var rest =
           new RangeQuery(
               query.prefix(), resumeAfter, query.limit() - items.size(), OptionalLong.of(revision));
       if (!(slices.apply(rest)
-          instanceof Read.Found<Keyspace.Slice>(Keyspace.Slice slice, long _, long _))) {
+          instanceof StateReadResult.Found<Keyspace.Slice>(Keyspace.Slice slice, long _, long _))) {
         break;
       }
       items.addAll(slice.items());
       bytes += bytes(slice.items());
       resumeAfter = slice.resumeAfter();
     }
-    return new Page(items, resumeAfter);
+    return new RangePage(items, resumeAfter);
   }
 
   private static long bytes(List<KeyValue> items) {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import sys.storage.raft.node.state.auth.Accounts;
-import sys.storage.raft.node.state.auth.Rights;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
@@ -21,8 +21,8 @@ import sys.storage.raft.node.state.lineage.Lineage;
  * (length (4) and data), how much history all members keep (4 times 8), the {@link Lineage}.
  *
  * <p>Parts follow, each starting with its kind (1): users and roles if there are any, leases, the
- * changes of the history in order, the keys in order, an end marker. The {@link ArrivingSnapshot}
- * comes last.
+ * changes of the history in order, the keys in order, an end marker. The {@link
+ * PartialPrimarySnapshot} comes last.
  *
  * <p>Each older version lacks what the later ones add. Version 2 adds leases. Version 3 adds users.
  * Version 4 adds how much history is kept, and the changes of the oldest revision. Version 5 adds
@@ -58,7 +58,7 @@ final class SnapshotBody {
     if (featureLevel >= Lineage.LEVEL) {
       return WITH_LINEAGE;
     }
-    if (featureLevel >= Rules.LEVEL) {
+    if (featureLevel >= ReplicatedSettings.LEVEL) {
       return WITH_RULES;
     }
     if (featureLevel >= KeyValueState.LEVEL_OF_USERS) {
@@ -68,8 +68,8 @@ final class SnapshotBody {
   }
 
   /** The first revision whose changes a body holds. */
-  static long firstChanged(int version, Horizon horizon) {
-    return version >= WITH_RULES ? horizon.firstWatched() : horizon.oldest() + 1;
+  static long firstChanged(int version, HistoryCompactor compactor) {
+    return version >= WITH_RULES ? compactor.firstWatched() : compactor.oldest() + 1;
   }
 
   /** Writes a body, part by part. */
@@ -88,7 +88,11 @@ final class SnapshotBody {
      * @param firstChanged the first revision whose changes follow
      */
     void start(
-        long revision, Horizon.Reach reach, long firstChanged, byte[] sessions, Lineage lineage)
+        long revision,
+        HistoryCompactor.Reach reach,
+        long firstChanged,
+        byte[] sessions,
+        Lineage lineage)
         throws IOException {
       out.writeInt(version);
       out.writeLong(revision);
@@ -125,7 +129,7 @@ final class SnapshotBody {
       }
     }
 
-    void change(Change change) throws IOException {
+    void change(HistoryRecord change) throws IOException {
       out.writeByte(CHANGE);
       out.writeLong(change.revision());
       out.writeBoolean(change.deletion());
@@ -142,10 +146,10 @@ final class SnapshotBody {
       version(keyValue);
     }
 
-    void end(Optional<ArrivingSnapshot.Parts> arriving) throws IOException {
+    void end(Optional<PartialPrimarySnapshot.Parts> arriving) throws IOException {
       out.writeByte(END);
       if (version >= WITH_LINEAGE) {
-        ArrivingSnapshot.write(arriving, out);
+        PartialPrimarySnapshot.write(arriving, out);
       }
     }
 
@@ -172,7 +176,7 @@ final class SnapshotBody {
       long revision,
       byte[] sessions,
       long firstChanged,
-      Horizon.Reach reach,
+      HistoryCompactor.Reach reach,
       Lineage lineage) {}
 
   /**
@@ -181,7 +185,7 @@ final class SnapshotBody {
    * @param options the history limits to use if the body has none
    * @throws IOException if the body cannot be read, or has an unsupported version
    */
-  static Head readHead(DataInputStream in, StateOptions options) throws IOException {
+  static Head readHead(DataInputStream in, HistoryLimits options) throws IOException {
     int version = in.readInt();
     if (version < WITHOUT_LEASES || version > WITH_LINEAGE) {
       throw new IOException(
@@ -192,11 +196,14 @@ final class SnapshotBody {
     long oldestRevision = in.readLong();
     byte[] sessions = readBytes(in, MAX_SESSION_BYTES);
     long firstChanged = version >= WITH_RULES ? in.readLong() : oldestRevision + 1;
-    Horizon.Reach reach =
+    HistoryCompactor.Reach reach =
         version >= WITH_RULES
-            ? new Horizon.Reach(
-                oldestRevision, in.readLong(), new StateOptions(in.readLong(), in.readLong()), true)
-            : Horizon.Reach.from(oldestRevision, options);
+            ? new HistoryCompactor.Reach(
+                oldestRevision,
+                in.readLong(),
+                new HistoryLimits(in.readLong(), in.readLong()),
+                true)
+            : HistoryCompactor.Reach.from(oldestRevision, options);
     Lineage lineage = version >= WITH_LINEAGE ? Lineage.readFrom(in) : Lineage.NONE;
     return new Head(version, revision, sessions, firstChanged, reach, lineage);
   }
@@ -205,7 +212,7 @@ final class SnapshotBody {
   static Keyspace readKeyspace(Head head, DataInputStream in) throws IOException {
     var parts = new Parts(head.firstChanged, head.revision, head.version);
     try {
-      Records records = parts.read(in);
+      KeyRecordStore records = parts.read(in);
       var keyspace =
           new Keyspace(
               head.reach,
@@ -215,7 +222,7 @@ final class SnapshotBody {
               parts.leases,
               head.revision,
               parts.size);
-      keyspace.setRights(new Rights(parts.accounts));
+      keyspace.setRights(new PermissionChecker(parts.accounts));
       return keyspace;
     } catch (IOException | RuntimeException failure) {
       parts.close();
@@ -234,7 +241,7 @@ final class SnapshotBody {
   }
 
   private static final class Parts implements AutoCloseable {
-    private final Records.Loader loader = new Records.Loader();
+    private final KeyRecordStore.Loader loader = new KeyRecordStore.Loader();
     private final ContentHash hash = new ContentHash();
     private final History history;
     private final Leases leases = new Leases();
@@ -252,7 +259,7 @@ final class SnapshotBody {
       history = new History(firstChanged - 1);
     }
 
-    Records read(DataInputStream in) throws IOException {
+    KeyRecordStore read(DataInputStream in) throws IOException {
       int kind = in.readUnsignedByte();
       if (kind == ACCOUNTS) {
         accounts = Accounts.decode(in);
@@ -273,7 +280,7 @@ final class SnapshotBody {
       if (kind != END) {
         throw new IOException("the snapshot has a part of unknown kind " + kind);
       }
-      Records records = loader.create();
+      KeyRecordStore records = loader.create();
       markDeletions(records);
       return records;
     }
@@ -290,15 +297,15 @@ final class SnapshotBody {
     }
 
     /**
-     * Returns the position of a key's last change in the history, or {@link Change#NONE}. Most keys
-     * are older than the history, and need no lookup.
+     * Returns the position of a key's last change in the history, or {@link HistoryRecord#NONE}.
+     * Most keys are older than the history, and need no lookup.
      */
     private long takeLastChange(KeyValue keyValue) {
       if (keyValue.modRevision() <= history.forgotten()) {
-        return Change.NONE;
+        return HistoryRecord.NONE;
       }
       Long position = lastChanges.remove(keyValue.key());
-      return position == null ? Change.NONE : position;
+      return position == null ? HistoryRecord.NONE : position;
     }
 
     private void readChange(DataInputStream in) throws IOException {
@@ -310,9 +317,11 @@ final class SnapshotBody {
       Key key = Key.of(readBytes(in, Key.MAX_BYTES));
       Optional<KeyValue> before =
           in.readBoolean() ? Optional.of(readVersion(key, in)) : Optional.empty();
-      long previous = lastChanges.getOrDefault(key, Change.NONE);
+      long previous = lastChanges.getOrDefault(key, HistoryRecord.NONE);
       lastChanges.put(
-          key, history.append(new Change(at, Change.NONE, previous, deletion, key, before)));
+          key,
+          history.append(
+              new HistoryRecord(at, HistoryRecord.NONE, previous, deletion, key, before)));
     }
 
     private KeyValue readVersion(Key key, DataInputStream in) throws IOException {
@@ -325,7 +334,7 @@ final class SnapshotBody {
     }
 
     /** Adds a tombstone for each key that is in the history but not among the snapshot's keys. */
-    private void markDeletions(Records records) {
+    private void markDeletions(KeyRecordStore records) {
       lastChanges.forEach(
           (key, position) ->
               records.put(

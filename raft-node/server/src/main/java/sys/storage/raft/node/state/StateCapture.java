@@ -30,12 +30,12 @@ public final class StateCapture implements StateMachine.Capture {
   private final Accounts accounts;
   private final SortedMap<Long, Long> leases;
   private final long revision;
-  private final Horizon.Reach reach;
+  private final HistoryCompactor.Reach reach;
   private final long firstChanged;
   private final long historyEnd;
   private final StateHash hash;
   private final Lineage lineage;
-  private final Optional<ArrivingSnapshot.Parts> arriving;
+  private final Optional<PartialPrimarySnapshot.Parts> arriving;
 
   /** The caller must hold the state's lock. */
   StateCapture(
@@ -53,8 +53,8 @@ public final class StateCapture implements StateMachine.Capture {
     this.accounts = keyspace.rights().accounts();
     this.leases = keyspace.leases().granted();
     this.revision = keyspace.revision();
-    this.reach = keyspace.horizon().reach();
-    this.firstChanged = SnapshotBody.firstChanged(version, keyspace.horizon());
+    this.reach = keyspace.compactor().reach();
+    this.firstChanged = SnapshotBody.firstChanged(version, keyspace.compactor());
     this.historyEnd = keyspace.history().end();
     this.hash = new StateHash(keyspace.hash(), metadata.index());
     this.lineage = executor.lineage();
@@ -92,7 +92,7 @@ public final class StateCapture implements StateMachine.Capture {
     while (position < historyEnd) {
       long from = position;
       History.Slice slice = state.reading(keyspace, () -> history.slice(from, historyEnd));
-      for (Change change : slice.changes()) {
+      for (HistoryRecord change : slice.changes()) {
         out.change(change);
       }
       position = slice.next();

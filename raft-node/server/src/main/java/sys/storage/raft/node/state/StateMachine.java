@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
-import sys.storage.raft.node.snapshot.SnapshotContent;
+import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 
 /**
@@ -54,7 +54,7 @@ public interface StateMachine {
   StateHash hash();
 
   /** A point-in-time view of the state, which is written while the state machine keeps running. */
-  interface Capture extends SnapshotContent, AutoCloseable {
+  interface Capture extends SnapshotBodyWriter, AutoCloseable {
 
     /** The metadata of the snapshot to be written. Its size is not known yet. */
     SnapshotMetadata metadata();

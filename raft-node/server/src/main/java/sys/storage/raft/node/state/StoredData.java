@@ -12,12 +12,13 @@ import sys.storage.raft.node.state.session.SessionTable;
  */
 final class StoredData implements AutoCloseable {
 
-  private final StateOptions options;
-  private final Sessions sessions = new Sessions(new SessionTable(KeyValueState.LEVELS));
+  private final HistoryLimits options;
+  private final DeduplicatingExecutor sessions =
+      new DeduplicatingExecutor(new SessionTable(KeyValueState.LEVELS));
   private Keyspace keyspace;
   private volatile boolean replacing;
 
-  StoredData(StateOptions options) {
+  StoredData(HistoryLimits options) {
     this.options = options;
     this.keyspace = new Keyspace(options);
   }
@@ -27,7 +28,7 @@ final class StoredData implements AutoCloseable {
     return keyspace;
   }
 
-  Sessions sessions() {
+  DeduplicatingExecutor sessions() {
     return sessions;
   }
 
@@ -40,15 +41,17 @@ final class StoredData implements AutoCloseable {
     return sessions.execute(entry.payload(), clockMillis, keyspace);
   }
 
-  void apply(Rules rules) {
+  void apply(ReplicatedSettings rules) {
     sessions.raiseLevel(rules.level());
     keyspace = keyspace.goingOnBy(rules);
   }
 
   /** Skips the revisions that another cluster may have used (rule 22). */
   void skipRevisions(long wallNanos) {
-    StateOptions limits = keyspace.horizon().reach().limits();
-    apply(new Rules(sessions.level(), limits, Rules.usedRevisionsAt(wallNanos)));
+    HistoryLimits limits = keyspace.compactor().reach().limits();
+    apply(
+        new ReplicatedSettings(
+            sessions.level(), limits, ReplicatedSettings.usedRevisionsAt(wallNanos)));
   }
 
   /** Whether a snapshot is being loaded, which can take seconds. May be called from any thread. */

@@ -22,8 +22,8 @@ import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.DiskFile;
 import sys.storage.raft.node.log.DurableLog;
 import sys.storage.raft.node.log.LogChange;
-import sys.storage.raft.node.snapshot.HeldSnapshot;
-import sys.storage.raft.node.snapshot.SnapshotContent;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
+import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.snapshot.SnapshotStore;
 import sys.storage.raft.node.storage.WriteResult.RefusedSnapshot;
@@ -298,7 +298,7 @@ public final class NodeStorage implements Closeable {
   }
 
   /** See {@link SnapshotStore#holdNewest}. */
-  public HeldSnapshot holdNewestSnapshot() throws IOException {
+  public OpenSnapshotFile holdNewestSnapshot() throws IOException {
     return snapshots.holdNewest();
   }
 
@@ -316,7 +316,7 @@ public final class NodeStorage implements Closeable {
    * @return the metadata with the snapshot's size, or the metadata of a newer snapshot that was
    *     received meanwhile
    */
-  public SnapshotMetadata save(SnapshotMetadata metadata, SnapshotContent content)
+  public SnapshotMetadata save(SnapshotMetadata metadata, SnapshotBodyWriter content)
       throws IOException {
     return snapshots.save(metadata, content);
   }

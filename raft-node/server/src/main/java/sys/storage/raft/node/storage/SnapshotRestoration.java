@@ -11,21 +11,21 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.directory.NewClusterDecision;
 import sys.storage.raft.node.disk.Disk;
-import sys.storage.raft.node.snapshot.FirstSnapshot;
-import sys.storage.raft.node.snapshot.Progress;
-import sys.storage.raft.node.snapshot.SnapshotContent;
+import sys.storage.raft.node.snapshot.InitialSnapshotInstaller;
+import sys.storage.raft.node.snapshot.ProgressListener;
+import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
 
 /**
  * Restores a snapshot into a blank directory, and records the decision that the member becomes the
- * only voter of a new cluster. {@link NewClusterFounding} carries out that decision at the first
- * start. After a crash the directory is still blank, and the restore can be repeated.
+ * only voter of a new cluster. {@link ForceNewClusterProcedure} carries out that decision at the
+ * first start. After a crash the directory is still blank, and the restore can be repeated.
  */
 public final class SnapshotRestoration {
 
   private static final String ARRIVING = "arriving-backup.tmp";
 
   private final DataDirectory directory;
-  private final FirstSnapshot snapshot;
+  private final InitialSnapshotInstaller snapshot;
   private final UUID newClusterId;
   private final OptionalLong operatorEpoch;
 
@@ -54,7 +54,7 @@ public final class SnapshotRestoration {
               .formatted(directory.root()));
     }
     this.directory = directory;
-    this.snapshot = new FirstSnapshot(directory.disk(), directory.snapshotDirectory());
+    this.snapshot = new InitialSnapshotInstaller(directory.disk(), directory.snapshotDirectory());
     this.newClusterId = newClusterId;
     this.operatorEpoch = operatorEpoch;
   }
@@ -87,14 +87,15 @@ public final class SnapshotRestoration {
    * @return the metadata of the restored snapshot
    * @throws IOException when the file is damaged
    */
-  public SnapshotMetadata restore(Path file, long bytes, Progress progress) throws IOException {
-    FirstSnapshot.Adopted adopted = snapshot.adopt(file, bytes, progress);
+  public SnapshotMetadata restore(Path file, long bytes, ProgressListener progress)
+      throws IOException {
+    InitialSnapshotInstaller.Adopted adopted = snapshot.adopt(file, bytes, progress);
     found(adopted.clusterId(), adopted.metadata());
     return adopted.metadata();
   }
 
   /** Restores the data of another kind of store, such as etcd. */
-  public void restore(SnapshotContent content) throws IOException {
+  public void restore(SnapshotBodyWriter content) throws IOException {
     UUID clusterId = UUID.randomUUID(); // Stands in for the previous cluster.
     var first =
         new SnapshotMetadata(1, 1, 0, 1, 0, Configuration.of(List.of(directory.member())), 0);

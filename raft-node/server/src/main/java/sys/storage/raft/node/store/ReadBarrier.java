@@ -6,8 +6,8 @@ import java.util.concurrent.TimeoutException;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.ReadIndexBatcher;
 import sys.storage.raft.node.member.ReadResult;
-import sys.storage.raft.node.member.ReadRounds;
 import sys.storage.raft.node.transport.LeaderLink;
 
 /**
@@ -28,8 +28,9 @@ final class ReadBarrier {
 
   private final RaftNode node;
   private final LeaderLink leader;
-  private final ReadRounds<ReadResult> linearizable = new ReadRounds<>(() -> ask(false));
-  private final ReadRounds<ReadResult> lease = new ReadRounds<>(() -> ask(true));
+  private final ReadIndexBatcher<ReadResult> linearizable =
+      new ReadIndexBatcher<>(() -> ask(false));
+  private final ReadIndexBatcher<ReadResult> lease = new ReadIndexBatcher<>(() -> ask(true));
   private volatile long lateNanos = System.nanoTime() - REST_NANOS;
 
   ReadBarrier(RaftNode node, LeaderLink leader) {

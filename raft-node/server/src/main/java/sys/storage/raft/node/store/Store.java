@@ -7,10 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.transport.LeaderLink;
 
 /**
@@ -121,7 +121,8 @@ public final class Store implements AutoCloseable {
 
   private static ReadResult unconfirmed(Throwable failure) {
     requireTimeout(failure);
-    return new NotNow(NotNow.Why.NOT_LEADING, "no majority has confirmed the leader in time");
+    return new RetryableRefusal(
+        RetryableRefusal.Why.NOT_LEADING, "no majority has confirmed the leader in time");
   }
 
   /** Rethrows any failure other than a timeout. */
@@ -172,9 +173,9 @@ public final class Store implements AutoCloseable {
     return readable.exceptionally(Store::unconfirmed);
   }
 
-  private NotNow noMember() {
-    return new NotNow(
-        NotNow.Why.NOT_LEADING,
+  private RetryableRefusal noMember() {
+    return new RetryableRefusal(
+        RetryableRefusal.Why.NOT_LEADING,
         node.self().name() + " belongs to no cluster yet: try a member of the cluster");
   }
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.UncaughtErrors;
 
 /**
  * Times out futures that take too long. One thread checks all of them periodically. This is cheaper
@@ -30,7 +30,8 @@ final class TimeoutSweeper implements AutoCloseable {
   TimeoutSweeper(long limitMillis) {
     this.limitNanos = limitMillis * 1_000_000;
 
-    this.watcher = Thread.ofVirtual().name("answer-limit").start(Uncaught.reporting(this::look));
+    this.watcher =
+        Thread.ofVirtual().name("answer-limit").start(UncaughtErrors.reporting(this::look));
   }
 
   /** Starts the timeout for a future. */

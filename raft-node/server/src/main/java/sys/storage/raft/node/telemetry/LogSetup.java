@@ -39,7 +39,7 @@ public final class LogSetup {
     root.setLevel(Level.WARN);
     root.addAppender(console);
     context.getLogger("sys.storage").setLevel(Level.toLevel(level));
-    LibraryLog.install();
+    JulToSlf4jBridge.install();
   }
 
   private static Encoder<ILoggingEvent> text(LoggerContext context) {

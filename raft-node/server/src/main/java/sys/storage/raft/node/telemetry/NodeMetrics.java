@@ -21,11 +21,11 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Notice;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.SafetyMode;
-import sys.storage.raft.node.fault.Faults;
+import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.member.MemberLoad;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.member.Violations;
+import sys.storage.raft.node.member.SafetyViolations;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.transport.TransportCounters;
 
@@ -235,14 +235,14 @@ public final class NodeMetrics {
   }
 
   /** Exports the number of detected safety violations. */
-  public void watch(Violations violations) {
-    FunctionCounter.builder("raft.violations", violations, Violations::count)
+  public void watch(SafetyViolations violations) {
+    FunctionCounter.builder("raft.violations", violations, SafetyViolations::count)
         .description("Safety violations detected: see /admin/status")
         .register(registry);
   }
 
   /** Exports the number of injected faults of each kind. */
-  public void watch(Faults faults) {
+  public void watch(MemberFaultInjector faults) {
     for (FaultRule.Kind kind : FaultRule.Kind.values()) {
       FunctionCounter.builder("raft.injected.faults", faults, f -> f.injected(kind))
           .description("Messages and fsyncs hit by injected faults")

@@ -7,7 +7,7 @@ import sys.storage.raft.core.Notice;
 import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.node.member.MemberListener;
-import sys.storage.raft.node.member.Violations;
+import sys.storage.raft.node.member.SafetyViolations;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
 
@@ -17,11 +17,15 @@ import sys.storage.raft.node.storage.WriteResult;
  * @param listeners further listeners, to which every call is forwarded
  */
 public record Telemetry(
-    NodeMetrics metrics, NoticeLog log, Violations violations, List<MemberListener> listeners)
+    NodeMetrics metrics,
+    RaftNoticeLogger log,
+    SafetyViolations violations,
+    List<MemberListener> listeners)
     implements MemberListener {
 
-  public Telemetry(NodeMetrics metrics, Violations violations, List<MemberListener> listeners) {
-    this(metrics, new NoticeLog(), violations, listeners);
+  public Telemetry(
+      NodeMetrics metrics, SafetyViolations violations, List<MemberListener> listeners) {
+    this(metrics, new RaftNoticeLogger(), violations, listeners);
   }
 
   @Override

@@ -23,11 +23,11 @@ public final class NodeTls implements AutoCloseable {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   private final Path directory;
-  private final SpokenByMembers members = new SpokenByMembers();
+  private final PlaintextPortCache members = new PlaintextPortCache();
   private final Thread watcher;
-  private volatile Identity identity;
+  private volatile LoadedTlsConfig identity;
 
-  private NodeTls(Path directory, FileStates files, Identity identity) {
+  private NodeTls(Path directory, TlsFileAttributes files, LoadedTlsConfig identity) {
     this.directory = directory;
     this.identity = identity;
     this.watcher = Thread.ofVirtual().name("tls-files").unstarted(() -> watch(files));
@@ -39,21 +39,21 @@ public final class NodeTls implements AutoCloseable {
    * @throws TlsFilesException when the files cannot be used
    */
   public static NodeTls open(Path directory) throws TlsFilesException {
-    FileStates files = FileStates.of(directory);
-    var opened = new NodeTls(directory, files, Identity.read(directory));
+    TlsFileAttributes files = TlsFileAttributes.of(directory);
+    var opened = new NodeTls(directory, files, LoadedTlsConfig.read(directory));
     opened.watcher.start();
     log.info("TLS: {}", opened.identity);
     return opened;
   }
 
-  private void watch(FileStates first) {
-    FileStates taken = first;
-    FileStates last = first;
+  private void watch(TlsFileAttributes first) {
+    TlsFileAttributes taken = first;
+    TlsFileAttributes last = first;
     boolean toldOfEnd = false;
     try {
       while (true) {
         Thread.sleep(LOOK_INTERVAL);
-        FileStates now = FileStates.of(directory);
+        TlsFileAttributes now = TlsFileAttributes.of(directory);
         if (!now.equals(taken) && now.equals(last)) { // Stable since the last check.
           taken = now;
           toldOfEnd = !take() && toldOfEnd;
@@ -75,7 +75,7 @@ public final class NodeTls implements AutoCloseable {
 
   private boolean take() {
     try {
-      identity = Identity.read(directory);
+      identity = LoadedTlsConfig.read(directory);
       log.info("TLS: loaded new files: {}", identity);
       return true;
     } catch (TlsFilesException e) {
@@ -124,8 +124,8 @@ public final class NodeTls implements AutoCloseable {
   }
 
   /** Creates a server engine for an incoming connection. */
-  public SSLEngine callOf(Callers callers) {
-    Identity present = identity;
+  public SSLEngine callOf(CallerKind callers) {
+    LoadedTlsConfig present = identity;
     SSLEngine engine = present.context().createSSLEngine();
     engine.setUseClientMode(false);
     SSLParameters parameters = engine.getSSLParameters();

@@ -7,7 +7,7 @@ import javax.net.ssl.SSLEngine;
  *
  * @param callers the kind of callers that the port serves
  */
-public record PortTls(NodeTls node, Callers callers) {
+public record PortTls(NodeTls node, CallerKind callers) {
 
   /** Creates a server engine for an incoming connection. */
   public SSLEngine engine() {
@@ -16,7 +16,7 @@ public record PortTls(NodeTls node, Callers callers) {
 
   /** Returns whether this port rejects requests without a certificate, except health checks. */
   public boolean asksClients() {
-    return callers == Callers.CLIENTS && node.asksClients();
+    return callers == CallerKind.CLIENTS && node.asksClients();
   }
 
   /** Returns whether this port rejects plain-text requests, except health checks. */
@@ -31,6 +31,6 @@ public record PortTls(NodeTls node, Callers callers) {
    * else.
    */
   public boolean answersKubelets() {
-    return callers == Callers.CLIENTS;
+    return callers == CallerKind.CLIENTS;
   }
 }

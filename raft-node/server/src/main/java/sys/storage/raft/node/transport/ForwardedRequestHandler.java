@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.websocket.api.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.ThreadLanes;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.UncaughtErrors;
 
 /**
  * Answers the requests that other members forward to this member as their leader. {@link
@@ -81,7 +81,9 @@ final class ForwardedRequestHandler {
   private CompletableFuture<ForwardedResponse> answer(ForwardedRequest ask) {
     Optional<RaftMember> here = member.get();
     if (here.isEmpty()) {
-      var blank = new NotNow(NotNow.Why.NOT_LEADING, "this member belongs to no cluster");
+      var blank =
+          new RetryableRefusal(
+              RetryableRefusal.Why.NOT_LEADING, "this member belongs to no cluster");
       return CompletableFuture.completedFuture(ForwardedResponse.of(ask.id(), blank));
     }
     RaftMember leader = here.get();
@@ -98,7 +100,7 @@ final class ForwardedRequestHandler {
   }
 
   private static ForwardedResponse failed(ForwardedRequest ask, Throwable failure) {
-    Uncaught.report(failure);
+    UncaughtErrors.report(failure);
     log.error("a command forwarded by another member failed", failure);
     return ForwardedResponse.unknown(ask.id(), "the leader had an internal error: " + failure);
   }

@@ -3,9 +3,9 @@ package sys.storage.raft.node.transport;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.NotNow;
-import sys.storage.raft.node.member.NotNow.Why;
 import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.member.RetryableRefusal.Why;
 
 /**
  * The leader's response to a {@link ForwardedRequest}.
@@ -56,7 +56,7 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
       case CommandResult.Executed(long index, byte[] reply) ->
           new ForwardedResponse(id, Status.EXECUTED, index, term, reply);
       case CommandResult.Unknown(String why) -> unknown(id, why);
-      case NotNow notNow -> of(id, notNow);
+      case RetryableRefusal notNow -> of(id, notNow);
     };
   }
 
@@ -64,11 +64,11 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
     return switch (result) {
       case ReadResult.Ready(long index) ->
           new ForwardedResponse(id, Status.POSITION, index, 0, NOTHING);
-      case NotNow notNow -> of(id, notNow);
+      case RetryableRefusal notNow -> of(id, notNow);
     };
   }
 
-  private static ForwardedResponse of(long id, NotNow notNow) {
+  private static ForwardedResponse of(long id, RetryableRefusal notNow) {
     Status status =
         switch (notNow.why()) {
           case NOT_LEADING -> Status.NOT_LEADING;
@@ -89,11 +89,11 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
     return switch (status) {
       case EXECUTED -> new CommandResult.Executed(index, payload);
       case UNKNOWN -> new CommandResult.Unknown(text());
-      case NOT_LEADING -> new NotNow(Why.NOT_LEADING, text());
-      case OVERLOADED -> new NotNow(Why.OVERLOADED, text());
-      case DISK_FULL -> new NotNow(Why.FULL, text());
-      case STOPPING -> new NotNow(Why.STOPPING, text());
-      case STANDBY -> new NotNow(Why.STANDBY, text());
+      case NOT_LEADING -> new RetryableRefusal(Why.NOT_LEADING, text());
+      case OVERLOADED -> new RetryableRefusal(Why.OVERLOADED, text());
+      case DISK_FULL -> new RetryableRefusal(Why.FULL, text());
+      case STOPPING -> new RetryableRefusal(Why.STOPPING, text());
+      case STANDBY -> new RetryableRefusal(Why.STANDBY, text());
       case POSITION -> throw new IllegalStateException("a command was answered by " + this);
     };
   }
@@ -102,7 +102,7 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
   ReadResult toRead() {
     return status == Status.POSITION
         ? new ReadResult.Ready(index)
-        : new NotNow(Why.NOT_LEADING, text());
+        : new RetryableRefusal(Why.NOT_LEADING, text());
   }
 
   private String text() {

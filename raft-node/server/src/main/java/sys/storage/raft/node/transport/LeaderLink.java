@@ -12,9 +12,9 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.NotNow;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.member.RetryableRefusal;
 
 /**
  * Sends commands and read index requests to the leader, which may be this member. A remote leader
@@ -32,8 +32,9 @@ public final class LeaderLink implements AutoCloseable {
 
   private static final byte[] NOTHING = {};
 
-  private static final NotNow UNREACHABLE =
-      new NotNow(NotNow.Why.NOT_LEADING, "this member has no connection to a leader");
+  private static final RetryableRefusal UNREACHABLE =
+      new RetryableRefusal(
+          RetryableRefusal.Why.NOT_LEADING, "this member has no connection to a leader");
 
   private final PeerConnector connector;
   private Optional<ForwardingConnection> present = Optional.empty();

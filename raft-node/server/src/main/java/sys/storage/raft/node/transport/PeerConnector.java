@@ -40,7 +40,7 @@ final class PeerConnector implements AutoCloseable {
   static final long WRITE_TIMEOUT_MILLIS = 5_000;
 
   private final PeerAddresses addresses;
-  private final SeenAddresses seen;
+  private final InboundPeerAddressCache seen;
   private final MemberId self;
   private final PeerLocationCheck locationCheck;
   private final long promisedNanos;
@@ -57,7 +57,7 @@ final class PeerConnector implements AutoCloseable {
    */
   PeerConnector(
       PeerAddresses addresses,
-      SeenAddresses seen,
+      InboundPeerAddressCache seen,
       MemberId self,
       PeerLocationCheck locationCheck,
       long promisedNanos,

@@ -25,7 +25,7 @@ import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.member.Uncaught;
+import sys.storage.raft.node.member.UncaughtErrors;
 
 /** Receives what other members send to the peer port. */
 final class PeerListener {
@@ -40,7 +40,7 @@ final class PeerListener {
 
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Attribute of a connection: the {@link DuplicateMembers.Caller} at its other end. */
+  /** Attribute of a connection: the {@link DuplicateMemberDetector.Caller} at its other end. */
   private static final String CALLER = "caller";
 
   /** Attribute of a connection: its {@link ForwardedRequestHandler.Connection}. */
@@ -48,10 +48,10 @@ final class PeerListener {
 
   private final MemberId self;
   private final PeerLocationCheck locationCheck;
-  private final DuplicateMembers duplicates = new DuplicateMembers();
+  private final DuplicateMemberDetector duplicates = new DuplicateMemberDetector();
   private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
   private final PeerAddresses addresses;
-  private final SeenAddresses seen;
+  private final InboundPeerAddressCache seen;
   private final Supplier<Optional<UUID>> clusterId;
   private final TransportCounters counters;
   private final Consumer<Message> inbound;
@@ -61,7 +61,7 @@ final class PeerListener {
       MemberId self,
       PeerLocationCheck locationCheck,
       PeerAddresses addresses,
-      SeenAddresses seen,
+      InboundPeerAddressCache seen,
       Supplier<Optional<UUID>> clusterId,
       TransportCounters counters,
       Consumer<Message> inbound,
@@ -93,7 +93,7 @@ final class PeerListener {
           ws.onClose(connection -> duplicates.disconnected(caller(connection)));
           ws.onBinaryMessage(
               message -> {
-                DuplicateMembers.Caller caller = caller(message);
+                DuplicateMemberDetector.Caller caller = caller(message);
                 caller.heard();
                 if (!receive(message.data(), caller.promisedNanos())) {
                   message.closeSession(1007, "malformed frame");
@@ -103,7 +103,7 @@ final class PeerListener {
           ws.onError(
               error -> {
                 log.debug("a peer's connection broke: {}", error.error());
-                Uncaught.report(error.error());
+                UncaughtErrors.report(error.error());
               });
         });
   }
@@ -125,12 +125,12 @@ final class PeerListener {
     ws.onError(
         error -> {
           log.debug("a connection from a member broke: {}", error.error());
-          Uncaught.report(error.error());
+          UncaughtErrors.report(error.error());
         });
   }
 
-  private static DuplicateMembers.Caller caller(WsContext connection) {
-    return Objects.requireNonNull(connection.<DuplicateMembers.Caller>attribute(CALLER));
+  private static DuplicateMemberDetector.Caller caller(WsContext connection) {
+    return Objects.requireNonNull(connection.<DuplicateMemberDetector.Caller>attribute(CALLER));
   }
 
   private void check(Context ctx) {
@@ -173,7 +173,8 @@ final class PeerListener {
               warn(from, address, why);
               throw refuse(ctx, why);
             });
-    ctx.attribute(CALLER, new DuplicateMembers.Caller(from, process, address, promisedNanos(ctx)));
+    ctx.attribute(
+        CALLER, new DuplicateMemberDetector.Caller(from, process, address, promisedNanos(ctx)));
     seen.saw(from, address);
   }
 

@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.tls.Callers;
+import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 
@@ -55,7 +55,7 @@ public final class PeerTransport implements AutoCloseable {
       Consumer<Message> inbound,
       Consumer<MemberId> unreachable) {
     this.tls = tls;
-    var seen = new SeenAddresses();
+    var seen = new InboundPeerAddressCache();
     this.connector = new PeerConnector(addresses, seen, self, locationCheck, promisedNanos, tls);
     this.links = new PeerLinks(self, connector, counters, unreachable);
     this.leader = new LeaderLink(connector);
@@ -78,9 +78,9 @@ public final class PeerTransport implements AutoCloseable {
         "peer",
         bindAddress,
         port,
-        RequestMemory.ofHeap(),
+        RequestMemoryBudget.ofHeap(),
         HttpPort.INTERNAL_CONNECTIONS,
-        tls.map(node -> new PortTls(node, Callers.MEMBERS)),
+        tls.map(node -> new PortTls(node, CallerKind.MEMBERS)),
         listener::routes);
   }
 

@@ -6,7 +6,7 @@ import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchCreateRequest.FilterType;
 import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.EtcdRange;
+import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
@@ -36,7 +36,7 @@ final class Watcher {
     this.request = request;
     this.next = next;
     this.oldest = oldest;
-    this.range = EtcdRange.range(key(request), request.getRangeEnd());
+    this.range = EtcdRangeReader.range(key(request), request.getRangeEnd());
   }
 
   /** Returns the start key of a request. An empty key stands for the smallest possible key. */
@@ -94,18 +94,18 @@ final class Watcher {
     var event = Event.newBuilder();
     switch (change) {
       case ChangeEvent.Written(KeyValue written, Optional<KeyValue> _) ->
-          event.setKv(EtcdRange.message(written));
+          event.setKv(EtcdRangeReader.message(written));
       case ChangeEvent.Deleted(Key key, long revision, Optional<KeyValue> _) ->
           event
               .setType(Event.EventType.DELETE)
               .setKv(
                   sys.storage.raft.etcd.api.KeyValue.newBuilder()
                       .setKey(ByteString.copyFrom(key.bytes()))
-                      .setModRevision(revision + EtcdRange.FIRST_REVISION));
+                      .setModRevision(revision + EtcdRangeReader.FIRST_REVISION));
     }
     // As in etcd, a compacted value is left out. Kubernetes then lists its objects again.
     if (request.getPrevKv() && change.revision() > oldest) {
-      change.before().map(EtcdRange::message).ifPresent(event::setPrevKv);
+      change.before().map(EtcdRangeReader::message).ifPresent(event::setPrevKv);
     }
     return Optional.of(event.build());
   }

@@ -27,11 +27,11 @@ import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StateOptions;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.telemetry.StreamMetrics;
@@ -47,7 +47,7 @@ class StreamConnectionTest {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicBoolean mayDemand = new AtomicBoolean(true);
   private final Session session = proxy(Session.class, this::called);
-  private final KeyValueState state = new KeyValueState(StateOptions.DEFAULTS);
+  private final KeyValueState state = new KeyValueState(HistoryLimits.DEFAULTS);
 
   /** A frame on its way, and who waits until the client has taken it. */
   private record Sent(List<Long> ids, Callback taken) {}
@@ -104,13 +104,13 @@ class StreamConnectionTest {
       var socket =
           new StreamSocket(
               _ -> connection(node),
-              new RequestMemory(MEMORY_BYTES),
+              new RequestMemoryBudget(MEMORY_BYTES),
               new StreamMetrics(new SimpleMeterRegistry()));
       socket.onWebSocketOpen(session);
       mayDemand.set(false);
 
       var taken = new Callback.Completable();
-      ByteBuffer part = ByteBuffer.allocate(RequestMemory.SMALL_BYTES + 1);
+      ByteBuffer part = ByteBuffer.allocate(RequestMemoryBudget.SMALL_BYTES + 1);
       Invocable.invokeNonBlocking(() -> socket.onWebSocketPartialBinary(part, false, taken));
 
       taken.get();
@@ -128,9 +128,9 @@ class StreamConnectionTest {
   }
 
   private StreamConnection connection(RaftNode node) {
-    StreamUser user;
+    StreamAuthenticator user;
     try {
-      user = new StreamUser(state, () -> Caller.ANONYMOUS);
+      user = new StreamAuthenticator(state, () -> Caller.ANONYMOUS);
     } catch (EtcdFailure impossible) {
       throw new AssertionError(impossible);
     }
@@ -138,7 +138,7 @@ class StreamConnectionTest {
         node,
         state,
         proxy(PeerAddresses.class, (_, _) -> fail("a blank node knows no others")),
-        new RequestMemory(MEMORY_BYTES),
+        new RequestMemoryBudget(MEMORY_BYTES),
         user,
         new StreamMetrics(new SimpleMeterRegistry()),
         session);

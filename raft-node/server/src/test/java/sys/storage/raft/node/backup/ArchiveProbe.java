@@ -10,7 +10,7 @@ import java.util.UUID;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.backup.store.VolumeStore;
-import sys.storage.raft.node.snapshot.LooseSnapshot;
+import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateHash;
 
@@ -34,7 +34,7 @@ public final class ArchiveProbe implements AutoCloseable {
     long index;
     try (var capture = state.capture()) {
       index = capture.metadata().index();
-      LooseSnapshot.save(file, CLUSTER, capture.metadata(), capture);
+      StandaloneSnapshotFiles.save(file, CLUSTER, capture.metadata(), capture);
     }
     byte[] bytes = Files.readAllBytes(file);
     String whole = FOLDER + "/" + name;
@@ -42,7 +42,7 @@ public final class ArchiveProbe implements AutoCloseable {
       upload.write(bytes);
       upload.finish();
     }
-    String hash = Backup.sha256(bytes);
+    String hash = BackupTaker.sha256(bytes);
     new Manifest(
             Manifest.FORMAT,
             whole,
@@ -69,15 +69,15 @@ public final class ArchiveProbe implements AutoCloseable {
   }
 
   public StateHash at(long revision) throws IOException, InterruptedException {
-    return at(new Moment(Optional.of(revision), Optional.empty()));
+    return at(new PointInTimeOptions(Optional.of(revision), Optional.empty()));
   }
 
   public StateHash at(Instant time) throws IOException, InterruptedException {
-    return at(new Moment(Optional.empty(), Optional.of(time)));
+    return at(new PointInTimeOptions(Optional.empty(), Optional.of(time)));
   }
 
-  private StateHash at(Moment moment) throws IOException, InterruptedException {
-    try (PastState past = PastState.at(store, FOLDER, moment, directory)) {
+  private StateHash at(PointInTimeOptions moment) throws IOException, InterruptedException {
+    try (PointInTimeState past = PointInTimeState.at(store, FOLDER, moment, directory)) {
       return past.state().hash();
     }
   }

@@ -14,22 +14,22 @@ import sys.storage.raft.node.backup.store.VolumeStore;
 /** An archive of the log that works when a test lets it. */
 public final class RunningArchive implements AutoCloseable {
 
-  private final MemberCalls calls;
+  private final MemberAdminClient calls;
   private final BackupStore store;
-  private final Archive archive;
+  private final LogArchiver archive;
 
   /**
    * @param members addresses of their admin APIs
    */
   public RunningArchive(Path store, List<URI> members) throws IOException {
-    this.calls = new MemberCalls(Optional.empty(), AdminSecrets.NONE);
+    this.calls = new MemberAdminClient(Optional.empty(), AdminSecrets.NONE);
     this.store = new VolumeStore(store);
     this.archive =
-        new Archive(
+        new LogArchiver(
             calls,
             this.store,
             Clock.systemUTC(),
-            new Archive.Options("demo", members, Duration.ofDays(1)));
+            new LogArchiver.Options("demo", members, Duration.ofDays(1)));
   }
 
   /**

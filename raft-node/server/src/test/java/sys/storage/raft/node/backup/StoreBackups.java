@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.node.backup.store.BackupStore;
-import sys.storage.raft.node.snapshot.Pace;
+import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /** Makes and checks backups in any store, for tests of other packages. */
 public record StoreBackups(BackupStore store) {
@@ -15,10 +15,13 @@ public record StoreBackups(BackupStore store) {
   /** Backs up a cluster named demo, keeps its last two backups, and returns the new name. */
   public String make(String name, URI member, Clock clock)
       throws IOException, InterruptedException {
-    try (var calls = new MemberCalls(Optional.empty(), AdminSecrets.NONE)) {
+    try (var calls = new MemberAdminClient(Optional.empty(), AdminSecrets.NONE)) {
       Manifest made =
-          new Backup(calls, store, clock)
-              .make(new Backup.Order("demo", name, name, true), List.of(member), new Pace(0));
+          new BackupTaker(calls, store, clock)
+              .make(
+                  new BackupTaker.Order("demo", name, name, true),
+                  List.of(member),
+                  new TransferThrottle(0));
       var unused = new Retention(2, 0).apply(store, made);
       return made.name();
     }

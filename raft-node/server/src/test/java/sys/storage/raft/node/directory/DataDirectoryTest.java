@@ -112,33 +112,33 @@ final class DataDirectoryTest {
       directory.promise(10_000_000_000L);
       directory.format(CLUSTER);
     }
-    try (DataDirectory directory = at(Place.of("default"))) {
+    try (DataDirectory directory = at(MemberLocation.of("default"))) {
       assertThat(directory.promisedNanos()).isEqualTo(10_000_000_000L);
       assertThat(directory.clusterId()).contains(CLUSTER);
     }
   }
 
-  private DataDirectory at(Place place) throws IOException {
+  private DataDirectory at(MemberLocation place) throws IOException {
     return DataDirectory.open(new LocalDisk(), parent, "demo-0", place, UUID::randomUUID);
   }
 
   @Test
   void dataThatAreStartedElsewhereAreACopyUntilTheyFoundAClusterThere() throws IOException {
-    try (DataDirectory directory = at(Place.of("default"))) {
+    try (DataDirectory directory = at(MemberLocation.of("default"))) {
       directory.format(CLUSTER);
       assertThat(directory.copiedFrom()).isEmpty();
     }
     var founded = new NewClusterDecision(CLUSTER, new UUID(3, 4), 1);
-    try (DataDirectory copy = at(Place.of("staging"))) {
+    try (DataDirectory copy = at(MemberLocation.of("staging"))) {
       assertThat(copy.copiedFrom()).contains("default");
       copy.decide(founded);
     }
-    try (DataDirectory copy = at(Place.of("staging"))) {
+    try (DataDirectory copy = at(MemberLocation.of("staging"))) {
       assertThat(copy.copiedFrom()).contains("default");
       copy.moveTo(copy.newClusterDecision().orElseThrow());
       assertThat(copy.copiedFrom()).isEmpty();
     }
-    try (DataDirectory own = at(Place.of("staging"))) {
+    try (DataDirectory own = at(MemberLocation.of("staging"))) {
       assertThat(own.copiedFrom()).isEmpty();
       assertThat(own.clusterId()).contains(new UUID(3, 4));
     }
@@ -147,11 +147,11 @@ final class DataDirectoryTest {
   /** The copy was made between an order to found a new cluster and its end. */
   @Test
   void aDecisionThatWasCopiedMakesNoOriginal() throws IOException {
-    try (DataDirectory directory = at(Place.of("default"))) {
+    try (DataDirectory directory = at(MemberLocation.of("default"))) {
       directory.format(CLUSTER);
       directory.decide(new NewClusterDecision(CLUSTER, new UUID(3, 4), 1));
     }
-    try (DataDirectory copy = at(Place.of("staging"))) {
+    try (DataDirectory copy = at(MemberLocation.of("staging"))) {
       copy.moveTo(copy.newClusterDecision().orElseThrow());
       assertThat(copy.copiedFrom()).contains("default");
     }
@@ -162,15 +162,15 @@ final class DataDirectoryTest {
     try (DataDirectory directory = DataDirectory.open(parent, "demo-0")) {
       directory.format(CLUSTER);
     }
-    var restored = new Place(Optional.of("staging"), Optional.of("default"));
+    var restored = new MemberLocation(Optional.of("staging"), Optional.of("default"));
     try (DataDirectory copy = at(restored)) {
       assertThat(copy.copiedFrom()).contains("default");
     }
-    try (DataDirectory original = at(Place.of("default"))) {
+    try (DataDirectory original = at(MemberLocation.of("default"))) {
       assertThat(original.copiedFrom()).isEmpty();
     }
     // Where nothing tells the place, nothing can be said against the data.
-    try (DataDirectory original = at(Place.UNKNOWN)) {
+    try (DataDirectory original = at(MemberLocation.UNKNOWN)) {
       assertThat(original.copiedFrom()).isEmpty();
     }
   }
@@ -179,10 +179,10 @@ final class DataDirectoryTest {
   @Test
   void aCopyOfABlankDirectoryIsAnotherMember() throws IOException {
     MemberId original;
-    try (DataDirectory directory = at(Place.of("default"))) {
+    try (DataDirectory directory = at(MemberLocation.of("default"))) {
       original = directory.member();
     }
-    try (DataDirectory copy = at(Place.of("staging"))) {
+    try (DataDirectory copy = at(MemberLocation.of("staging"))) {
       assertThat(copy.member()).isNotEqualTo(original);
       assertThat(copy.copiedFrom()).isEmpty();
     }

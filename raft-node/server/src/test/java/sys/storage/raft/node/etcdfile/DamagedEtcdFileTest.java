@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sys.storage.raft.node.snapshot.Progress;
+import sys.storage.raft.node.snapshot.ProgressListener;
 
 /** Whatever is wrong with a file, a sentence says what, where, and what to do. */
 class DamagedEtcdFileTest {
@@ -53,7 +53,7 @@ class DamagedEtcdFileTest {
   }
 
   private static long read(Path path) throws IOException {
-    try (EtcdFile file = EtcdFile.open(path, Progress.UNSEEN)) {
+    try (EtcdFile file = EtcdFile.open(path, ProgressListener.UNSEEN)) {
       long[] keys = new long[1];
       file.state().keys().forEach(_ -> keys[0]++);
       return keys[0];

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.etcd.api.KeyValue;
-import sys.storage.raft.node.snapshot.Progress;
-import sys.storage.raft.node.state.EtcdRange;
-import sys.storage.raft.node.state.ForeignState;
+import sys.storage.raft.node.snapshot.ProgressListener;
+import sys.storage.raft.node.state.EtcdRangeReader;
+import sys.storage.raft.node.state.ImportedState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Passwords;
-import sys.storage.raft.node.state.auth.Rights;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 class EtcdFileTest {
@@ -31,16 +31,17 @@ class EtcdFileTest {
     this.directory = directory;
   }
 
-  private static List<KeyValue> keys(ForeignState state) throws IOException {
+  private static List<KeyValue> keys(ImportedState state) throws IOException {
     var found = new ArrayList<KeyValue>();
-    state.keys().forEach(item -> found.add(EtcdRange.message(item)));
+    state.keys().forEach(item -> found.add(EtcdRangeReader.message(item)));
     return found;
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"3.4", "3.5", "3.6", "3.7"})
   void theKeysOfEachReleaseAreThoseThatItAnswered(String release) throws IOException {
-    try (EtcdFile file = EtcdFile.open(Recorded.snapshot(release, directory), Progress.UNSEEN)) {
+    try (EtcdFile file =
+        EtcdFile.open(Recorded.snapshot(release, directory), ProgressListener.UNSEEN)) {
       assertThat(keys(file.state())).isEqualTo(Recorded.keys(release).getKvsList());
       assertThat(file.revision()).isEqualTo(Recorded.keys(release).getHeader().getRevision());
       assertThat(file.keys()).isEqualTo(Recorded.keys(release).getCount());
@@ -52,7 +53,8 @@ class EtcdFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"3.4", "3.5", "3.6", "3.7"})
   void usersKeepPasswordsAndRights(String release) throws Exception {
-    try (EtcdFile file = EtcdFile.open(Recorded.snapshot(release, directory), Progress.UNSEEN)) {
+    try (EtcdFile file =
+        EtcdFile.open(Recorded.snapshot(release, directory), ProgressListener.UNSEEN)) {
       Accounts accounts = file.state().accounts();
       assertThat(accounts.enabled()).isTrue();
       assertThat(accounts.users().keySet()).containsExactly("alice", "machine", "root");
@@ -63,12 +65,16 @@ class EtcdFileTest {
       var alice = passwords.check(accounts, "alice", "secret");
       assertThatThrownBy(() -> passwords.check(accounts, "alice", "wrong"))
           .isInstanceOf(EtcdFailure.class);
-      var rights = new Rights(accounts);
-      rights.require(Rights.Use.READ, alice, ByteString.copyFromUtf8("many/1"), ByteString.EMPTY);
+      var rights = new PermissionChecker(accounts);
+      rights.require(
+          PermissionChecker.Use.READ, alice, ByteString.copyFromUtf8("many/1"), ByteString.EMPTY);
       assertThatThrownBy(
               () ->
                   rights.require(
-                      Rights.Use.WRITE, alice, ByteString.copyFromUtf8("many/1"), ByteString.EMPTY))
+                      PermissionChecker.Use.WRITE,
+                      alice,
+                      ByteString.copyFromUtf8("many/1"),
+                      ByteString.EMPTY))
           .isInstanceOf(EtcdFailure.class);
     }
   }
@@ -77,7 +83,7 @@ class EtcdFileTest {
   void aCopyOfTheFileInUseHasNoChecksumAndIsTaken() throws IOException {
     byte[] saved = Recorded.snapshot("3.6");
     Path copy = Files.write(directory.resolve("db"), Arrays.copyOf(saved, saved.length - 32));
-    try (EtcdFile file = EtcdFile.open(copy, Progress.UNSEEN)) {
+    try (EtcdFile file = EtcdFile.open(copy, ProgressListener.UNSEEN)) {
       assertThat(keys(file.state())).isEqualTo(Recorded.keys("3.6").getKvsList());
     }
   }
@@ -86,7 +92,7 @@ class EtcdFileTest {
   @Test
   void keysAndValuesThatAreTooLargeAreNamed() throws IOException {
     Path large = Recorded.large(directory);
-    assertThatThrownBy(() -> EtcdFile.open(large, Progress.UNSEEN))
+    assertThatThrownBy(() -> EtcdFile.open(large, ProgressListener.UNSEEN))
         .hasMessageContaining("2 keys in the etcd snapshot are too large")
         .hasMessageContaining("too/large (key: 9 bytes, value: 1700000 bytes)")
         .hasMessageContaining("kkkk… (key: 5000 bytes,")

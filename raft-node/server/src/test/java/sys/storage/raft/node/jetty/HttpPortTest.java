@@ -22,9 +22,9 @@ import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import sys.storage.raft.node.http.Bodies;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 class HttpPortTest {
@@ -35,7 +35,7 @@ class HttpPortTest {
 
   private static final int LIMIT = 5;
 
-  private final RequestMemory memory = new RequestMemory(1 << 20);
+  private final RequestMemoryBudget memory = new RequestMemoryBudget(1 << 20);
   private final List<Client> clients = new ArrayList<>();
   private final HttpPort port =
       HttpPort.open(
@@ -48,7 +48,8 @@ class HttpPortTest {
           config -> {
             config.routes.get("/health", ctx -> ctx.result("well"));
             config.routes.get("/kv", ctx -> ctx.result("value"));
-            config.routes.put("/kv", ctx -> ctx.result("" + Bodies.read(ctx, 1 << 20).length));
+            config.routes.put(
+                "/kv", ctx -> ctx.result("" + RequestBodyReader.read(ctx, 1 << 20).length));
             config.routes.get(
                 "/headers-first",
                 ctx -> {
@@ -58,7 +59,7 @@ class HttpPortTest {
             config.routes.get(
                 "/large",
                 ctx -> {
-                  RequestMemory.of(ctx).take(1 << 20);
+                  RequestMemoryBudget.of(ctx).take(1 << 20);
                   ctx.result(new byte[1 << 20]);
                 });
           });

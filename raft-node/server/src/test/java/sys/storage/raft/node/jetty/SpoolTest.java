@@ -22,7 +22,7 @@ class SpoolTest {
 
   @Test
   void whatGoesInComesOutInOrder() throws IOException {
-    var space = new SpoolSpace(directory, LIMIT, LIMIT);
+    var space = new SpoolBudget(directory, LIMIT, LIMIT);
     var random = new Random(1);
     try (var spool = new Spool(space)) {
       byte next = 0;
@@ -46,7 +46,7 @@ class SpoolTest {
 
   @Test
   void whatFindsNoRoomIsRefusedWholeAndRoomComesBack() throws IOException {
-    var space = new SpoolSpace(directory, LIMIT, LIMIT);
+    var space = new SpoolBudget(directory, LIMIT, LIMIT);
     var first = new Spool(space);
     first.append(ByteBuffer.allocate(LIMIT - 1));
     var second = new Spool(space);
@@ -64,7 +64,7 @@ class SpoolTest {
 
   @Test
   void withoutAFolderLittleStillFits() throws IOException {
-    var spool = new Spool(new SpoolSpace(directory.resolve("none"), LIMIT, LIMIT));
+    var spool = new Spool(new SpoolBudget(directory.resolve("none"), LIMIT, LIMIT));
 
     spool.append(ByteBuffer.allocate(100));
     assertThatThrownBy(() -> spool.append(ByteBuffer.allocate(LIMIT)))

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 /** Answers that the socket cannot take at once. Between pods that begins at about 100 KB. */
@@ -31,7 +31,7 @@ class SpooledResponseTest {
   void aClientThatReadsOnlyAfterTheRouteHasEndedGetsEveryByte(boolean withLength) throws Exception {
     var value = new byte[BYTES];
     new Random(1).nextBytes(value);
-    var memory = new RequestMemory(BYTES);
+    var memory = new RequestMemoryBudget(BYTES);
     try (HttpPort port =
             HttpPort.open(
                 "test",
@@ -44,7 +44,7 @@ class SpooledResponseTest {
                     config.routes.get(
                         "/large",
                         ctx -> {
-                          RequestMemory.of(ctx).take(BYTES);
+                          RequestMemoryBudget.of(ctx).take(BYTES);
                           if (withLength) {
                             ctx.res().setContentLength(BYTES);
                           }

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.tls.TlsFiles;
-import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.telemetry.LogSetup;
-import sys.storage.raft.node.tls.Callers;
+import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
 import sys.storage.raft.node.tls.TestAuthority;
@@ -56,9 +56,9 @@ class TlsPortTest {
             "test",
             HERE,
             0,
-            new RequestMemory(1 << 20),
+            new RequestMemoryBudget(1 << 20),
             LIMIT,
-            Optional.of(new PortTls(tls, Callers.CLIENTS)),
+            Optional.of(new PortTls(tls, CallerKind.CLIENTS)),
             config -> {
               config.routes.get("/kv", ctx -> ctx.result("value"));
               config.routes.get("/kv/<key>", ctx -> ctx.result("value"));

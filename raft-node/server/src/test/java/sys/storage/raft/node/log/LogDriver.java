@@ -97,7 +97,7 @@ final class LogDriver {
     while (used > 0 && content[used - 1] == 0) {
       used--;
     }
-    return (int) Sectors.roundUp(used);
+    return (int) TornWriteDetection.roundUp(used);
   }
 
   static byte[] zeros(int bytes) {

@@ -30,7 +30,7 @@ final class LogRecoveryTest {
   @ValueSource(booleans = {false, true})
   void aTornLastFrameIsCutOffWhicheverSectorsAreMissing(boolean zeros) throws IOException {
     List<Entry> acknowledged = entries(1, 1, 3, 400);
-    byte[] payload = new byte[(TORN_SECTORS - 1) * Sectors.BYTES];
+    byte[] payload = new byte[(TORN_SECTORS - 1) * TornWriteDetection.BYTES];
     if (!zeros) {
       new Random(1).nextBytes(payload);
     }
@@ -39,7 +39,7 @@ final class LogRecoveryTest {
       MemoryDisk disk = new MemoryDisk();
       DurableLog log = LogDriver.create(disk);
       log.write(List.of(append(acknowledged)));
-      int start = LogDriver.usedBytes(disk, segment(1)) / Sectors.BYTES;
+      int start = LogDriver.usedBytes(disk, segment(1)) / TornWriteDetection.BYTES;
       stopBeforeSync(disk);
       assertThatThrownBy(() -> log.write(List.of(append(List.of(unconfirmed)))))
           .isInstanceOf(MemoryDisk.Crash.class);
@@ -68,22 +68,25 @@ final class LogRecoveryTest {
     MemoryDisk disk = new MemoryDisk();
     DurableLog log = LogDriver.create(disk);
     log.write(List.of(append(acknowledged)));
-    int start = LogDriver.usedBytes(disk, segment(1)) / Sectors.BYTES;
+    int start = LogDriver.usedBytes(disk, segment(1)) / TornWriteDetection.BYTES;
     stopBeforeSync(disk);
-    assertThatThrownBy(() -> log.write(List.of(append(entries(4, 1, 1, 5 * Sectors.BYTES)))))
+    assertThatThrownBy(
+            () -> log.write(List.of(append(entries(4, 1, 1, 5 * TornWriteDetection.BYTES)))))
         .isInstanceOf(MemoryDisk.Crash.class);
     MemoryDisk torn = disk.crash((file, sector) -> sector != start + 2);
-    int end = LogDriver.usedBytes(torn, segment(1)) / Sectors.BYTES;
-    for (long bit = 8L * Sectors.BYTES * start; bit < 8L * Sectors.BYTES * end; bit++) {
+    int end = LogDriver.usedBytes(torn, segment(1)) / TornWriteDetection.BYTES;
+    for (long bit = 8L * TornWriteDetection.BYTES * start;
+        bit < 8L * TornWriteDetection.BYTES * end;
+        bit++) {
       MemoryDisk damaged = torn.fork();
       damaged.flip(segment(1), bit);
-      long sector = bit / Sectors.BYTES / 8 - start;
-      boolean inHeader = bit < 8L * (Sectors.BYTES * start + FrameHeader.BYTES);
+      long sector = bit / TornWriteDetection.BYTES / 8 - start;
+      boolean inHeader = bit < 8L * (TornWriteDetection.BYTES * start + FrameHeader.BYTES);
       if (inHeader || sector == 2) {
         assertThatThrownBy(() -> LogDriver.open(damaged))
             .as("bit %d", bit)
             .isInstanceOf(CorruptionException.class)
-            .hasMessageContaining("is corrupt at byte " + start * Sectors.BYTES);
+            .hasMessageContaining("is corrupt at byte " + start * TornWriteDetection.BYTES);
       } else {
         assertThat(readAll(LogDriver.open(damaged))).as("bit %d", bit).isEqualTo(acknowledged);
         // These sectors are all alike.
@@ -188,7 +191,7 @@ final class LogRecoveryTest {
     int start = LogDriver.usedBytes(disk, segment(1));
     log.write(List.of(append(entries(1, 1, 1, 100))));
     log.write(List.of(append(entries(2, 1, 1, 100))));
-    Arrays.fill(disk.content(segment(1)), start, start + Sectors.BYTES, (byte) 0);
+    Arrays.fill(disk.content(segment(1)), start, start + TornWriteDetection.BYTES, (byte) 0);
     assertThatThrownBy(() -> LogDriver.open(disk))
         .isInstanceOf(CorruptionException.class)
         .hasMessageContaining("zero bytes precede a valid frame");
@@ -210,7 +213,11 @@ final class LogRecoveryTest {
         .isInstanceOf(MemoryDisk.Crash.class);
     MemoryDisk after = disk.crash(NOTHING_UNSYNCED);
     assertThat(LogDriver.open(after).lastIndex()).isEqualTo(1);
-    Arrays.fill(after.content(segment(1)), 5 * Sectors.BYTES, 6 * Sectors.BYTES, (byte) 0);
+    Arrays.fill(
+        after.content(segment(1)),
+        5 * TornWriteDetection.BYTES,
+        6 * TornWriteDetection.BYTES,
+        (byte) 0);
     assertThatThrownBy(() -> LogDriver.open(after)).isInstanceOf(CorruptionException.class);
   }
 
@@ -238,10 +245,15 @@ final class LogRecoveryTest {
       log.write(List.of(LogChange.NONE.with(LogDriver.hardState(term))));
     }
     byte[] content = disk.content(segment(1));
-    System.arraycopy(content, 3 * Sectors.BYTES, content, 2 * Sectors.BYTES, 2 * Sectors.BYTES);
+    System.arraycopy(
+        content,
+        3 * TornWriteDetection.BYTES,
+        content,
+        2 * TornWriteDetection.BYTES,
+        2 * TornWriteDetection.BYTES);
     assertThatThrownBy(() -> LogDriver.open(disk))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("is corrupt at byte %d".formatted(2 * Sectors.BYTES))
+        .hasMessageContaining("is corrupt at byte %d".formatted(2 * TornWriteDetection.BYTES))
         .hasMessageContaining("found frame 4 where frame 3 was expected");
   }
 
@@ -318,7 +330,7 @@ final class LogRecoveryTest {
             Runnable::run,
             LogChange.NONE.with(LogDriver.hardState(1)));
     otherLog.write(List.of(append(entries(1, 1, 1, 10))));
-    byte[] frames = Arrays.copyOf(other.content(segment(1)), 3 * Sectors.BYTES);
+    byte[] frames = Arrays.copyOf(other.content(segment(1)), 3 * TornWriteDetection.BYTES);
     MemoryDisk disk = new MemoryDisk();
     DurableLog log = LogDriver.create(disk);
     stopBeforeSync(disk);

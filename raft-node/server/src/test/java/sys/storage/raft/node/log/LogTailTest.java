@@ -62,7 +62,7 @@ final class LogTailTest {
     seen.clear();
     List<Entry> more = entries(1, 1, 1, 900);
     log.write(List.of(append(more)));
-    long inItsBody = (Sectors.BYTES + 600) * 8L;
+    long inItsBody = (TornWriteDetection.BYTES + 600) * 8L;
     flip(disk, segment(1), inItsBody);
     tail.poll(seen::add);
     assertThat(seen).isEmpty();
@@ -77,7 +77,7 @@ final class LogTailTest {
     for (int i = 0; i < 12; i++) {
       log.write(List.of(append(entries(1 + i, 1, 1, 1400))));
     }
-    flip(disk, segment(1), (Sectors.BYTES + 600) * 8L);
+    flip(disk, segment(1), (TornWriteDetection.BYTES + 600) * 8L);
     assertThatThrownBy(() -> tail.poll(seen::add))
         .isInstanceOf(CorruptionException.class)
         .hasMessageContaining("although a later segment exists");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.node.member.CapacityCheck.Resource;
-import sys.storage.raft.node.member.NotNow.Why;
+import sys.storage.raft.node.member.RetryableRefusal.Why;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.Key;
@@ -33,7 +33,7 @@ class CapacityCheckTest {
     assertThat(room.refusal(PUT)).isEmpty();
     assertThat(room.refusal(PUT))
         .get()
-        .returns(new NotNow(Why.OVERLOADED, "wait"), NodeBusyException::reason);
+        .returns(new RetryableRefusal(Why.OVERLOADED, "wait"), NodeBusyException::reason);
 
     room.measured(Resource.VOLUME, PUT.length, Why.OVERLOADED, () -> "wait");
     assertThat(room.refusal(PUT)).isEmpty();

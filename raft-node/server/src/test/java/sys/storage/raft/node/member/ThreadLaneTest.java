@@ -22,8 +22,8 @@ class ThreadLaneTest {
   private final BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
   private final List<ThreadLane> lanes = new ArrayList<>();
 
-  private final FatalErrors fatal =
-      new FatalErrors() {
+  private final FatalErrorHandler fatal =
+      new FatalErrorHandler() {
         @Override
         public void storageFailed(Throwable cause) {
           faults.add(cause);
@@ -47,29 +47,29 @@ class ThreadLaneTest {
 
   /** Gives each item to a consumer, one at a time. */
   private static final class Items implements Work {
-    private final Intake<Integer> intake;
+    private final LaneQueue<Integer> queue;
     private final Consumer<Integer> consumer;
     private List<Integer> taken = List.of();
 
     Items(Lane lane, Consumer<Integer> consumer) {
-      this.intake = new Intake<>(lane);
+      this.queue = new LaneQueue<>(lane);
       this.consumer = consumer;
     }
 
     @Override
     public long restNanos() {
-      return intake.restNanos();
+      return queue.restNanos();
     }
 
     /** Negative items take long. */
     @Override
     public boolean isShort() {
-      return intake.sum(item -> item < 0 ? 1 : 0) == 0;
+      return queue.sum(item -> item < 0 ? 1 : 0) == 0;
     }
 
     @Override
     public boolean take() {
-      taken = intake.takeAll();
+      taken = queue.takeAll();
       return !taken.isEmpty();
     }
 
@@ -85,11 +85,11 @@ class ThreadLaneTest {
     return lane;
   }
 
-  private Intake<Integer> begin(boolean takesHelp, Consumer<Integer> consumer) {
+  private LaneQueue<Integer> begin(boolean takesHelp, Consumer<Integer> consumer) {
     ThreadLane lane = lane(takesHelp);
     var items = new Items(lane, consumer);
     lane.begin(items);
-    return items.intake;
+    return items.queue;
   }
 
   @AfterEach
@@ -101,11 +101,11 @@ class ThreadLaneTest {
   private static Thread doerOfAnIdleLane(boolean takesHelp, ThreadLaneTest test)
       throws InterruptedException {
     var doers = new LinkedBlockingQueue<Thread>();
-    Intake<Integer> intake = test.begin(takesHelp, _ -> doers.add(Thread.currentThread()));
+    LaneQueue<Integer> queue = test.begin(takesHelp, _ -> doers.add(Thread.currentThread()));
     Thread doer;
     int tries = 0;
     do {
-      intake.add(1);
+      queue.add(1);
       doer = doers.take();
     } while (takesHelp && doer != Thread.currentThread() && ++tries < ITEMS);
     return doer;
@@ -124,9 +124,9 @@ class ThreadLaneTest {
   @Test
   void soIsWorkThatTakesLongOnlyThisTime() throws InterruptedException {
     var doers = new LinkedBlockingQueue<Thread>();
-    Intake<Integer> intake = begin(true, _ -> doers.add(Thread.currentThread()));
+    LaneQueue<Integer> queue = begin(true, _ -> doers.add(Thread.currentThread()));
     for (int i = 0; i < 100; i++) {
-      intake.add(-1);
+      queue.add(-1);
       assertThat(doers.take().getName()).isEqualTo("tested");
     }
   }
@@ -135,14 +135,14 @@ class ThreadLaneTest {
   @Test
   void whatIsBroughtTogetherIsDoneAfterwards() throws InterruptedException {
     var doers = new LinkedBlockingQueue<Thread>();
-    Intake<Integer> intake = begin(true, _ -> doers.add(Thread.currentThread()));
+    LaneQueue<Integer> queue = begin(true, _ -> doers.add(Thread.currentThread()));
     var doneMeanwhile = new AtomicInteger();
     var helped = false;
     for (int tries = 0; !helped && tries < ITEMS; tries++) {
       ThreadLane.helpAfter(
           () -> {
-            intake.add(1);
-            intake.add(2);
+            queue.add(1);
+            queue.add(2);
             doneMeanwhile.set(doers.size());
           });
       Set<Thread> both = Set.copyOf(List.of(doers.take(), doers.take()));
@@ -155,11 +155,11 @@ class ThreadLaneTest {
   @Test
   void whoMayBeInterruptedOrHeldUpDoesNotHelp() throws InterruptedException {
     var doers = new LinkedBlockingQueue<Thread>();
-    Intake<Integer> intake = begin(true, _ -> doers.add(Thread.currentThread()));
-    Thread.startVirtualThread(() -> intake.add(1)).join();
+    LaneQueue<Integer> queue = begin(true, _ -> doers.add(Thread.currentThread()));
+    Thread.startVirtualThread(() -> queue.add(1)).join();
     assertThat(doers.take().getName()).isEqualTo("tested");
     Thread.currentThread().interrupt();
-    intake.add(2);
+    queue.add(2);
     assertThat(Thread.interrupted()).isTrue();
     assertThat(doers.take().getName()).isEqualTo("tested");
   }
@@ -183,8 +183,8 @@ class ThreadLaneTest {
     var inside = new AtomicInteger();
     var together = new AtomicInteger();
     var done = new CountDownLatch(2 * BRINGERS * ITEMS);
-    Intake<Integer> second = begin(true, _ -> done.countDown());
-    Intake<Integer> first =
+    LaneQueue<Integer> second = begin(true, _ -> done.countDown());
+    LaneQueue<Integer> first =
         begin(
             true,
             item -> {
@@ -255,7 +255,7 @@ class ThreadLaneTest {
 
   @Test
   void whatFailsEndsTheNodeWhoeverWasAtIt() {
-    Intake<Integer> intake =
+    LaneQueue<Integer> queue =
         begin(
             true,
             _ -> {
@@ -263,7 +263,7 @@ class ThreadLaneTest {
             });
     while (faults.isEmpty()) {
       try {
-        intake.add(1);
+        queue.add(1);
       } catch (StackOverflowError e) {
         assertThat(faults).contains(e);
       }

@@ -32,7 +32,7 @@ class SnapshotStreamTest {
   }
 
   private static byte[] body(byte[] stream) throws IOException {
-    try (Primary.Snapshot snapshot = SnapshotStream.read(new ByteArrayInputStream(stream))) {
+    try (PrimaryClient.Snapshot snapshot = SnapshotStream.read(new ByteArrayInputStream(stream))) {
       return snapshot.body().readNBytes((int) snapshot.bodyBytes());
     }
   }

@@ -80,7 +80,7 @@ class EtcdSizeLimitTest {
   }
 
   private void activate(int level) {
-    driver.goOnBy(new Rules(level, StateOptions.DEFAULTS));
+    driver.goOnBy(new ReplicatedSettings(level, HistoryLimits.DEFAULTS));
   }
 
   /** The new level refuses the transaction. A log of the previous level keeps its effect. */

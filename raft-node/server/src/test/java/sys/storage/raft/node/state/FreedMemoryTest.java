@@ -28,7 +28,7 @@ final class FreedMemoryTest {
 
   @Test
   void noReaderSeesMemoryThatWasFreed() throws Exception {
-    try (var driver = new StateDriver(new StateOptions(20, 1 << 20));
+    try (var driver = new StateDriver(new HistoryLimits(20, 1 << 20));
         ExecutorService readers = Executors.newFixedThreadPool(READERS)) {
       var done = new AtomicBoolean();
       List<Future<Integer>> results = new ArrayList<>();
@@ -68,11 +68,12 @@ final class FreedMemoryTest {
       var some =
           new RangeQuery(
               Optional.empty(), Optional.of(key(random.nextInt(KEYS))), 20, OptionalLong.empty());
-      if (state.range(some) instanceof Read.Found<Page>(Page page, long _, long _)) {
+      if (state.range(some)
+          instanceof StateReadResult.Found<RangePage>(RangePage page, long _, long _)) {
         page.items().forEach(FreedMemoryTest::check);
       }
       if (state.changes(Optional.empty(), state.revision() - 5, 100_000)
-          instanceof Changes.Events events) {
+          instanceof ChangesResult.Events events) {
         for (ChangeEvent event : events.events()) {
           if (event instanceof ChangeEvent.Written(KeyValue written, Optional<KeyValue> _)) {
             check(written);

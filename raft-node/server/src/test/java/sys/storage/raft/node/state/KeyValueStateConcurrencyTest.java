@@ -34,7 +34,7 @@ final class KeyValueStateConcurrencyTest {
   /** Each transaction writes all keys: a page with two revisions would be half of one. */
   @Test
   void noReaderSeesHalfATransaction() throws Exception {
-    try (StateDriver driver = new StateDriver(new StateOptions(50, 4 << 20));
+    try (StateDriver driver = new StateDriver(new HistoryLimits(50, 4 << 20));
         ExecutorService readers = Executors.newFixedThreadPool(2)) {
       driver.apply(transaction(0));
       var done = new AtomicBoolean();
@@ -63,7 +63,8 @@ final class KeyValueStateConcurrencyTest {
   private static int readRanges(KeyValueState state, AtomicBoolean done) {
     int reads = 0;
     while (!done.get()) {
-      assertOneRevision(((Read.Found<Page>) state.range(RangeQuery.all())).value().items());
+      assertOneRevision(
+          ((StateReadResult.Found<RangePage>) state.range(RangeQuery.all())).value().items());
       assertThat(state.get(Key.of("key-0")).value()).isPresent();
       reads++;
     }
@@ -76,8 +77,9 @@ final class KeyValueStateConcurrencyTest {
       try (StateCapture capture = state.capture()) {
         byte[] body = StateDriver.write(capture);
         try (StateDriver restored =
-            StateDriver.restored(StateOptions.DEFAULTS, capture.metadata(), body)) {
-          Page page = ((Read.Found<Page>) restored.state.range(RangeQuery.all())).value();
+            StateDriver.restored(HistoryLimits.DEFAULTS, capture.metadata(), body)) {
+          RangePage page =
+              ((StateReadResult.Found<RangePage>) restored.state.range(RangeQuery.all())).value();
           assertOneRevision(page.items());
           assertThat(restored.state.revision()).isEqualTo(page.items().getFirst().modRevision());
         }
@@ -110,7 +112,7 @@ final class KeyValueStateConcurrencyTest {
     long next = 1;
     while (next <= 20_000) {
       assertThat(state.awaitRevision(next, Duration.ofSeconds(20))).isTrue();
-      var changes = (Changes.Events) state.changes(Optional.empty(), next, 10_000);
+      var changes = (ChangesResult.Events) state.changes(Optional.empty(), next, 10_000);
       changes.events().forEach(event -> seen.add(event.revision()));
       next = changes.nextRevision();
     }

@@ -112,7 +112,7 @@ final class KeyValueStateModelTest {
   void aBoundedHistoryAnswersRightOrNotAtAll(
       @ForAll("transactions") List<List<Operation>> transactions) {
     var model = new Model();
-    try (StateDriver driver = new StateDriver(new StateOptions(5, 1000))) {
+    try (StateDriver driver = new StateDriver(new HistoryLimits(5, 1000))) {
       for (List<Operation> transaction : transactions) {
         driver.apply(transaction.toArray(Operation[]::new));
         model.execute(transaction);
@@ -127,12 +127,12 @@ final class KeyValueStateModelTest {
   void aCaptureIsTheStateOfItsMoment(
       @ForAll("transactions") List<List<Operation>> before,
       @ForAll("transactions") List<List<Operation>> after,
-      @ForAll @IntRange(min = 1, max = Rules.LEVEL) int level)
+      @ForAll @IntRange(min = 1, max = ReplicatedSettings.LEVEL) int level)
       throws IOException {
-    var options = new StateOptions(30, 3000);
+    var options = new HistoryLimits(30, 3000);
     var model = new Model();
     try (StateDriver driver = new StateDriver(options)) {
-      driver.goOnBy(new Rules(level, options));
+      driver.goOnBy(new ReplicatedSettings(level, options));
       for (List<Operation> transaction : before) {
         driver.apply(transaction.toArray(Operation[]::new));
         model.execute(transaction);
@@ -162,12 +162,12 @@ final class KeyValueStateModelTest {
     assertThat(state.size()).isEqualTo(model.revisions.getLast().size());
     for (long revision = 0; revision <= model.revision(); revision++) {
       TreeMap<Key, KeyValue> expected = model.revisions.get((int) revision);
-      Read<Page> page =
+      StateReadResult<RangePage> page =
           state.range(
               new RangeQuery(Optional.empty(), Optional.empty(), 1000, OptionalLong.of(revision)));
       if (revision < oldest) {
-        assertThat(page).isEqualTo(new Read.Compacted<>(revision, oldest));
-        assertThat(state.get(Key.of("a"), revision)).isInstanceOf(Read.Compacted.class);
+        assertThat(page).isEqualTo(new StateReadResult.Compacted<>(revision, oldest));
+        assertThat(state.get(Key.of("a"), revision)).isInstanceOf(StateReadResult.Compacted.class);
         continue;
       }
       assertThat(found(page).items()).containsExactlyElementsOf(expected.values());
@@ -181,15 +181,15 @@ final class KeyValueStateModelTest {
 
   private static void assertEventsEqual(KeyValueState state, Model model, long oldest) {
     assertThat(state.changes(Optional.empty(), oldest - 1, 1))
-        .isInstanceOf(Changes.Compacted.class);
+        .isInstanceOf(ChangesResult.Compacted.class);
     long first =
-        state.changes(Optional.empty(), oldest, 1) instanceof Changes.Compacted(long later)
+        state.changes(Optional.empty(), oldest, 1) instanceof ChangesResult.Compacted(long later)
             ? later
             : oldest;
     assertThat(first).as("only large changes of the oldest revision go").isLessThan(oldest + 2);
     var events = new ArrayList<ChangeEvent>();
     for (long next = first; next <= model.revision(); ) {
-      var part = (Changes.Events) state.changes(Optional.empty(), next, 50);
+      var part = (ChangesResult.Events) state.changes(Optional.empty(), next, 50);
       assertThat(part.nextRevision()).isGreaterThan(next);
       events.addAll(part.events());
       next = part.nextRevision();
@@ -201,8 +201,8 @@ final class KeyValueStateModelTest {
                 .toList());
   }
 
-  private static <T> T found(Read<T> read) {
-    assertThat(read).isInstanceOf(Read.Found.class);
-    return ((Read.Found<T>) read).value();
+  private static <T> T found(StateReadResult<T> read) {
+    assertThat(read).isInstanceOf(StateReadResult.Found.class);
+    return ((StateReadResult.Found<T>) read).value();
   }
 }

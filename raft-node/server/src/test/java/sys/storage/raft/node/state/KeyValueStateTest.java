@@ -104,7 +104,7 @@ final class KeyValueStateTest {
     assertThat(state.get(K).value()).contains(version("3", 4, 4, 1));
     assertThat(state.get(K, 2)).isEqualTo(found(Optional.of(version("2", 1, 2, 2)), 2));
     assertThat(state.get(K, 3)).isEqualTo(found(Optional.empty(), 3));
-    assertThat(state.get(K, 5)).isEqualTo(new Read.Future<>(5, 4));
+    assertThat(state.get(K, 5)).isEqualTo(new StateReadResult.Future<>(5, 4));
   }
 
   @Test
@@ -141,7 +141,7 @@ final class KeyValueStateTest {
       driver.applyOnce(CLIENT, 2, put("k", "2")); // not in the capture
       body = StateDriver.write(capture);
     }
-    try (StateDriver restored = StateDriver.restored(StateOptions.DEFAULTS, metadata, body)) {
+    try (StateDriver restored = StateDriver.restored(HistoryLimits.DEFAULTS, metadata, body)) {
       assertThat(restored.applyOnce(CLIENT, 1, put("k", "1"))).isEqualTo(first);
       assertThat(restored.applyOnce(CLIENT, 2, put("k", "2")))
           .isEqualTo(new Outcome.Done(2, List.of(new PutDone(false))));
@@ -197,30 +197,30 @@ final class KeyValueStateTest {
     driver.apply(put("q", "x"));
     Optional<Key> prefix = Optional.of(Key.of("p/"));
     var first =
-        (Read.Found<Page>)
+        (StateReadResult.Found<RangePage>)
             state.range(new RangeQuery(prefix, Optional.empty(), 4, OptionalLong.empty()));
     driver.apply(put("p/5", "new"));
     driver.apply(delete("p/7"));
     var keys = new ArrayList<String>();
-    Page page = first.value();
+    RangePage page = first.value();
     while (true) {
       page.items().forEach(item -> keys.add(item.key() + "=" + item.value()));
       if (!page.more()) {
         break;
       }
       var next = new RangeQuery(prefix, page.resumeAfter(), 4, OptionalLong.of(first.revision()));
-      page = ((Read.Found<Page>) state.range(next)).value();
+      page = ((StateReadResult.Found<RangePage>) state.range(next)).value();
     }
     assertThat(keys).hasSize(10).contains("p/5=old", "p/7=old").doesNotContain("q=x");
   }
 
   @Test
   void aLargeRangeEndsEarly() {
-    byte[] large = new byte[Page.MAX_BYTES / 4];
+    byte[] large = new byte[RangePage.MAX_BYTES / 4];
     for (int i = 0; i < 8; i++) {
       driver.apply(new Operation.Put(Key.of("k" + i), Value.of(large)));
     }
-    Page page = ((Read.Found<Page>) state.range(RangeQuery.all())).value();
+    RangePage page = ((StateReadResult.Found<RangePage>) state.range(RangeQuery.all())).value();
     assertThat(page.items()).hasSize(4);
     assertThat(page.resumeAfter()).contains(Key.of("k3"));
   }
@@ -231,10 +231,10 @@ final class KeyValueStateTest {
     Key inside = Key.of(new byte[] {(byte) 0xFF, (byte) 0xFF, 1});
     driver.apply(new Operation.Put(inside, Value.of("v")));
     driver.apply(put("a", "v"));
-    Read<Page> page =
+    StateReadResult<RangePage> page =
         state.range(
             new RangeQuery(Optional.of(prefix), Optional.empty(), 10, OptionalLong.empty()));
-    assertThat(((Read.Found<Page>) page).value().items())
+    assertThat(((StateReadResult.Found<RangePage>) page).value().items())
         .extracting(KeyValue::key)
         .containsExactly(inside);
   }
@@ -249,12 +249,13 @@ final class KeyValueStateTest {
     assertThat(driver.apply(new Operation.Compact(8)))
         .isEqualTo(new Outcome.Done(11, List.of(new CompactDone(8))));
     assertThat(state.hash().hash()).isEqualTo(hash);
-    assertThat(state.get(K, 7)).isEqualTo(new Read.Compacted<>(7, 8));
+    assertThat(state.get(K, 7)).isEqualTo(new StateReadResult.Compacted<>(7, 8));
     assertThat(state.get(K, 8)).isEqualTo(found(Optional.of(version("v8", 1, 8, 8)), 8));
-    assertThat(state.changes(Optional.empty(), 7, 100)).isEqualTo(new Changes.Compacted(8));
+    assertThat(state.changes(Optional.empty(), 7, 100)).isEqualTo(new ChangesResult.Compacted(8));
     assertThat(state.changes(Optional.of(K), 8, 1))
         .as("who goes on from the oldest revision sees its changes, as in etcd")
-        .isEqualTo(new Changes.Events(List.of(new ChangeEvent.Written(version("v8", 1, 8, 8))), 9));
+        .isEqualTo(
+            new ChangesResult.Events(List.of(new ChangeEvent.Written(version("v8", 1, 8, 8))), 9));
     assertThat(driver.apply(new Operation.Compact(12)))
         .isInstanceOfSatisfying(
             Outcome.Rejected.class,
@@ -263,20 +264,20 @@ final class KeyValueStateTest {
 
   @Test
   void aHistoryOfManyRevisionsIsForgottenBitByBit() {
-    try (StateDriver small = new StateDriver(new StateOptions(1_000, 1 << 20))) {
+    try (StateDriver small = new StateDriver(new HistoryLimits(1_000, 1 << 20))) {
       for (int i = 0; i < 5_000; i++) {
         small.apply(put("k" + i % 10, "v" + i), delete("k" + (i + 5) % 10));
       }
       assertThat(small.state.oldestRevision()).isEqualTo(4_000);
       assertThat(small.state.size()).isLessThanOrEqualTo(10);
       assertThat(small.state.changes(Optional.empty(), 4_001, Integer.MAX_VALUE))
-          .isInstanceOf(Changes.Events.class);
+          .isInstanceOf(ChangesResult.Events.class);
     }
   }
 
   @Test
   void aHistoryIsBoundedInBytes() {
-    try (StateDriver small = new StateDriver(new StateOptions(1_000_000, 1 << 20))) {
+    try (StateDriver small = new StateDriver(new HistoryLimits(1_000_000, 1 << 20))) {
       Value large = Value.of(new byte[100_000]);
       for (int i = 0; i < 50; i++) {
         small.apply(new Operation.Put(K, large));
@@ -292,7 +293,7 @@ final class KeyValueStateTest {
     driver.apply(delete("k"));
     assertThat(state.changes(Optional.of(K), 1, 10_000))
         .isEqualTo(
-            new Changes.Events(
+            new ChangesResult.Events(
                 List.of(
                     new ChangeEvent.Written(version("1", 1, 1, 1)), new ChangeEvent.Deleted(K, 3)),
                 4));
@@ -337,7 +338,7 @@ final class KeyValueStateTest {
     return new KeyValue(K, Value.of(value), created, modified, version);
   }
 
-  private Read<Optional<KeyValue>> found(Optional<KeyValue> value, long revision) {
-    return new Read.Found<>(value, revision, state.appliedIndex());
+  private StateReadResult<Optional<KeyValue>> found(Optional<KeyValue> value, long revision) {
+    return new StateReadResult.Found<>(value, revision, state.appliedIndex());
   }
 }

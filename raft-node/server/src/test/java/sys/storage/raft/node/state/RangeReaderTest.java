@@ -21,7 +21,7 @@ final class RangeReaderTest {
 
   private static final int KEPT_REVISIONS = 2 * DELETED;
 
-  private final StateDriver driver = new StateDriver(new StateOptions(KEPT_REVISIONS, 1 << 30));
+  private final StateDriver driver = new StateDriver(new HistoryLimits(KEPT_REVISIONS, 1 << 30));
   private final AtomicInteger slices = new AtomicInteger();
 
   @AfterEach
@@ -34,7 +34,7 @@ final class RangeReaderTest {
     deleteMany();
     driver.apply(put("z", "v"));
 
-    Read.Found<Page> read = found(driver.state.range(RangeQuery.all()));
+    StateReadResult.Found<RangePage> read = found(driver.state.range(RangeQuery.all()));
 
     assertThat(keys(read)).containsExactly("z");
     assertThat(read.value().more()).isFalse();
@@ -45,7 +45,8 @@ final class RangeReaderTest {
     deleteMany();
     driver.apply(put("z", "v"));
 
-    Read.Found<Page> read = found(readWhile(this::writeUntilCompacted, RangeQuery.all()));
+    StateReadResult.Found<RangePage> read =
+        found(readWhile(this::writeUntilCompacted, RangeQuery.all()));
 
     assertThat(keys(read))
         .as("a page of revision %d holds what was written before it", read.revision())
@@ -60,7 +61,8 @@ final class RangeReaderTest {
     driver.apply(put("z", "v"));
     long revision = driver.state.revision();
 
-    Read.Found<Page> read = found(readWhile(this::writeUntilCompacted, RangeQuery.all()));
+    StateReadResult.Found<RangePage> read =
+        found(readWhile(this::writeUntilCompacted, RangeQuery.all()));
 
     assertThat(keys(read)).containsExactly("a");
     assertThat(read.revision()).isEqualTo(revision);
@@ -73,7 +75,8 @@ final class RangeReaderTest {
     long revision = driver.state.revision();
     var query = new RangeQuery(Optional.empty(), Optional.empty(), 10, OptionalLong.of(revision));
 
-    assertThat(readWhile(this::writeUntilCompacted, query)).isInstanceOf(Read.Compacted.class);
+    assertThat(readWhile(this::writeUntilCompacted, query))
+        .isInstanceOf(StateReadResult.Compacted.class);
   }
 
   private void deleteMany() {
@@ -90,7 +93,7 @@ final class RangeReaderTest {
   }
 
   /** Reads, and does something between the first slice and the second. */
-  private Read<Page> readWhile(Runnable meanwhile, RangeQuery query) {
+  private StateReadResult<RangePage> readWhile(Runnable meanwhile, RangeQuery query) {
     return RangeReader.read(
         query,
         slice -> {
@@ -101,12 +104,12 @@ final class RangeReaderTest {
         });
   }
 
-  private static List<String> keys(Read.Found<Page> read) {
+  private static List<String> keys(StateReadResult.Found<RangePage> read) {
     return read.value().items().stream().map(KeyValue::key).map(Key::toString).toList();
   }
 
-  private static Read.Found<Page> found(Read<Page> read) {
-    assertThat(read).isInstanceOf(Read.Found.class);
-    return (Read.Found<Page>) read;
+  private static StateReadResult.Found<RangePage> found(StateReadResult<RangePage> read) {
+    assertThat(read).isInstanceOf(StateReadResult.Found.class);
+    return (StateReadResult.Found<RangePage>) read;
   }
 }

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
@@ -17,14 +17,14 @@ class RecoveredEpochTest {
   @Test
   void theUncommittedWritesOfASurvivorAreNotCommonToItAndAStandby() {
     try (var driver = StateDriver.keepingAll()) {
-      driver.goOnBy(new Rules(Lineage.LEVEL, StateOptions.DEFAULTS));
+      driver.goOnBy(new ReplicatedSettings(Lineage.LEVEL, HistoryLimits.DEFAULTS));
       driver.apply(new StandbyCommand.StandbySeen(new UUID(0, 1)));
-      Epochs ofStandby = driver.state.lineage().epochs();
+      EpochHistory ofStandby = driver.state.lineage().epochs();
       for (int i = 0; i < 5; i++) {
         var unused = driver.apply(put("k", "v" + i));
       }
 
-      driver.goOnBy(Rules.ofNewCluster(StateOptions.DEFAULTS, 1L << 61).after(2));
+      driver.goOnBy(ReplicatedSettings.ofNewCluster(HistoryLimits.DEFAULTS, 1L << 61).after(2));
 
       assertThat(ofStandby.lastCommonRevision(driver.state.lineage().epochs(), 5)).isEqualTo(3);
     }
@@ -34,10 +34,10 @@ class RecoveredEpochTest {
   @ValueSource(booleans = {true, false})
   void aRecoveredStandbyFencesOnlyAPrimaryThatItWasToldAbout(boolean hasAccess) {
     try (var driver = StateDriver.keepingAll()) {
-      driver.goOnBy(new Rules(Lineage.LEVEL, StateOptions.DEFAULTS));
+      driver.goOnBy(new ReplicatedSettings(Lineage.LEVEL, HistoryLimits.DEFAULTS));
       driver.apply(new StandbyCommand.StandbySeen(new UUID(0, 1)));
       driver.apply(new StandbyCommand.Follow(0));
-      driver.goOnBy(Rules.ofNewCluster(StateOptions.DEFAULTS, 1L << 61));
+      driver.goOnBy(ReplicatedSettings.ofNewCluster(HistoryLimits.DEFAULTS, 1L << 61));
 
       driver.apply(new StandbyCommand.Promote(1));
       driver.apply(

@@ -28,12 +28,12 @@ final class StateDriver implements AutoCloseable {
 
   final KeyValueState state;
 
-  StateDriver(StateOptions options) {
+  StateDriver(HistoryLimits options) {
     state = new KeyValueState(options);
   }
 
   static StateDriver keepingAll() {
-    return new StateDriver(StateOptions.DEFAULTS);
+    return new StateDriver(HistoryLimits.DEFAULTS);
   }
 
   Outcome apply(Command command) {
@@ -60,7 +60,7 @@ final class StateDriver implements AutoCloseable {
     return apply(new Command(session, List.of(), List.of(operations)));
   }
 
-  void goOnBy(Rules rules) {
+  void goOnBy(ReplicatedSettings rules) {
     long index = state.appliedIndex() + 1;
     var unused =
         state.apply(
@@ -102,7 +102,7 @@ final class StateDriver implements AutoCloseable {
     return new SnapshotInput(metadata, new DataInputStream(new ByteArrayInputStream(body)));
   }
 
-  static StateDriver restored(StateOptions options, SnapshotMetadata metadata, byte[] body)
+  static StateDriver restored(HistoryLimits options, SnapshotMetadata metadata, byte[] body)
       throws IOException {
     var driver = new StateDriver(options);
     try (SnapshotInput input = input(metadata, body)) {

@@ -16,7 +16,7 @@ import sys.storage.raft.node.state.command.Value;
 
 final class StateMemoryTest {
 
-  private static final StateOptions SHORT_HISTORY = new StateOptions(10, 1 << 20);
+  private static final HistoryLimits SHORT_HISTORY = new HistoryLimits(10, 1 << 20);
 
   /** Jobs, locks, sessions: names that never come again, in order or not. */
   @Property(tries = 2)
@@ -69,7 +69,7 @@ final class StateMemoryTest {
     var random = new Random(seed);
     long most = 40 << 20;
     int valueBytes = 1 << random.nextInt(20);
-    try (var driver = new StateDriver(StateOptions.DEFAULTS)) {
+    try (var driver = new StateDriver(HistoryLimits.DEFAULTS)) {
       var keys = new ArrayList<Key>();
       while (driver.state.memoryBytes() < MemoryLimit.fullAt(most)) {
         List<Key> added = random.longs(8).mapToObj(number -> Key.of("key-" + number)).toList();

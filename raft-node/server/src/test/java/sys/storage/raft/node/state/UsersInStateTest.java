@@ -166,7 +166,7 @@ class UsersInStateTest {
       byte[] body = driver.snapshot();
       assertThat(body).startsWith(0, 0, 0, SnapshotBody.WITH_USERS);
       try (StateCapture capture = driver.state.capture();
-          var restored = StateDriver.restored(StateOptions.DEFAULTS, capture.metadata(), body)) {
+          var restored = StateDriver.restored(HistoryLimits.DEFAULTS, capture.metadata(), body)) {
         assertThat(restored.state.rights().accounts()).isEqualTo(driver.state.rights().accounts());
         assertThat(restored.state.hash()).isEqualTo(driver.state.hash());
       }

@@ -8,7 +8,7 @@ import java.util.UUID;
 import sys.storage.harness.disk.MemoryDisk;
 import sys.storage.raft.core.Bootstrap;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.directory.Place;
+import sys.storage.raft.node.directory.MemberLocation;
 
 /** One process with its storage, on a disk that the process before may have left in any state. */
 final class StorageDriver {
@@ -32,7 +32,7 @@ final class StorageDriver {
   /** Starts a process, which bootstraps a cluster where it finds a blank directory. */
   static StorageDriver start(MemoryDisk disk, Ledger ledger) throws IOException {
     DataDirectory directory =
-        DataDirectory.open(disk, ROOT, MEMBER, Place.UNKNOWN, ledger::newIncarnation);
+        DataDirectory.open(disk, ROOT, MEMBER, MemberLocation.UNKNOWN, ledger::newIncarnation);
     ledger.opened(directory);
     NodeStorage storage =
         directory.clusterId().isPresent()

@@ -134,7 +134,7 @@ class PeerLocationCheckTest {
     var connector =
         new PeerConnector(
             new PeerPorts(this::port),
-            new SeenAddresses(),
+            new InboundPeerAddressCache(),
             a.id(),
             new PeerLocationCheck(Optional.of("default"), allNameTheirs::get),
             300_000_000,
@@ -196,7 +196,7 @@ class PeerLocationCheckTest {
     var connector =
         new PeerConnector(
             new PeerPorts(this::port),
-            new SeenAddresses(),
+            new InboundPeerAddressCache(),
             B,
             new PeerLocationCheck(Optional.of("staging"), allNameTheirs::get),
             300_000_000,

@@ -13,7 +13,7 @@ import sys.storage.harness.simulation.watch.Told;
 import sys.storage.harness.simulation.watch.WatchJudge;
 import sys.storage.harness.simulation.watch.Watched;
 import sys.storage.harness.simulation.watch.Writes;
-import sys.storage.raft.node.state.StateOptions;
+import sys.storage.raft.node.state.HistoryLimits;
 
 /**
  * Checks that watches delivered every write, as etcd guarantees. The revision of an acknowledged
@@ -44,7 +44,7 @@ public final class WatchGuarantees {
     var check = new WatchGuarantees();
     operations.forEach(check::add);
     watches.forEach(check::complete);
-    check.writes.forgetBefore(check.newest - StateOptions.DEFAULTS.historyRevisions());
+    check.writes.forgetBefore(check.newest - HistoryLimits.DEFAULTS.historyRevisions());
     var judge = new WatchJudge(check.writes);
     watches.forEach(watch -> judge.judge(watch).map(Breach::text).ifPresent(check.violations::add));
     if (check.shown == 0) {

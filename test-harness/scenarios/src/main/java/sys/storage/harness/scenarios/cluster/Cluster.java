@@ -24,8 +24,8 @@ import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.api.Phase;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
-import sys.storage.raftcluster.operator.tls.Hosts;
-import sys.storage.raftcluster.operator.workload.AdminAccess;
+import sys.storage.raftcluster.operator.tls.MemberHostNames;
+import sys.storage.raftcluster.operator.workload.AdminSecretContents;
 import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
@@ -76,7 +76,7 @@ public final class Cluster {
                 .inNamespace(namespace)
                 .withName(new Names(name).adminSecret())
                 .get())
-        .map(AdminAccess::secrets)
+        .map(AdminSecretContents::secrets)
         .orElse(AdminSecrets.NONE);
   }
 
@@ -90,7 +90,7 @@ public final class Cluster {
   /** Returns the host name of the first member. */
   String memberHost() {
     var names = new Names(name);
-    return new Hosts(names, namespace).of(names.pod(0));
+    return new MemberHostNames(names, namespace).of(names.pod(0));
   }
 
   public void create(RaftCluster resource) {

@@ -22,7 +22,7 @@ import sys.storage.raft.client.kv.Outcome;
 import sys.storage.raft.client.tls.Authorities;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
-import sys.storage.raftcluster.operator.tls.MemberFiles;
+import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 
 /** A cluster that runs a typical workload for a few seconds, so that one JVM can record it. */
 final class TrainingCluster implements AutoCloseable {
@@ -67,7 +67,8 @@ final class TrainingCluster implements AutoCloseable {
   private Path writeFiles() throws IOException {
     Files.createDirectory(files);
     var texts =
-        new HashMap<>(MemberFiles.selfSigned("training", List.of(FOUNDER), Instant.now()).texts());
+        new HashMap<>(
+            MemberKeyMaterial.selfSigned("training", List.of(FOUNDER), Instant.now()).texts());
     texts.put(TlsFiles.MODE, TlsMode.BOTH.wireName());
     for (var text : texts.entrySet()) {
       Files.writeString(files.resolve(text.getKey()), text.getValue());

@@ -21,8 +21,8 @@ import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.Outcome;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.play.Player;
-import sys.storage.raft.node.page.Frame;
-import sys.storage.raft.node.page.Frame.Claim;
+import sys.storage.raft.node.page.ClusterDisplayFrame;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
 
 /**
  * The clients of one simulated cluster. Each client sends one request to the leader on its side of
@@ -81,7 +81,7 @@ final class Clients {
   }
 
   /** Adds a client on each side that writes a new, unique value. */
-  void write(Frame now) {
+  void write(ClusterDisplayFrame now) {
     for (SortedSet<Integer> side : now.sides()) {
       long value = ++values;
       var client = new Client("writer-" + value, place(side, now), true, value);
@@ -91,7 +91,7 @@ final class Clients {
   }
 
   /** Adds a client on each side that reads. */
-  void read(Frame now) {
+  void read(ClusterDisplayFrame now) {
     for (SortedSet<Integer> side : now.sides()) {
       var client = new Client("reader-" + (clients.size() + 1), place(side, now), false, 0);
       history.invoke(client.name, new Input.Get("k"), ++clock);
@@ -100,7 +100,7 @@ final class Clients {
   }
 
   /** Places a client next to the side's leader or electable member, or else its first member. */
-  private static int place(SortedSet<Integer> side, Frame now) {
+  private static int place(SortedSet<Integer> side, ClusterDisplayFrame now) {
     return now.claims().stream()
         .filter(claim -> side.contains(claim.member()))
         .max(Comparator.comparingLong(Claim::term))
@@ -128,7 +128,7 @@ final class Clients {
   }
 
   /** Records new responses, and sends or retries the requests that are due. */
-  void look(Frame now) {
+  void look(ClusterDisplayFrame now) {
     boolean answered = false;
     for (Client client : clients) {
       if (client.answeredBy.isEmpty()) {
@@ -170,7 +170,7 @@ final class Clients {
     };
   }
 
-  private void ask(Client client, Frame now) {
+  private void ask(Client client, ClusterDisplayFrame now) {
     Optional<Asked> leader = leader(client.side, now);
     boolean isDue = isDue(client, now.atNanos());
     if (isDue) {
@@ -191,7 +191,7 @@ final class Clients {
                 : new ClientStep.Read(client.name, KEY, false, node));
   }
 
-  private static Optional<Asked> leader(int side, Frame now) {
+  private static Optional<Asked> leader(int side, ClusterDisplayFrame now) {
     // If the client's member has been removed, the client uses a leader on any side.
     boolean gone = now.sides().stream().noneMatch(it -> it.contains(side));
     return now.sides().stream()
@@ -217,7 +217,7 @@ final class Clients {
   }
 
   /** Returns all requests so far, with their outcomes. */
-  List<Request> requests(Frame now) {
+  List<Request> requests(ClusterDisplayFrame now) {
     return clients.stream()
         .map(
             it ->
@@ -225,7 +225,7 @@ final class Clients {
         .toList();
   }
 
-  private boolean isLost(Client client, Frame now) {
+  private boolean isLost(Client client, ClusterDisplayFrame now) {
     return client.index.isPresent()
         && now.members().stream()
             .allMatch(it -> camera.indexOf(pod(it.number()), client.value).isEmpty());

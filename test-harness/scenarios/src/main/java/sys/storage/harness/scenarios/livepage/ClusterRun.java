@@ -22,9 +22,9 @@ import sys.storage.harness.simulation.script.play.Player;
 import sys.storage.harness.simulation.script.play.World;
 import sys.storage.harness.simulation.timeline.Timeline;
 import sys.storage.raft.core.SafetyMode;
-import sys.storage.raft.node.page.Frame;
-import sys.storage.raft.node.page.Frame.Claim;
-import sys.storage.raft.node.page.Frame.Part;
+import sys.storage.raft.node.page.ClusterDisplayFrame;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Part;
 
 /**
  * One of the two simulated clusters. Each click extends the cluster's scenario, and every visible
@@ -120,14 +120,14 @@ final class ClusterRun implements AutoCloseable {
 
   private void look() {
     clients.look(frame());
-    Frame frame = frame();
+    ClusterDisplayFrame frame = frame();
     var moment = new Moment(frame, clients.requests(frame), clients.linearizable());
     if (moments.isEmpty() || moment.differs(moments.getLast())) {
       moments.add(moment);
     }
   }
 
-  private Frame frame() {
+  private ClusterDisplayFrame frame() {
     return camera.take(player.world(), timeline.nowNanos());
   }
 

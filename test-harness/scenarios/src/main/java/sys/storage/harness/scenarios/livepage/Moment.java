@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios.livepage;
 
 import java.util.List;
 import java.util.Optional;
-import sys.storage.raft.node.page.Frame;
+import sys.storage.raft.node.page.ClusterDisplayFrame;
 
 /**
  * The state of one cluster and its clients, valid until the next moment in the list.
@@ -11,7 +11,7 @@ import sys.storage.raft.node.page.Frame;
  * @param linearizable whether the history so far is linearizable; empty if the checker could not
  *     decide
  */
-record Moment(Frame frame, List<Request> requests, Optional<Boolean> linearizable) {
+record Moment(ClusterDisplayFrame frame, List<Request> requests, Optional<Boolean> linearizable) {
 
   Moment {
     requests = List.copyOf(requests);

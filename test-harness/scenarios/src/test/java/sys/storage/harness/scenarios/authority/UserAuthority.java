@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.tls.Certificates;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
+import sys.storage.raftcluster.operator.tls.TlsSecretContents;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
@@ -26,7 +26,7 @@ public final class UserAuthority {
 
   public UserAuthority() {
     this.authority =
-        new Certificates(selfSigned("authority"), TlsObjects.NONE, Instant.now())
+        new TlsSecretContents(selfSigned("authority"), TlsObjects.NONE, Instant.now())
             .wanted(TlsSecret.AUTHORITY, TlsStage.REQUIRED);
   }
 
@@ -50,7 +50,7 @@ public final class UserAuthority {
   public Map<String, String> sign(String cluster, Instant at) {
     var objects = new TlsObjects(authority, Optional.empty(), Optional.empty(), List.of());
     Secret signed =
-        new Certificates(selfSigned(cluster), objects, at)
+        new TlsSecretContents(selfSigned(cluster), objects, at)
             .wanted(TlsSecret.MEMBERS, TlsStage.REQUIRED)
             .orElseThrow();
     var files = new TreeMap<String, String>();

@@ -24,10 +24,10 @@ final class ConditionsTest {
       List.of(
           "report",
           "plan",
-          "backup/LogArchive.java",
+          "backup/LogArchivePodManager.java",
           "observe/PodProblem.java",
-          "observe/Records.java",
-          "act/Executor.java");
+          "observe/StatusReader.java",
+          "act/ActionExecutor.java");
 
   private static final Pattern WORD = Pattern.compile("\"((?:[A-Z][a-z]+)+)\"");
 

@@ -24,11 +24,11 @@ import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.StandbyApi;
-import sys.storage.raftcluster.operator.AdminNodes;
+import sys.storage.raftcluster.operator.HttpAdminClients;
 import sys.storage.raftcluster.operator.KubeClients;
 import sys.storage.raftcluster.operator.OperatorOptions;
 import sys.storage.raftcluster.operator.RaftOperator;
-import sys.storage.raftcluster.operator.observe.Nodes;
+import sys.storage.raftcluster.operator.observe.AdminClients;
 
 /**
  * The whole operator, in this JVM, with a weak point at each of its admin calls and of its writes
@@ -40,7 +40,7 @@ final class MortalOperator implements AutoCloseable {
   private final AtomicBoolean dead = new AtomicBoolean();
   private final boolean stuck;
   private final Supplier<OperatorCalls> calls;
-  private final AdminNodes nodes = new AdminNodes();
+  private final HttpAdminClients nodes = new HttpAdminClients();
   private final KubernetesClient client;
   private final RaftOperator operator;
 
@@ -91,15 +91,15 @@ final class MortalOperator implements AutoCloseable {
     nodes.close();
   }
 
-  private Nodes fragile(Nodes whole) {
-    return new Nodes() {
+  private AdminClients fragile(AdminClients whole) {
+    return new AdminClients() {
       @Override
       public AdminApi at(String address) {
         return fragile(whole.at(address));
       }
 
       @Override
-      public Nodes with(AdminSecrets secrets) {
+      public AdminClients with(AdminSecrets secrets) {
         return fragile(whole.with(secrets));
       }
     };

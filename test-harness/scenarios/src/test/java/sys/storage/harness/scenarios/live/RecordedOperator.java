@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.Set;
-import sys.storage.raftcluster.operator.AdminNodes;
+import sys.storage.raftcluster.operator.HttpAdminClients;
 import sys.storage.raftcluster.operator.KubeClients;
 import sys.storage.raftcluster.operator.OperatorOptions;
 import sys.storage.raftcluster.operator.RaftOperator;
@@ -35,7 +35,9 @@ final class RecordedOperator {
                         "rights", new UsedRights(right -> System.out.println(MARK + right))))
             .build();
     new RaftOperator(
-            client, new AdminNodes(), new OperatorOptions(Set.of(), arguments[2], arguments[1], 1))
+            client,
+            new HttpAdminClients(),
+            new OperatorOptions(Set.of(), arguments[2], arguments[1], 1))
         .start();
     System.in.transferTo(System.err);
     Runtime.getRuntime().halt(0);

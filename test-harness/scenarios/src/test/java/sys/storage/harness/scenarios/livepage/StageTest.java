@@ -15,10 +15,10 @@ import sys.storage.harness.scenarios.livepage.Stage.Cluster;
 import sys.storage.harness.scenarios.livepage.Stage.Played;
 import sys.storage.harness.simulation.script.Parser;
 import sys.storage.harness.simulation.script.play.Player;
-import sys.storage.raft.node.page.Frame.Claim;
-import sys.storage.raft.node.page.Frame.Majority;
-import sys.storage.raft.node.page.Frame.Member;
-import sys.storage.raft.node.page.Frame.Part;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Majority;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Member;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Part;
 
 /** What becomes of clicks. */
 class StageTest {

@@ -17,7 +17,7 @@ import sys.storage.harness.simulation.node.RegisterMachine;
 import sys.storage.harness.simulation.node.SimulatedMember;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.lease.Renewal;
+import sys.storage.raft.node.lease.RenewalResult;
 
 /**
  * A client that holds one lease at a time. It acquires the lease, attaches keys, renews it in time
@@ -169,9 +169,9 @@ public final class LeaseHolder implements BackgroundClient {
 
   /** Handles the outcome of a renewal on the member, before the answer is sent to the client. */
   private void renewed(
-      SimulatedMember member, long asked, long renewed, Renewal renewal, long sentNanos) {
+      SimulatedMember member, long asked, long renewed, RenewalResult renewal, long sentNanos) {
     switch (renewal) {
-      case Renewal.Renewed(long granted) -> {
+      case RenewalResult.Renewed(long granted) -> {
         leases.renewed(renewed);
         answer(
             member,
@@ -182,7 +182,7 @@ public final class LeaseHolder implements BackgroundClient {
               pause();
             });
       }
-      case Renewal.Over() -> {
+      case RenewalResult.Over() -> {
         leases.denied(member.id(), renewed);
         rare.saw(
             leases.isAlive(renewed)
@@ -197,7 +197,7 @@ public final class LeaseHolder implements BackgroundClient {
               act();
             });
       }
-      case Renewal.NotLeading() -> refuse(member, asked);
+      case RenewalResult.NotLeading() -> refuse(member, asked);
     }
   }
 

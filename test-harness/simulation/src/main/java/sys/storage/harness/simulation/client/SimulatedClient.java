@@ -12,7 +12,7 @@ import sys.storage.harness.simulation.node.SimulatedMember;
 import sys.storage.harness.simulation.node.Write;
 import sys.storage.raft.core.Refusal;
 import sys.storage.raft.core.Reply;
-import sys.storage.raft.node.member.Proposal;
+import sys.storage.raft.node.member.ProposalResult;
 
 /**
  * A client that runs one operation at a time, and retries it with the same sequence number until it
@@ -185,16 +185,18 @@ public final class SimulatedClient implements BackgroundClient {
         });
   }
 
-  private void proposed(SimulatedMember member, Operation.Put put, Proposal outcome, long asked) {
+  private void proposed(
+      SimulatedMember member, Operation.Put put, ProposalResult outcome, long asked) {
     switch (outcome) {
-      case Proposal.Applied(long index, byte[] _) ->
+      case ProposalResult.Applied(long index, byte[] _) ->
           answer(
               member,
               asked,
               () -> acknowledgements.written(member.id().name(), put.write(), index, put.begun()),
               "index " + index);
-      case Proposal.Refused(Refusal refusal) -> refuse(member, refusal, asked);
-      case Proposal.Superseded _, Proposal.Unknown _ -> answer(member, asked, Optional.empty());
+      case ProposalResult.Refused(Refusal refusal) -> refuse(member, refusal, asked);
+      case ProposalResult.Superseded _, ProposalResult.Unknown _ ->
+          answer(member, asked, Optional.empty());
     }
   }
 

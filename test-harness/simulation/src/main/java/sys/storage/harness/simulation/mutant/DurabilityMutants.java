@@ -123,7 +123,7 @@ final class DurabilityMutants {
             "a disk does not know where it is at home",
             "A backup that is restored beside the original votes and acknowledges in its name.",
             killedBy("CopiesTakeNoPart"),
-            server("directory.Place", new Returns("isAway", false))),
+            server("directory.MemberLocation", new Returns("isAway", false))),
         mutant(
             "a wiped disk keeps its identity",
             "Its old votes and acknowledgements would be counted although they are gone (KIP-853;"

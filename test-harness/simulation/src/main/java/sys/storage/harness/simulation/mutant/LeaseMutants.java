@@ -25,12 +25,14 @@ final class LeaseMutants {
             "What was renewed at the leaders in between it does not know: each lease has its whole"
                 + " time once more.",
             killedBy("LeasesEndInTime"),
-            server("lease.Deadlines", new CallSkipped("enter", "clear"))),
+            server("lease.LeaseExpiryTracker", new CallSkipped("enter", "clear"))),
         mutant(
             "a renewal is acknowledged before the deadline of the lease has moved",
             "The client relies on it at once, and may be silent until then.",
             killedBy("LeasesEndInTime"),
-            server("lease.Deadlines", new CallReplaced("renew", "put", "putWithTheNext", "this"))),
+            server(
+                "lease.LeaseExpiryTracker",
+                new CallReplaced("renew", "put", "putWithTheNext", "this"))),
         mutant(
             "leases run out by the wall clock",
             "It is set while leases last; the time that passes is that of the monotonic clock.",
@@ -46,12 +48,12 @@ final class LeaseMutants {
             "a lease is renewed while its revocation is on its way",
             "What stands in the log will be executed, whatever the client was told since.",
             killedBy("LeasesEndInTime"),
-            server("lease.Deadlines", new CallGives("renew", "over", false))),
+            server("lease.LeaseExpiryTracker", new CallGives("renew", "over", false))),
         mutant(
             "a lease has the deadline of an older one with its number",
             "A client may give a lease back and take it again before the leader looks.",
             killedBy("LeasesEndInTime"),
-            server("lease.Deadlines", new CallSkipped("granted", "ifPresent"))),
+            server("lease.LeaseExpiryTracker", new CallSkipped("granted", "ifPresent"))),
         mutant(
             "a lease is revoked only once",
             "The command may be refused or lost, and the number may be used again.",
@@ -62,7 +64,7 @@ final class LeaseMutants {
             "Others wait for the lock of a client that has died until its lease ends.",
             killedBy("LeasesEndInTime"),
             server(
-                "lease.Deadlines$Deadline",
+                "lease.LeaseExpiryTracker$Deadline",
                 new ConstantIs("after", 1_000_000_000L, 2_000_000_000L))));
   }
 }

@@ -39,7 +39,8 @@ final class OperatorMutants {
             operator(
                 "plan.NextVoters",
                 new CallReplaced("of", "desiredOrdinals", "ordinalsWithReadReplicas")),
-            server("admin.Membership", new CallSkipped("enterJoint", "refuseReadReplicas"))),
+            server(
+                "admin.MembershipOperations", new CallSkipped("enterJoint", "refuseReadReplicas"))),
         mutant(
             "the operator restarts two voters at once",
             "Each restart is one more voter down: one after the other, each after the one before is back.",

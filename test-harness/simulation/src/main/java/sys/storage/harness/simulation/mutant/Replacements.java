@@ -32,14 +32,14 @@ import sys.storage.raft.core.replication.Progress;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.standby.LogSource;
-import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.ClusterRoleState;
+import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
-import sys.storage.raft.node.state.lineage.Standing;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
 import sys.storage.raftcluster.operator.observe.Observation;
-import sys.storage.raftcluster.operator.plan.OrdinalState;
+import sys.storage.raftcluster.operator.plan.MemberJoinState;
 import sys.storage.raftcluster.operator.plan.Situation;
 
 /** What mutants call instead of the product's code: {@link Edit.CallReplaced} names them. */
@@ -216,12 +216,12 @@ public final class Replacements {
     return !lineage.ownsEpoch() && copy.epoch().equals(lineage.epochs().id());
   }
 
-  public static Standing handOverAgain(
-      Standing standing, StandbyCommand.HandOver handOver, Epochs epochs) {
+  public static ClusterRoleState handOverAgain(
+      ClusterRoleState standing, StandbyCommand.HandOver handOver, EpochHistory epochs) {
     return handOver.ends(epochs) ? standing.withoutEpoch().after(handOver, epochs) : standing;
   }
 
-  public static boolean acceptsWritesIfFenced(Standing standing) {
+  public static boolean acceptsWritesIfFenced(ClusterRoleState standing) {
     return !standing.role().copies();
   }
 
@@ -244,12 +244,12 @@ public final class Replacements {
   // What the operator sees.
 
   /** Treats each read replica as a learner that is ready to become a voter. */
-  public static List<OrdinalState> ordinalsWithReadReplicas(Situation situation) {
+  public static List<MemberJoinState> ordinalsWithReadReplicas(Situation situation) {
     return Stream.concat(
             situation.desiredOrdinals().stream(),
             situation.configuration().learners().stream()
                 .filter(situation::isReadReplica)
-                .map(replica -> new OrdinalState.Ready(Integer.MAX_VALUE, replica)))
+                .map(replica -> new MemberJoinState.Ready(Integer.MAX_VALUE, replica)))
         .toList();
   }
 }

@@ -26,17 +26,19 @@ final class StandbyMutants {
             "a standby executes the writes that its primary refused",
             "A write can reach the log after the primary has become read-only (rule 26).",
             killedBy("StandbysHaveCommittedStates"),
-            server("state.CopyExecutor", new CallGives("copy", "acceptsWrites", true))),
+            server("state.StandbyCopyExecutor", new CallGives("copy", "acceptsWrites", true))),
         mutant(
             "a standby copies entries whatever its position",
             "A late or duplicated proposal executes the same entries again (rule 26).",
             killedBy("StandbysHaveCommittedStates"),
-            server("state.CopyExecutor", new CallReplaced("execute", "continues", "isOfEpoch"))),
+            server(
+                "state.StandbyCopyExecutor",
+                new CallReplaced("execute", "continues", "isOfEpoch"))),
         mutant(
             "a standby loads a snapshot that it should refuse",
             "A delayed snapshot takes the standby back to revisions that its readers have passed.",
             killedBy("RevisionsNeverDecrease"),
-            server("state.CopyExecutor", new CallGives("load", "isPresent", false))),
+            server("state.StandbyCopyExecutor", new CallGives("load", "isPresent", false))),
         mutant(
             "a standby's member forgets a partial load when it restarts",
             "The other members complete the load, and this one keeps the old data.",
@@ -52,7 +54,9 @@ final class StandbyMutants {
             "Both standbys continue with the same revision (rule 27).",
             killedBy("OneSuccessorPerEpoch"),
             server("state.EntryExecutor", new CallReplaced("after", "after#2", "handOverAgain")),
-            server("state.CopyExecutor", new CallReplaced("after", "after#2", "handOverAgain"))),
+            server(
+                "state.StandbyCopyExecutor",
+                new CallReplaced("after", "after#2", "handOverAgain"))),
         mutant(
             "a standby that is promoted by force skips no revisions",
             "The former primary may have used them for other writes (rules 22 and 27).",
@@ -79,12 +83,12 @@ final class StandbyMutants {
             "a standby asks for only one hand-over in a promotion",
             "If the primary starts another epoch, the standby needlessly takes over by force.",
             killedBy("PrimariesAreAskedFirst"),
-            server("standby.Takeover", new CallReplaced("copied", "equals", "isAnyEpoch"))),
+            server("standby.PromotionAttempt", new CallReplaced("copied", "equals", "isAnyEpoch"))),
         mutant(
             "a standby discards its diverged writes without a record",
             "Clients were told that these writes are durable (rule 29).",
             killedBy("DiscardedWritesAreKept"),
-            server("state.CopyExecutor", new CallSkipped("keepDiverged", "keep"))),
+            server("state.StandbyCopyExecutor", new CallSkipped("keepDiverged", "keep"))),
         mutant(
             "a promoted standby expires sessions by its own log time",
             "An older cluster forgets all sessions at once, and executes retries again (rule 18).",

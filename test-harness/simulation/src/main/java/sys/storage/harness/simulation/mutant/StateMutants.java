@@ -32,16 +32,16 @@ final class StateMutants {
             "each cluster that is made of a backup leaves out the same revisions",
             "Two that are made of one backup, one after the other, give out the same ones.",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.Rules", new CallGives("usedRevisionsAt", "max", 1L))),
+            server("state.ReplicatedSettings", new CallGives("usedRevisionsAt", "max", 1L))),
         mutant(
             "a restored cluster skips revisions beyond the clock",
             "A second restore of the same backup, minutes later, begins at the same revision.",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.Rules", new CallGives("lastSkipped", "level", 5))),
+            server("state.ReplicatedSettings", new CallGives("lastSkipped", "level", 5))),
         mutant(
             "a repeated write is answered whoever repeats it",
             "The answer is for those who may write, and a refusal ends with its reason.",
             killedBy("RightsComeFirst"),
-            server("state.Sessions", new CallGives("execute", "level#4", 1))));
+            server("state.DeduplicatingExecutor", new CallGives("execute", "level#4", 1))));
   }
 }

@@ -27,23 +27,23 @@ final class WatchMutants {
             "a watch from a forgotten revision goes on without an error",
             "Its client keeps what was deleted meanwhile for ever.",
             killedBy("WatchesAreResumable", "WatchesAreBookmarkable"),
-            server("watch.Watches", new CallSkipped("catchUp", "cancelCompacted"))),
+            server("watch.WatchMultiplexer", new CallSkipped("catchUp", "cancelCompacted"))),
         mutant(
             "a watch that is resumed begins with what is new",
             "What happened between two connections is missing, or comes twice from a member that is"
                 + " behind.",
             killedBy("WatchesAreResumable", "WatchesAreUnique"),
-            server("watch.Watches", new CallGives("create", "getStartRevision", 0L))),
+            server("watch.WatchMultiplexer", new CallGives("create", "getStartRevision", 0L))),
         mutant(
             "the pieces of a large answer look whole",
             "A client that breaks off between two pieces goes on behind the revision, and lacks the"
                 + " rest of it.",
             killedBy("WatchesAreAtomic"),
-            server("watch.Watches", new CallReplaced("send", "setFragment", "asWhole"))),
+            server("watch.WatchMultiplexer", new CallReplaced("send", "setFragment", "asWhole"))),
         mutant(
             "progress is told to a watch that begins later",
             "Its client goes back to revisions that it knows (etcd #21367).",
             killedBy("WatchesAreBookmarkable"),
-            server("watch.Watches", new Returns("hasBegun", true))));
+            server("watch.WatchMultiplexer", new Returns("hasBegun", true))));
   }
 }

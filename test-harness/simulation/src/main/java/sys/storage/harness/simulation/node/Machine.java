@@ -8,12 +8,12 @@ import java.util.random.RandomGenerator;
 import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.directory.Place;
+import sys.storage.raft.node.directory.MemberLocation;
 
 /** A simulated machine: its volume, its clock and its running process, if any. */
 public final class Machine {
 
-  private static final Place HOME = Place.of("home");
+  private static final MemberLocation HOME = MemberLocation.of("home");
 
   private final String name;
   private final Surroundings surroundings;

@@ -14,7 +14,7 @@ import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.Restored;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.MemberListener;
-import sys.storage.raft.node.member.Violations;
+import sys.storage.raft.node.member.SafetyViolations;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
 
@@ -26,7 +26,7 @@ final class Onlooker implements MemberListener {
   private final Life life;
   private final Probe probe;
   private final EventHash hash;
-  private final Violations violations;
+  private final SafetyViolations violations;
 
   /** Batches that the core has handed out and that nothing has confirmed. */
   private final List<PersistBatch> unconfirmed = new ArrayList<>();
@@ -40,7 +40,7 @@ final class Onlooker implements MemberListener {
       Life life,
       Probe probe,
       EventHash hash,
-      Violations violations) {
+      SafetyViolations violations) {
     this.member = member;
     this.options = options;
     this.life = life;

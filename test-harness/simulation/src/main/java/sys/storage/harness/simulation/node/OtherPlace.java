@@ -3,7 +3,7 @@ package sys.storage.harness.simulation.node;
 import sys.storage.harness.simulation.timeline.Timeline;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.directory.Place;
+import sys.storage.raft.node.directory.MemberLocation;
 
 /**
  * The surroundings of a process started from a copy of a disk. No probe observes that process,
@@ -11,7 +11,7 @@ import sys.storage.raft.node.directory.Place;
  */
 record OtherPlace(Surroundings original) implements Surroundings {
 
-  static final Place PLACE = Place.of("elsewhere");
+  static final MemberLocation PLACE = MemberLocation.of("elsewhere");
 
   @Override
   public Timeline timeline() {

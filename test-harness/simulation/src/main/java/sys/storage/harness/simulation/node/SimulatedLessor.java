@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sys.storage.raft.node.lease.Lessor;
-import sys.storage.raft.node.lease.Renewal;
-import sys.storage.raft.node.member.Proposal;
+import sys.storage.raft.node.lease.RenewalResult;
+import sys.storage.raft.node.member.ProposalResult;
 import sys.storage.raft.node.member.RaftMember;
 
 /**
@@ -66,10 +66,10 @@ public final class SimulatedLessor implements Lessor.Leases {
   }
 
   private static CompletableFuture<Boolean> done(
-      LeaseCommand command, CompletableFuture<Proposal> proposal) {
+      LeaseCommand command, CompletableFuture<ProposalResult> proposal) {
     return proposal.thenApply(
         outcome -> {
-          if (outcome instanceof Proposal.Applied(long _, byte[] reply)
+          if (outcome instanceof ProposalResult.Applied(long _, byte[] reply)
               && LeaseCommand.isDone(reply)) {
             return true;
           }
@@ -90,7 +90,7 @@ public final class SimulatedLessor implements Lessor.Leases {
     var unused = done.whenComplete((_, failure) -> answer.accept(failure == null));
   }
 
-  void renew(RaftMember leader, long id, Consumer<Renewal> answer) {
+  void renew(RaftMember leader, long id, Consumer<RenewalResult> answer) {
     var unused = lessor.renew(leader, id).thenAccept(answer);
   }
 }

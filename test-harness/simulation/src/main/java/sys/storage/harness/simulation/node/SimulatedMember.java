@@ -7,10 +7,10 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.lease.Renewal;
-import sys.storage.raft.node.member.Proposal;
+import sys.storage.raft.node.lease.RenewalResult;
+import sys.storage.raft.node.member.ProposalResult;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.snapshot.Pace;
+import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /** A running member, as clients and scripts of a run see it. */
 public final class SimulatedMember {
@@ -51,7 +51,7 @@ public final class SimulatedMember {
   }
 
   /** Replicates and executes a command. */
-  public void propose(byte[] payload, Consumer<Proposal> answer) {
+  public void propose(byte[] payload, Consumer<ProposalResult> answer) {
     var unused = member.propose(payload).thenAccept(answer);
   }
 
@@ -70,7 +70,7 @@ public final class SimulatedMember {
   }
 
   /** Restarts the TTL of a lease. */
-  public void renewLease(long id, Consumer<Renewal> answer) {
+  public void renewLease(long id, Consumer<RenewalResult> answer) {
     lessor.renew(member, id, answer);
   }
 
@@ -81,6 +81,6 @@ public final class SimulatedMember {
 
   /** Saves a snapshot now, without waiting for the interval. */
   public void saveSnapshot() {
-    var unused = member.takeSnapshot(Pace.UNLIMITED);
+    var unused = member.takeSnapshot(TransferThrottle.UNLIMITED);
   }
 }

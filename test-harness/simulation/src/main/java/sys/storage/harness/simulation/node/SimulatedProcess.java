@@ -18,16 +18,16 @@ import sys.storage.raft.core.configuration.StaticPeers;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.HardState;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.admin.Administration;
-import sys.storage.raft.node.admin.StatusView;
+import sys.storage.raft.node.admin.AdminOperations;
+import sys.storage.raft.node.admin.MemberStatusBuilder;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.directory.Place;
-import sys.storage.raft.node.member.FatalErrors;
+import sys.storage.raft.node.directory.MemberLocation;
+import sys.storage.raft.node.member.FatalErrorHandler;
+import sys.storage.raft.node.member.MemberDependencies;
 import sys.storage.raft.node.member.MemberOptions;
-import sys.storage.raft.node.member.MemberSurroundings;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.member.Violations;
-import sys.storage.raft.node.state.StateOptions;
+import sys.storage.raft.node.member.SafetyViolations;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.StorageOptions;
 
@@ -42,12 +42,12 @@ public final class SimulatedProcess {
   private final SimulatedLessor lessor;
   private final SimulatedLanes lanes;
   private final Onlooker onlooker;
-  private final MemberSurroundings around;
-  private final Administration administration;
+  private final MemberDependencies around;
+  private final AdminOperations administration;
 
   SimulatedProcess(
       String name,
-      Place place,
+      MemberLocation place,
       Surroundings surroundings,
       NodeOptions setUp,
       Storage storage,
@@ -72,7 +72,7 @@ public final class SimulatedProcess {
     state = new RegisterMachine(id(), surroundings.probe());
     lessor = new SimulatedLessor(life, clock, state.leases());
     lanes = new SimulatedLanes(life, clock, storage, setUp, draws, _ -> stop());
-    var violations = new Violations();
+    var violations = new SafetyViolations();
     onlooker =
         new Onlooker(
             id(),
@@ -82,7 +82,7 @@ public final class SimulatedProcess {
             surroundings.timeline().hash(),
             violations);
     around =
-        new MemberSurroundings(
+        new MemberDependencies(
             lanes,
             electionTimeouts,
             state,
@@ -90,12 +90,12 @@ public final class SimulatedProcess {
             onlooker,
             new Ending());
     administration =
-        new Administration(
+        new AdminOperations(
             node,
             mode,
             member -> "http://%s:9090".formatted(member.name()),
             member -> surroundings.connects(id(), member),
-            new StatusView(node, mode, violations));
+            new MemberStatusBuilder(node, mode, violations));
     node.start(around);
     new SmallVolume(life, setUp).watch(node::member);
     if (surroundings.hasLeases()) {
@@ -108,7 +108,7 @@ public final class SimulatedProcess {
     return new MemberOptions(
         options.core(),
         new StorageOptions(options.segmentBytes(), options.core().safetyMode() != SafetyMode.SAFE),
-        StateOptions.DEFAULTS,
+        HistoryLimits.DEFAULTS,
         Duration.ofNanos(options.snapshotIntervalNanos()),
         Long.MAX_VALUE,
         Long.MAX_VALUE,
@@ -118,7 +118,7 @@ public final class SimulatedProcess {
   }
 
   /** Ends the process on a fatal error, as a real server would. A broken invariant ends the run. */
-  private final class Ending implements FatalErrors {
+  private final class Ending implements FatalErrorHandler {
 
     @Override
     public void storageFailed(Throwable cause) {
@@ -150,7 +150,7 @@ public final class SimulatedProcess {
     return node.member().map(running -> new SimulatedMember(running, state, onlooker, lessor));
   }
 
-  public Administration administration() {
+  public AdminOperations administration() {
     return administration;
   }
 

@@ -12,9 +12,9 @@ import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.node.admin.AdminCalls;
-import sys.storage.raft.node.admin.Administration;
-import sys.storage.raft.node.admin.Reported;
+import sys.storage.raft.node.admin.AdminErrorMapper;
+import sys.storage.raft.node.admin.AdminOperations;
+import sys.storage.raft.node.admin.AdminResultEnvelope;
 import sys.storage.raft.node.http.ProblemException;
 
 /** A member's admin API over the network. Calls and answers may be late, lost or duplicated. */
@@ -77,11 +77,12 @@ final class RemoteNode implements AdminApi {
 
   /** Calls the code behind the member's admin port, and reports refusals as that port does. */
   private <T extends AdminResult> Answer<T> ask(
-      String name, Function<Administration, CompletableFuture<Reported<T>>> call) {
+      String name, Function<AdminOperations, CompletableFuture<AdminResultEnvelope<T>>> call) {
     return call(
         name,
         (process, answer) ->
-            answer(() -> call.apply(process.administration()), answer, Reported::result));
+            answer(
+                () -> call.apply(process.administration()), answer, AdminResultEnvelope::result));
   }
 
   private static <F, T> void answer(
@@ -94,7 +95,7 @@ final class RemoteNode implements AdminApi {
                       answer.accept(
                           failure == null
                               ? new Answer.Ok<>(result.apply(found))
-                              : new Answer.Refused<>(AdminCalls.problem(failure).problem())));
+                              : new Answer.Refused<>(AdminErrorMapper.problem(failure).problem())));
     } catch (ProblemException refusal) {
       answer.accept(new Answer.Refused<>(refusal.problem()));
     }
@@ -106,7 +107,7 @@ final class RemoteNode implements AdminApi {
         "status",
         (process, answer) ->
             answer(
-                () -> process.administration().upkeep().status(linearizable),
+                () -> process.administration().maintenance().status(linearizable),
                 answer,
                 Function.identity()));
   }
@@ -148,12 +149,12 @@ final class RemoteNode implements AdminApi {
 
   @Override
   public Answer<AdminResult.Transferred> transferLeader(AdminRequest.TransferLeader request) {
-    return ask("transfer-leader", node -> node.upkeep().transferLeader(request));
+    return ask("transfer-leader", node -> node.maintenance().transferLeader(request));
   }
 
   @Override
   public Answer<AdminResult.SnapshotTaken> snapshot(AdminRequest.Snapshot request) {
-    return ask("snapshot", node -> node.upkeep().snapshot(request));
+    return ask("snapshot", node -> node.maintenance().snapshot(request));
   }
 
   @Override

@@ -10,7 +10,7 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
-import sys.storage.raftcluster.operator.report.Notice;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** The API server across the network: a call, or its answer, may be lost. */
@@ -151,7 +151,7 @@ final class RemoteWrites implements KubernetesWrites {
   }
 
   @Override
-  public void publish(RaftCluster owner, Notice notice) {
+  public void publish(RaftCluster owner, ClusterEvent notice) {
     // Notices are meant for people, who are not simulated.
   }
 }

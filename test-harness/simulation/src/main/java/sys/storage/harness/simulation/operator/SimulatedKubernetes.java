@@ -26,8 +26,8 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.Readiness;
-import sys.storage.raftcluster.operator.observe.Workload;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -363,7 +363,7 @@ public final class SimulatedKubernetes {
       wrong.put(ManagedObject.READ_REPLICAS, "of another size");
     }
     return new KubernetesObjects(
-        new Workload(
+        new ObservedWorkload(
             replicas,
             maxUnavailable,
             Optional.empty(),

@@ -11,7 +11,7 @@ import sys.storage.harness.simulation.cluster.SimulatedCluster;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.PassResult;
 import sys.storage.raftcluster.operator.Reconciliation;
-import sys.storage.raftcluster.operator.act.Executor;
+import sys.storage.raftcluster.operator.act.ActionExecutor;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
 import sys.storage.raftcluster.operator.plan.Action;
@@ -122,7 +122,7 @@ public final class SimulatedOperator {
         new Reconciliation(
             new NodeObserver(
                 address -> new RemoteNode(this, address, cluster, coroutine), Runnable::run),
-            new Executor(
+            new ActionExecutor(
                 writes, address -> new RemoteNode(this, address, cluster, coroutine), () -> epoch),
             writes,
             Clock.fixed(START.plusNanos(cluster.timeline().nowNanos()), ZoneOffset.UTC),

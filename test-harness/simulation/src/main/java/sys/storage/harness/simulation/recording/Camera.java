@@ -19,10 +19,10 @@ import sys.storage.harness.simulation.script.play.World;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.page.Frame;
-import sys.storage.raft.node.page.Frame.Claim;
-import sys.storage.raft.node.page.Frame.Member;
-import sys.storage.raft.node.page.Frame.Part;
+import sys.storage.raft.node.page.ClusterDisplayFrame;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Member;
+import sys.storage.raft.node.page.ClusterDisplayFrame.Part;
 
 /**
  * Captures frames of a cluster that an operator manages, without affecting it. A frame shows only
@@ -48,7 +48,7 @@ public final class Camera {
   public Optional<Long> indexOf(String pod, long value) {
     return Optional.ofNullable(latest.get(pod))
         .flatMap(member -> logs.find(member, value))
-        .map(Frame.LogEntry::index);
+        .map(ClusterDisplayFrame.LogEntry::index);
   }
 
   /**
@@ -64,7 +64,7 @@ public final class Camera {
   }
 
   /** Captures a frame of the current state. */
-  public Frame take(World world, long nowNanos) {
+  public ClusterDisplayFrame take(World world, long nowNanos) {
     SimulatedCluster cluster = world.cluster();
     SimulatedKubernetes kubernetes = world.operated().orElseThrow().kubernetes();
     List<Machine> machines = kubernetes.podNames().stream().map(cluster::machine).toList();
@@ -74,7 +74,7 @@ public final class Camera {
       machine.member().filter(_ -> !machine.isPaused()).ifPresent(running::add);
     }
     List<SortedSet<Integer>> sides = sides(machines, cluster.network());
-    return new Frame(
+    return new ClusterDisplayFrame(
         nowNanos,
         kubernetes.wanted(),
         machines.stream().map(this::member).toList(),
@@ -84,7 +84,7 @@ public final class Camera {
 
   private Member member(Machine machine) {
     int number = Logs.number(machine.name());
-    List<Frame.LogEntry> log =
+    List<ClusterDisplayFrame.LogEntry> log =
         Optional.ofNullable(latest.get(machine.name()))
             .map(id -> logs.last(id, SHOWN_ENTRIES))
             .orElse(List.of());

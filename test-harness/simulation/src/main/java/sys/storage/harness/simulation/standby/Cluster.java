@@ -11,7 +11,7 @@ import sys.storage.harness.simulation.state.Replica;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.Rules;
+import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
@@ -63,8 +63,8 @@ final class Cluster implements AutoCloseable {
     this.logTimeOffsetMillis = age - TimeUnit.NANOSECONDS.toMillis(world.nanos());
     append(
         from.isPresent()
-            ? Rules.ofNewCluster(world.settings(), world.wallNanos())
-            : new Rules(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings()));
+            ? ReplicatedSettings.ofNewCluster(world.settings(), world.wallNanos())
+            : new ReplicatedSettings(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings()));
     commit();
     Replica.Backup first = reference.replica().backup();
     for (long left = world.draws().between(2, 3); left > 0; left--) {
@@ -144,7 +144,7 @@ final class Cluster implements AutoCloseable {
     return new Backup(snapshot, committed.get(offset(snapshot.metadata().index())).version());
   }
 
-  void append(Rules rules) {
+  void append(ReplicatedSettings rules) {
     append(Entry.Kind.FEATURE_LEVEL, rules.encode());
   }
 

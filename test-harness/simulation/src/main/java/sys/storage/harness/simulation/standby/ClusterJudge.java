@@ -12,9 +12,9 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
 import sys.storage.raft.node.state.lineage.ClusterRole;
-import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
-import sys.storage.raft.node.state.lineage.Position;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand.HandOver;
 
@@ -67,7 +67,7 @@ final class ClusterJudge {
     } else if (isPrimary && before.lineage().role() == ClusterRole.PROMOTING) {
       promoted(after, state);
     }
-    if (lineage.position().filter(it -> it.index() != Position.UNKNOWN).isPresent()) {
+    if (lineage.position().filter(it -> it.index() != ReplicationPosition.UNKNOWN).isPresent()) {
       copied(after);
     } else if (lineage.isSource()) {
       epochOf(lineage)
@@ -78,7 +78,7 @@ final class ClusterJudge {
 
   /** Notes that the cluster has told a standby that it accepts no more writes. */
   void handedOver(HandOver request, Lineage answered) {
-    Epochs own = answered.epochs();
+    EpochHistory own = answered.epochs();
     if (answered.isSource()
         && own.origin().equals(request.origin())
         && own.number() < request.number()) {
@@ -128,7 +128,10 @@ final class ClusterJudge {
     // Only a restored standby may report no promotion. Its data is checked anyway.
     require(
         lineage.promotion().isPresent()
-            || former.position().filter(it -> it.index() == Position.UNKNOWN).isPresent(),
+            || former
+                .position()
+                .filter(it -> it.index() == ReplicationPosition.UNKNOWN)
+                .isPresent(),
         "PromotionsHaveWhatTheyClaim",
         () -> "reports no promotion, and so does not fence its primary");
     Promotion promotion =

@@ -6,13 +6,13 @@ import java.util.UUID;
 import sys.storage.harness.simulation.state.Replica;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.LogSource;
-import sys.storage.raft.node.standby.Primary;
-import sys.storage.raft.node.standby.SourcePage;
+import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.PrimaryLogPage;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /** The calls of one step to another region. Any member there answers, as behind a Service. */
-final class Link implements Primary {
+final class Link implements PrimaryClient {
 
   private static final int MAX_PARTS = 4;
 
@@ -84,13 +84,13 @@ final class Link implements Primary {
   }
 
   @Override
-  public SourcePage read(UUID epoch, long after) throws IOException, InterruptedException {
-    SourcePage page = call((cluster, member) -> page(cluster, member, epoch, after));
-    foundNothingNew = page.kind() == SourcePage.Kind.ENTRIES && page.entries().isEmpty();
+  public PrimaryLogPage read(UUID epoch, long after) throws IOException, InterruptedException {
+    PrimaryLogPage page = call((cluster, member) -> page(cluster, member, epoch, after));
+    foundNothingNew = page.kind() == PrimaryLogPage.Kind.ENTRIES && page.entries().isEmpty();
     return page;
   }
 
-  private SourcePage page(Cluster cluster, Member member, UUID epoch, long after)
+  private PrimaryLogPage page(Cluster cluster, Member member, UUID epoch, long after)
       throws IOException {
     boolean confirmed = confirm(member);
     Lineage lineage = member.state().lineage();

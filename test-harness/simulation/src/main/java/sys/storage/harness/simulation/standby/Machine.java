@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import sys.storage.harness.simulation.state.Replica;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StandbyStorage;
-import sys.storage.raft.node.state.StateOptions;
 
 /** A real state machine that reports all that an entry has done. */
 final class Machine implements AutoCloseable {
@@ -14,7 +14,7 @@ final class Machine implements AutoCloseable {
   private final Replica replica;
   private Optional<KeptWrites> kept = Optional.empty();
 
-  Machine(StateOptions settings) {
+  Machine(HistoryLimits settings) {
     this.replica =
         new Replica(
             settings, StandbyStorage.inMemory(writes -> kept = Optional.of(KeptWrites.of(writes))));

@@ -11,18 +11,21 @@ import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.state.Replica;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.standby.Copier;
 import sys.storage.raft.node.standby.Fencing;
-import sys.storage.raft.node.standby.OwnCluster;
-import sys.storage.raft.node.standby.Primary;
+import sys.storage.raft.node.standby.LocalClusterAccess;
+import sys.storage.raft.node.standby.PrimaryClient;
+import sys.storage.raft.node.standby.StandbyReplicator;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
-/** A member that lags and restarts, and that runs the real {@link Copier} and {@link Fencing}. */
-final class Member implements OwnCluster, AutoCloseable {
+/**
+ * A member that lags and restarts, and that runs the real {@link StandbyReplicator} and {@link
+ * Fencing}.
+ */
+final class Member implements LocalClusterAccess, AutoCloseable {
 
   private static final int MAX_PAGE_ENTRIES = 12;
 
@@ -35,7 +38,7 @@ final class Member implements OwnCluster, AutoCloseable {
 
   private Replica.Backup snapshot;
   private long compactedIndex;
-  private Optional<Copier> copier = Optional.empty();
+  private Optional<StandbyReplicator> copier = Optional.empty();
   private boolean busy;
 
   Member(World world, Cluster cluster, Replica.Backup first) {
@@ -111,7 +114,7 @@ final class Member implements OwnCluster, AutoCloseable {
   }
 
   Optional<Copying> copying() {
-    return copier.map(Copier::status);
+    return copier.map(StandbyReplicator::status);
   }
 
   /** One step of the member's thread for calls to another cluster. */
@@ -156,9 +159,9 @@ final class Member implements OwnCluster, AutoCloseable {
     if (!cluster.leader().equals(this)) {
       world.meet(Rare.STANDBY_COPIED_ON_A_DEPOSED_LEADER);
     }
-    Copier running = copier.orElseGet(() -> new Copier(this));
+    StandbyReplicator running = copier.orElseGet(() -> new StandbyReplicator(this));
     copier = Optional.of(running);
-    var unused = running.step(link.map(Primary.class::cast));
+    var unused = running.step(link.map(PrimaryClient.class::cast));
     if (running.status().message().contains("is a former primary")) {
       world.meet(Rare.STANDBY_REFUSED_A_FORMER_PRIMARY);
     }
@@ -178,7 +181,7 @@ final class Member implements OwnCluster, AutoCloseable {
   }
 
   private void stopCopying() {
-    copier.ifPresent(Copier::close);
+    copier.ifPresent(StandbyReplicator::close);
     copier = Optional.empty();
   }
 

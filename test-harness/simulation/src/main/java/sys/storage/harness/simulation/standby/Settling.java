@@ -7,7 +7,7 @@ import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.Promotion;
 import sys.storage.raft.node.state.lineage.ClusterRole;
-import sys.storage.raft.node.state.lineage.Epochs;
+import sys.storage.raft.node.state.lineage.EpochHistory;
 
 /**
  * The phase without faults: all clusters follow one primary, which then hands over to a standby.
@@ -97,8 +97,8 @@ final class Settling {
     if (standby.leader().copying().filter(it -> it.state().equals(Copying.REFUSED)).isEmpty()) {
       return false;
     }
-    Epochs own = standby.lineage().epochs();
-    Epochs source = primary.lineage().epochs();
+    EpochHistory own = standby.lineage().epochs();
+    EpochHistory source = primary.lineage().epochs();
     long revision = standby.state().revision();
     boolean isUnrelated = revision > 0 && (own.isEmpty() || !own.origin().equals(source.origin()));
     boolean isFormerPrimary =

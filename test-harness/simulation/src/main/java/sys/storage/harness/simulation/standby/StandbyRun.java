@@ -11,7 +11,7 @@ import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.Rules;
+import sys.storage.raft.node.state.ReplicatedSettings;
 
 /**
  * Two or three clusters copy each other's logs, switch roles and are restored, while calls and
@@ -178,7 +178,8 @@ public final class StandbyRun {
         var unused = member.takeSnapshot();
       }
       case 12, 13 ->
-          cluster.append(new Rules(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings()));
+          cluster.append(
+              new ReplicatedSettings(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings()));
       case 14 -> world.isolate(cluster.region());
       case 15 -> world.pass(draws.between(1, MAX_PAUSE_MILLIS));
       default -> world.heal();

@@ -12,7 +12,7 @@ import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.invariant.Violation;
-import sys.storage.raft.node.state.StateOptions;
+import sys.storage.raft.node.state.HistoryLimits;
 
 /** What the clusters of a run share: the source of randomness, the clock and the network. */
 final class World {
@@ -62,8 +62,8 @@ final class World {
   }
 
   /** Short histories, so that some diverged writes are already compacted. */
-  StateOptions settings() {
-    return new StateOptions(draws.between(0, 40), draws.between(100, 5_000));
+  HistoryLimits settings() {
+    return new HistoryLimits(draws.between(0, 40), draws.between(100, 5_000));
   }
 
   long nanos() {

@@ -10,25 +10,25 @@ import java.util.List;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StandbyStorage;
 import sys.storage.raft.node.state.StateMachine;
-import sys.storage.raft.node.state.StateOptions;
 
 /** The state machine of one member, and the settings of its process. */
 public final class Replica implements AutoCloseable {
 
   private final StandbyStorage storage;
-  private StateOptions settings;
+  private HistoryLimits settings;
   private KeyValueState state;
 
   /** A process that begins without data. */
-  public Replica(StateOptions settings) {
+  public Replica(HistoryLimits settings) {
     this(settings, StandbyStorage.inMemory(_ -> {}));
   }
 
   /** A process that begins without data, and whose storage outlives its restarts. */
-  public Replica(StateOptions settings, StandbyStorage storage) {
+  public Replica(HistoryLimits settings, StandbyStorage storage) {
     this.storage = storage;
     this.settings = settings;
     this.state = new KeyValueState(settings, storage);
@@ -38,7 +38,7 @@ public final class Replica implements AutoCloseable {
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record Backup(SnapshotMetadata metadata, byte[] body) {}
 
-  StateOptions settings() {
+  HistoryLimits settings() {
     return settings;
   }
 
@@ -64,7 +64,7 @@ public final class Replica implements AutoCloseable {
   }
 
   /** Simulates a restart from a backup with other settings. */
-  public void restore(Backup from, StateOptions changed) {
+  public void restore(Backup from, HistoryLimits changed) {
     state.close();
     settings = changed;
     state = new KeyValueState(changed, storage);

@@ -11,10 +11,10 @@ import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.state.Changes;
+import sys.storage.raft.node.state.ChangesResult;
+import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.Rules;
-import sys.storage.raft.node.state.StateOptions;
+import sys.storage.raft.node.state.ReplicatedSettings;
 
 /**
  * Members with different settings apply one log, restart, and are restored from old backups. The
@@ -57,11 +57,14 @@ public final class StateRun {
       replicas.add(new Replica(settings()));
     }
     try {
-      execute(Entry.Kind.FEATURE_LEVEL, new Rules(KeyValueState.LEVEL_OF_USERS, settings()));
+      execute(
+          Entry.Kind.FEATURE_LEVEL,
+          new ReplicatedSettings(KeyValueState.LEVEL_OF_USERS, settings()));
       for (int i = 0; i < ENTRIES_BEFORE; i++) {
         execute(commands.put());
       }
-      execute(Entry.Kind.FEATURE_LEVEL, new Rules(Rules.LEVEL, settings()));
+      execute(
+          Entry.Kind.FEATURE_LEVEL, new ReplicatedSettings(ReplicatedSettings.LEVEL, settings()));
       commands.users().forEach(this::execute);
       for (int i = 0; i < ENTRIES; i++) {
         step();
@@ -74,8 +77,8 @@ public final class StateRun {
   /**
    * Short, random history limits, so that compaction is frequent and the members' settings differ.
    */
-  private StateOptions settings() {
-    return new StateOptions(draws.between(0, 40), draws.between(100, 5_000));
+  private HistoryLimits settings() {
+    return new HistoryLimits(draws.between(0, 40), draws.between(100, 5_000));
   }
 
   private void step() {
@@ -83,7 +86,8 @@ public final class StateRun {
     if (what < 4) {
       execute(
           Entry.Kind.FEATURE_LEVEL,
-          new Rules(KeyValueState.HIGHEST_FEATURE_LEVEL, draws.pick(replicas).settings()));
+          new ReplicatedSettings(
+              KeyValueState.HIGHEST_FEATURE_LEVEL, draws.pick(replicas).settings()));
     } else if (what < 10) {
       Replica replica = draws.pick(replicas);
       replica.restore(replica.backup(), settings());
@@ -101,18 +105,18 @@ public final class StateRun {
     // Restores that follow each other within minutes are the hard case.
     wallNanos += TimeUnit.SECONDS.toNanos(draws.between(1, 300));
     replicas.forEach(replica -> replica.restore(from, settings()));
-    execute(Entry.Kind.FEATURE_LEVEL, Rules.ofNewCluster(settings(), wallNanos));
+    execute(Entry.Kind.FEATURE_LEVEL, ReplicatedSettings.ofNewCluster(settings(), wallNanos));
     for (Replica replica : replicas) {
       for (long old : List.of(1L, newestUsed, newestUsed + 1)) {
         require(
-            replica.state().changes(Optional.empty(), old, 1) instanceof Changes.Compacted,
+            replica.state().changes(Optional.empty(), old, 1) instanceof ChangesResult.Compacted,
             "RevisionsAreUsedOnce",
             "a watch of the former cluster goes on from revision " + old);
       }
     }
   }
 
-  private void execute(Entry.Kind kind, Rules rules) {
+  private void execute(Entry.Kind kind, ReplicatedSettings rules) {
     var unused = reply(kind, rules.encode());
   }
 

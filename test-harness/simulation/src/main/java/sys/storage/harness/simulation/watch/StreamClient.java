@@ -12,11 +12,11 @@ import sys.storage.raft.etcd.api.WatchProgressRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.watch.Watches;
-import sys.storage.raft.node.watch.WatchingClient;
+import sys.storage.raft.node.watch.WatchMultiplexer;
+import sys.storage.raft.node.watch.WatchResponseSink;
 
 /** A client with one connection at a time. The product's real code serves its watches. */
-final class StreamClient implements WatchingClient {
+final class StreamClient implements WatchResponseSink {
 
   /** Small enough that most responses are split. */
   private static final int PIECE_BYTES = 200;
@@ -40,7 +40,7 @@ final class StreamClient implements WatchingClient {
   /**
    * @param member the index of the member that serves the connection
    */
-  private record Connection(int member, Watches watches) {}
+  private record Connection(int member, WatchMultiplexer watches) {}
 
   /** The connection breaks while the member writes to it. */
   private static final class ConnectionLost extends RuntimeException {
@@ -80,8 +80,8 @@ final class StreamClient implements WatchingClient {
     }
   }
 
-  private Watches watches(KeyValueState state) {
-    return new Watches(state, this, PIECE_BYTES);
+  private WatchMultiplexer watches(KeyValueState state) {
+    return new WatchMultiplexer(state, this, PIECE_BYTES);
   }
 
   /** Follows as usual, but without random connection losses or progress requests from now on. */

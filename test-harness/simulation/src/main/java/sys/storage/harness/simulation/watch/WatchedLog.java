@@ -14,8 +14,8 @@ import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
-import sys.storage.raft.node.state.Rules;
-import sys.storage.raft.node.state.StateOptions;
+import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 
@@ -27,7 +27,7 @@ final class WatchedLog {
   private static final long ENOUGH_BYTES = 1 << 20;
 
   private final Draws draws;
-  private final StateOptions history;
+  private final HistoryLimits history;
   private final List<Entry> entries = new ArrayList<>();
   private final SortedMap<String, String> values = new TreeMap<>();
   private final Writes writes = new Writes();
@@ -38,11 +38,13 @@ final class WatchedLog {
 
   WatchedLog(Draws draws) {
     this.draws = draws;
-    this.history = new StateOptions(draws.between(5, 60), ENOUGH_BYTES);
-    append(Entry.Kind.FEATURE_LEVEL, new Rules(Rules.LEVEL, history).encode());
+    this.history = new HistoryLimits(draws.between(5, 60), ENOUGH_BYTES);
+    append(
+        Entry.Kind.FEATURE_LEVEL,
+        new ReplicatedSettings(ReplicatedSettings.LEVEL, history).encode());
   }
 
-  StateOptions history() {
+  HistoryLimits history() {
     return history;
   }
 

@@ -18,7 +18,7 @@ public final class ArchiveSource implements MemberListener {
 
   private static final int PAGE_BYTES = 2 << 20;
 
-  private final EntryAges ages = new EntryAges();
+  private final EntryAgeEstimator ages = new EntryAgeEstimator();
   private volatile Optional<NodeStorage> storage = Optional.empty();
   private volatile long archivedUntilMillis;
 

@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param lossless whether the epoch continues from the exact end of the previous one
  * @param revisionBefore the last revision that the epoch took over from the previous one
  * @param startIndex the index in the owner's log of the entry that started the epoch
- * @param roleVersion the owner's {@link Standing#version} at that entry
+ * @param roleVersion the owner's {@link ClusterRoleState#version} at that entry
  * @param startClockMillis the clock by which client sessions expire, at that entry
  * @param clockOffsetMillis added to the owner's log time, so that the session clock continues from
  *     the previous epoch

@@ -17,9 +17,9 @@ import sys.storage.raft.client.admin.StandbyStatus.Promotion;
  *     so in this epoch
  */
 public record Lineage(
-    Epochs epochs,
-    Standing standing,
-    Optional<Position> position,
+    EpochHistory epochs,
+    ClusterRoleState standing,
+    Optional<ReplicationPosition> position,
     long standbyTerm,
     Optional<Promotion> promotion,
     Optional<Diverged> diverged) {
@@ -30,8 +30,8 @@ public record Lineage(
   /** The lineage of a cluster that never was a standby and never had one. */
   public static final Lineage NONE =
       new Lineage(
-          Epochs.NONE,
-          Standing.primary(0),
+          EpochHistory.NONE,
+          ClusterRoleState.primary(0),
           Optional.empty(),
           0,
           Optional.empty(),
@@ -53,7 +53,7 @@ public record Lineage(
 
   /** The cluster that has ended the current epoch, as far as this cluster knows. */
   public Optional<UUID> successor() {
-    return position.map(Position::owner).orElse(standing).successor();
+    return position.map(ReplicationPosition::owner).orElse(standing).successor();
   }
 
   /** Whether this cluster was promoted, and the former primary may still accept writes. */
@@ -61,7 +61,7 @@ public record Lineage(
     return standing.acceptsWrites() && promotion.filter(it -> !it.formerFenced()).isPresent();
   }
 
-  public Lineage with(Standing next) {
+  public Lineage with(ClusterRoleState next) {
     return new Lineage(epochs, next, position, standbyTerm, promotion, diverged);
   }
 
@@ -79,15 +79,20 @@ public record Lineage(
   }
 
   /** The lineage of a cluster that has copied another cluster's log up to a position. */
-  public Lineage copying(Epochs source, Position reached) {
+  public Lineage copying(EpochHistory source, ReplicationPosition reached) {
     return new Lineage(
         source, standing.withoutEpoch(), Optional.of(reached), 0, Optional.empty(), diverged);
   }
 
   /** The lineage of a primary that has just started an epoch. */
-  public Lineage owning(Epochs started, long roleVersion) {
+  public Lineage owning(EpochHistory started, long roleVersion) {
     return new Lineage(
-        started, Standing.primary(roleVersion), Optional.empty(), 0, Optional.empty(), diverged);
+        started,
+        ClusterRoleState.primary(roleVersion),
+        Optional.empty(),
+        0,
+        Optional.empty(),
+        diverged);
   }
 
   /** Writes the fields in order. An optional field is 1 followed by its value, or 0 if empty. */
@@ -115,9 +120,9 @@ public record Lineage(
   /** Reads what {@link #writeTo} wrote. */
   public static Lineage readFrom(DataInput in) throws IOException {
     return new Lineage(
-        Epochs.readFrom(in),
-        Standing.readFrom(in),
-        in.readBoolean() ? Optional.of(Position.readFrom(in)) : Optional.empty(),
+        EpochHistory.readFrom(in),
+        ClusterRoleState.readFrom(in),
+        in.readBoolean() ? Optional.of(ReplicationPosition.readFrom(in)) : Optional.empty(),
         in.readLong(),
         in.readBoolean()
             ? Optional.of(new Promotion(in.readLong(), in.readBoolean(), in.readBoolean()))

@@ -130,7 +130,7 @@ public final class StandbyCodec {
         out.writeLong(currentAtMillis);
         writeEntries(entries, out);
       }
-      case EnterEpoch(Epochs epochs) -> {
+      case EnterEpoch(EpochHistory epochs) -> {
         out.writeByte(ENTER_EPOCH);
         epochs.writeTo(out);
       }
@@ -170,7 +170,7 @@ public final class StandbyCodec {
       case FORMER_FENCED -> new FormerFenced(Uuids.read(in));
       case STANDBY_SEEN -> new StandbySeen(Uuids.read(in));
       case COPY -> new Copy(Uuids.read(in), in.readLong(), readEntries(in));
-      case ENTER_EPOCH -> new EnterEpoch(Epochs.readFrom(in));
+      case ENTER_EPOCH -> new EnterEpoch(EpochHistory.readFrom(in));
       case LOAD_PART -> new LoadPart(Uuids.read(in), in.readLong(), readBlock(in));
       case LOAD_END -> new LoadEnd(Uuids.read(in), in.readLong(), in.readLong(), in.readLong());
       default -> throw new IOException("unknown standby command " + kind);

@@ -12,7 +12,7 @@ public sealed interface StandbyCommand {
 
   /** A request of the operator. */
   sealed interface RoleChange extends StandbyCommand {
-    /** The {@link Standing#version} that the operator saw. */
+    /** The {@link ClusterRoleState#version} that the operator saw. */
     long roleVersion();
   }
 
@@ -40,13 +40,13 @@ public sealed interface StandbyCommand {
    * Ends the primary's epoch, because a standby is taking over or has done so.
    *
    * @param successor the id of the standby's cluster
-   * @param origin see {@link Epochs#origin}
+   * @param origin see {@link EpochHistory#origin}
    * @param number of the epoch that the standby starts
    */
   record HandOver(UUID successor, UUID origin, long number) implements StandbyCommand {
 
     /** Whether this command ends the current one of the given epochs. */
-    public boolean ends(Epochs epochs) {
+    public boolean ends(EpochHistory epochs) {
       return !epochs.isEmpty() && origin.equals(epochs.origin()) && number > epochs.number();
     }
   }
@@ -64,7 +64,7 @@ public sealed interface StandbyCommand {
   /**
    * Executes committed entries of the primary.
    *
-   * @param currentAtMillis see {@link Position#currentAtMillis}
+   * @param currentAtMillis see {@link ReplicationPosition#currentAtMillis}
    * @param entries consecutive, and at least one
    */
   record Copy(UUID epoch, long currentAtMillis, List<Entry> entries) implements Copying {
@@ -74,7 +74,7 @@ public sealed interface StandbyCommand {
   }
 
   /** Continues with the log of the cluster that has taken over without loss. */
-  record EnterEpoch(Epochs epochs) implements Copying {}
+  record EnterEpoch(EpochHistory epochs) implements Copying {}
 
   /**
    * Stores a part of the body of the primary's snapshot.

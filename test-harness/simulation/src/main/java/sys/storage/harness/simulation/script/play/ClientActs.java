@@ -13,7 +13,7 @@ import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.Outcome;
 import sys.storage.raft.core.Refusal;
 import sys.storage.raft.core.Reply;
-import sys.storage.raft.node.member.Proposal;
+import sys.storage.raft.node.member.ProposalResult;
 
 /** Carries out client steps. Every answer is checked for linearizability. */
 final class ClientActs {
@@ -88,14 +88,18 @@ final class ClientActs {
   }
 
   private void proposed(
-      SimulatedMember member, Operation.Put put, Proposal proposal, Consumer<Outcome> outcome) {
+      SimulatedMember member,
+      Operation.Put put,
+      ProposalResult proposal,
+      Consumer<Outcome> outcome) {
     switch (proposal) {
-      case Proposal.Applied(long index, byte[] _) -> {
+      case ProposalResult.Applied(long index, byte[] _) -> {
         world.acknowledgements().written(member.id().name(), put.write(), index, put.begun());
         outcome.accept(new Outcome.Acknowledged());
       }
-      case Proposal.Refused(Refusal refusal) -> outcome.accept(Requests.refused(refusal));
-      case Proposal.Superseded _, Proposal.Unknown _ -> outcome.accept(new Outcome.Unknown());
+      case ProposalResult.Refused(Refusal refusal) -> outcome.accept(Requests.refused(refusal));
+      case ProposalResult.Superseded _, ProposalResult.Unknown _ ->
+          outcome.accept(new Outcome.Unknown());
     }
   }
 

@@ -1,0 +1,26 @@
+package sys.storage.raftcluster.operator.observe;
+
+import sys.storage.raft.client.admin.AdminApi;
+import sys.storage.raft.client.admin.AdminSecrets;
+
+/** Gives access to the members. All of the operator's calls to Raft go through this interface. */
+@FunctionalInterface
+public interface AdminClients {
+
+  /**
+   * Returns a member's admin API. For a standby cluster, it must also implement {@code StandbyApi}.
+   *
+   * @param address the IP address of the member's pod
+   */
+  AdminApi at(String address);
+
+  /** Returns the same members, called over TLS where the given settings say so. */
+  default AdminClients over(MemberTlsSettings access) {
+    return this;
+  }
+
+  /** Returns the same members, called with the given secrets. */
+  default AdminClients with(AdminSecrets secrets) {
+    return this;
+  }
+}

@@ -1,0 +1,90 @@
+package sys.storage.raftcluster.operator.observe;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raftcluster.operator.workload.ManagedObject;
+
+/**
+ * The observed state of the objects that make up the cluster.
+ *
+ * @param replicas the StatefulSet's replica count; empty while there is no StatefulSet
+ * @param maxUnavailable the value in the disruption budget; empty while there is no budget
+ * @param notCreated the API server's message on why the StatefulSet's controller cannot create a
+ *     pod or a claim
+ * @param versions the {@code resourceVersion} of each object that exists
+ * @param wrong the objects that are missing or differ from their desired state, each with the first
+ *     difference; the two numbers above are not compared
+ * @param givenUp the objects that also differ, but whose repair is paused
+ * @param taken foreign objects that occupy names that the cluster needs
+ * @param unlabelled the pods that use the cluster's claims but have lost the label by which the
+ *     operator finds them, with their versions
+ * @param former the kinds and names of objects that an earlier resource of the same name left
+ *     behind, and that are deleted with that resource
+ * @param adminSecrets the secrets for the members' admin API
+ * @param tls the progress of the members between plain text and TLS
+ * @param primary how a standby reaches its primary
+ */
+public record ObservedWorkload(
+    Optional<Integer> replicas,
+    Optional<Integer> maxUnavailable,
+    Optional<String> notCreated,
+    Map<ManagedObject, String> versions,
+    Map<ManagedObject, String> wrong,
+    Map<ManagedObject, RepairPause> givenUp,
+    Map<ManagedObject, String> taken,
+    Map<String, String> unlabelled,
+    SortedSet<String> former,
+    AdminSecrets adminSecrets,
+    ObservedTls tls,
+    ObservedPrimary primary) {
+
+  public ObservedWorkload {
+    versions = Map.copyOf(versions);
+    wrong = Map.copyOf(wrong);
+    givenUp = Map.copyOf(givenUp);
+    taken = Map.copyOf(taken);
+    unlabelled = Map.copyOf(unlabelled);
+    former = Collections.unmodifiableSortedSet(new TreeSet<>(former));
+  }
+
+  /** Creates the workload of a cluster that is not a standby and does not use TLS. */
+  public ObservedWorkload(
+      Optional<Integer> replicas,
+      Optional<Integer> maxUnavailable,
+      Optional<String> notCreated,
+      Map<ManagedObject, String> versions,
+      Map<ManagedObject, String> wrong,
+      Map<ManagedObject, RepairPause> givenUp,
+      Map<ManagedObject, String> taken,
+      Map<String, String> unlabelled,
+      SortedSet<String> former,
+      AdminSecrets adminSecrets) {
+    this(
+        replicas,
+        maxUnavailable,
+        notCreated,
+        versions,
+        wrong,
+        givenUp,
+        taken,
+        unlabelled,
+        former,
+        adminSecrets,
+        ObservedTls.PLAIN,
+        ObservedPrimary.NONE);
+  }
+
+  /** Which version of an object was read; empty when there was none. */
+  public Optional<String> version(ManagedObject piece) {
+    return Optional.ofNullable(versions.get(piece));
+  }
+
+  /** Returns access to the members with this cluster's TLS settings and admin secrets. */
+  public AdminClients reach(AdminClients nodes) {
+    return nodes.over(tls.access()).with(adminSecrets);
+  }
+}

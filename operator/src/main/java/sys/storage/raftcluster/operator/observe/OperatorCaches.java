@@ -1,0 +1,28 @@
+package sys.storage.raftcluster.operator.observe;
+
+/** Everything that the operator remembers between passes. Losing it only causes extra work. */
+public record OperatorCaches(
+    DriftRepairLimiter repairs,
+    ComparisonCache comparisons,
+    AdminSecretCache secrets,
+    TlsSecretCache certificates,
+    PrimaryAccessTracker primaries) {
+
+  public OperatorCaches() {
+    this(
+        new DriftRepairLimiter(),
+        new ComparisonCache(),
+        new AdminSecretCache(),
+        new TlsSecretCache(),
+        new PrimaryAccessTracker());
+  }
+
+  /** Forgets a cluster that is gone. */
+  public void forget(String cluster) {
+    repairs.forget(cluster);
+    comparisons.forget(cluster);
+    secrets.forget(cluster);
+    certificates.forget(cluster);
+    primaries.forget(cluster);
+  }
+}

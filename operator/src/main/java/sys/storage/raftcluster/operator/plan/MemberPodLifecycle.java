@@ -1,0 +1,75 @@
+package sys.storage.raftcluster.operator.plan;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+import sys.storage.raft.core.configuration.Configuration;
+import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.observe.ObservedPod;
+
+/** Determines how deleting a pod affects its member's disk, and how many pods the members need. */
+final class MemberPodLifecycle {
+
+  private MemberPodLifecycle() {}
+
+  /**
+   * Returns how many replicas the StatefulSet needs so that every member has a pod: the highest
+   * ordinal in the configuration, plus one.
+   */
+  static int inUse(DesiredState desired, Configuration configuration) {
+    return configuration.members().stream()
+        .map(member -> desired.names().ordinal(member.name()))
+        .filter(OptionalInt::isPresent)
+        .mapToInt(ordinal -> ordinal.getAsInt() + 1)
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Whether deleting the pod would destroy a voter's disk. That is the case when the claim is
+   * terminating, because Kubernetes removes such a claim as soon as its pod is gone. {@link
+   * MemberReplacement} then decides by quorum arithmetic whether the pod may be deleted.
+   */
+  static boolean endsItsDisk(Observation seen, ObservedPod pod) {
+    ObservedClaim claim = seen.claims().get(pod.ordinal());
+    return claim != null
+        && claim.terminating()
+        && !isSuccessors(seen, pod)
+        && seen.leaderOrLatest()
+            .map(status -> status.configuration().configuration())
+            .map(
+                configuration ->
+                    configuration.members().stream()
+                        .anyMatch(
+                            member ->
+                                configuration.isVoter(member) && member.name().equals(pod.name())))
+            .orElse(seen.recorded().born());
+  }
+
+  /**
+   * Whether the pod's disk belongs to a learner, which may be replacing a voter of the same name.
+   * Only the leader's configuration counts. Another node's configuration may be outdated, and show
+   * a learner that is a voter by now.
+   */
+  private static boolean isSuccessors(Observation seen, ObservedPod pod) {
+    return seen.leader()
+        .asOptional()
+        .map(leader -> leader.configuration().configuration().learners())
+        .flatMap(learners -> Situation.named(learners, pod.name()))
+        .isPresent();
+  }
+
+  /** Deletes the pod. The next pod reuses the disk, unless the claim is already being deleted. */
+  static Action restart(Observation seen, ObservedPod pod, String why) {
+    Optional<String> claim =
+        Optional.ofNullable(seen.claims().get(pod.ordinal()))
+            .filter(found -> !found.terminating())
+            .map(ObservedClaim::name);
+    return new Action.DeletePod(pod.name(), pod.uid(), claim, why);
+  }
+
+  /** Deletes the pod, and allows its disk to be deleted with it. */
+  static Action giveUp(ObservedPod pod, String why) {
+    return new Action.DeletePod(pod.name(), pod.uid(), Optional.empty(), why);
+  }
+}

@@ -1,0 +1,159 @@
+package sys.storage.raftcluster.operator.report;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.Collection;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.tls.TlsSecret;
+import sys.storage.raftcluster.operator.tls.TlsStage;
+import sys.storage.raftcluster.operator.workload.ManagedObject;
+
+/** Describes actions. The log, events and conditions all use the same wording. */
+public final class ActionDescriptions {
+
+  private ActionDescriptions() {}
+
+  /** Returns the action as a Kubernetes reason: one word in CamelCase. */
+  public static String reason(Action action) {
+    return switch (action) {
+      case Action.Settled _ -> "Settled";
+      case Action.Hold(var reason, String _, var _) -> reason.text();
+      case Action.RecordClusterId _ -> "ClusterIdRecorded";
+      case Action.Apply _ -> "Applied";
+      case Action.KeepCertificates _ -> "CertificatesKept";
+      case Action.Scale _ -> "Scaled";
+      case Action.LimitDisruption _ -> "DisruptionLimited";
+      case Action.DeleteClaim _ -> "ClaimDeleted";
+      case Action.DeletePod _ -> "PodRestarted";
+      case Action.Annotate(String _, var _, String reason, String _) -> reason;
+      case Action.GrowClaim _ -> "ClaimGrown";
+      case Action.OwnClaim _ -> "ClaimOwned";
+      case Action.LabelPod _ -> "PodLabelled";
+      case Action.Bootstrap _ -> "Bootstrapped";
+      case Action.Restore _ -> "Restoring";
+      case Action.ForceNewCluster _ -> "NewClusterForced";
+      case Action.AddLearner _ -> "AddLearner";
+      case Action.AddReadReplica _ -> "AddReadReplica";
+      case Action.RemoveLearner _ -> "RemoveLearner";
+      case Action.CatchUp _ -> "CatchUp";
+      case Action.TransferLeader _ -> "LeaderTransfer";
+      case Action.EnterJoint _ -> "EnterJoint";
+      case Action.CommitNew _ -> "CommitNew";
+      case Action.LeaveJoint _ -> "LeaveJoint";
+      case Action.SetPrimaryAccess _ -> "SetPrimaryAccess";
+      case Action.Follow _ -> "Follow";
+      case Action.Promote _ -> "Promote";
+      case Action.UnsafePeers _ -> "UnsafePeers";
+      case Action.UnsafeConfiguration _ -> "UnsafeConfiguration";
+    };
+  }
+
+  /** Describes the action in a sentence that contains no constantly changing numbers. */
+  public static String text(Action action) {
+    return switch (action) {
+      case Action.Settled _ -> "the cluster matches the spec";
+      case Action.Hold(var _, String text, var _) -> text;
+      case Action.RecordClusterId _ -> "record the ID of the Raft cluster";
+      case Action.Apply(ManagedObject piece, int _, int _) -> "create or repair the " + kind(piece);
+      case Action.KeepCertificates(TlsSecret secret, TlsStage stage) -> text(secret, stage);
+      case Action.Scale(int from, int to) ->
+          "scale the StatefulSet from %d to %d pods".formatted(from, to);
+      case Action.LimitDisruption(int maxUnavailable) ->
+          "allow %d pods to be evicted at a time".formatted(maxUnavailable);
+      case Action.DeleteClaim(String claim, String _, String why) ->
+          "delete claim %s: %s".formatted(claim, why);
+      case Action.DeletePod(String pod, String _, var _, String why) ->
+          "restart pod %s: %s".formatted(pod, why);
+      case Action.Annotate(String _, var _, String _, String text) -> text;
+      case Action.GrowClaim(String claim, String _, long bytes) ->
+          "grow claim %s to %d bytes".formatted(claim, bytes);
+      case Action.OwnClaim(String claim, String _) ->
+          "mark claim %s as part of the RaftCluster, and exempt it from garbage collection"
+              .formatted(claim);
+      case Action.LabelPod(String pod, String _) ->
+          "restore the selector label of pod %s".formatted(pod);
+      case Action.Bootstrap(Action.Addressee node, var _) ->
+          "bootstrap the cluster with %s as its only voter".formatted(node.pod());
+      case Action.Restore(Action.Addressee node, var _) ->
+          "restore the backup in spec.restoreFrom to %s, which bootstraps the cluster from it"
+              .formatted(node.pod());
+      case Action.ForceNewCluster(var _, var newClusterId, String survivor) ->
+          ("create Raft cluster %s from %s: acknowledged writes that this member does not have"
+                  + " are lost")
+              .formatted(newClusterId, survivor);
+      case Action.AddLearner(var _, MemberId member, boolean _) ->
+          "add %s as a learner".formatted(member.name());
+      case Action.AddReadReplica(var _, MemberId member) ->
+          "add %s as a read replica".formatted(member.name());
+      case Action.RemoveLearner(var _, MemberId member) ->
+          "remove the learner %s, which is no longer needed".formatted(member.name());
+      case Action.CatchUp(var _, var learners) ->
+          "wait for %s to store the log durably".formatted(names(learners));
+      case Action.TransferLeader(
+              Action.Addressee leader,
+              MemberId target,
+              boolean part,
+              boolean _) ->
+          "transfer leadership from %s, which is about to %s, to %s"
+              .formatted(leader.pod(), part ? "leave" : "restart", target.name());
+      case Action.EnterJoint(var _, var voters, boolean _) ->
+          "enter the joint configuration with the new voters %s".formatted(names(voters));
+      case Action.UnsafePeers(Action.Addressee node, var voters, boolean _) ->
+          "UNSAFE: make %s use the voter list %s, regardless of its log"
+              .formatted(node.pod(), names(voters));
+      case Action.UnsafeConfiguration(var _, var voters, boolean _) ->
+          "UNSAFE: change the voters to %s in one entry, without a joint configuration"
+              .formatted(names(voters));
+      case Action.SetPrimaryAccess(Action.Addressee node, var access) ->
+          access.isPresent()
+              ? "give %s the access to the primary".formatted(node.pod())
+              : "delete the access to the former primary from %s".formatted(node.pod());
+      case Action.Follow _ -> "make the cluster a standby of the primary in spec.replicaOf";
+      case Action.Promote _ -> "promote the standby, because spec.replicaOf was removed";
+      case Action.CommitNew _ ->
+          "leave the joint configuration, so that only the new voters decide";
+      case Action.LeaveJoint(var _, var _, var waitingFor) ->
+          waitingFor.isEmpty()
+              ? "confirm that every member knows the new configuration"
+              : "inform %s of the new configuration".formatted(names(waitingFor));
+    };
+  }
+
+  private static String text(TlsSecret secret, TlsStage stage) {
+    return switch (secret) {
+      case AUTHORITY ->
+          "maintain the CA of the members' certificate, or remove a CA that is no longer used";
+      case MEMBERS ->
+          switch (stage) {
+            case OFF -> "remove the members' certificate, which no pod uses any more";
+            case BOTH -> "let members accept both TLS and plain text";
+            case REQUIRED -> "let members accept only TLS";
+            case LEAVING -> "let members restart without a certificate";
+          };
+    };
+  }
+
+  static String kind(TlsSecret secret) {
+    return switch (secret) {
+      case AUTHORITY -> "Secret of the certificate authority";
+      case MEMBERS -> "Secret of the members' certificate";
+    };
+  }
+
+  static String kind(ManagedObject piece) {
+    return switch (piece) {
+      case ADMIN_SECRET -> "secret of the admin API";
+      case PEER_SERVICE -> "service for peers";
+      case CLIENT_SERVICE -> "service for clients";
+      case DISRUPTION_BUDGET -> "disruption budget";
+      case STATEFUL_SET -> "StatefulSet";
+      case READ_SERVICE -> "service for reads";
+      case READ_REPLICAS -> "StatefulSet of the read replicas";
+    };
+  }
+
+  private static String names(Collection<MemberId> members) {
+    return members.stream().map(MemberId::name).collect(joining(", "));
+  }
+}

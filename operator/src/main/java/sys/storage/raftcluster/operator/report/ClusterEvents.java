@@ -1,0 +1,171 @@
+package sys.storage.raftcluster.operator.report;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.api.ReconfigStep;
+import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.plan.Situation;
+import sys.storage.raftcluster.operator.tls.TlsSecret;
+import sys.storage.raftcluster.operator.tls.TlsStage;
+
+/** Builds events: one for each step of a change, each notable action and each new problem. */
+public final class ClusterEvents {
+
+  private ClusterEvents() {}
+
+  /**
+   * Returns the events for an annotation that the operator wrote. That write changed the resource's
+   * version, so the status is written only in the next pass.
+   */
+  public static List<ClusterEvent> ofAnnotation(ReportInputs it) {
+    return deed(it).stream().toList();
+  }
+
+  /** Whether a refusal of this write was already reported. The write is then retried silently. */
+  public static boolean isKnown(ReportInputs it) {
+    return ((it.action() instanceof Action.Apply || it.action() instanceof Action.KeepCertificates)
+            && HealthDiagnosis.wasRefused(it))
+        || StandbyReport.repeatedFailure(it).isPresent();
+  }
+
+  /** Returns the events for the transition from the previous status to the new one. */
+  public static List<ClusterEvent> of(ReportInputs it, RaftClusterStatus after) {
+    var notices = new ArrayList<ClusterEvent>();
+    step(it).ifPresent(notices::add);
+    deed(it).ifPresent(notices::add);
+    trouble(it.before(), after).ifPresent(notices::add);
+    unsafe(it.before(), after).ifPresent(notices::add);
+    violations(it.before(), after).forEach(notices::add);
+    // A fenced cluster is also reported as a new problem with the same text.
+    StandbyEvents.of(it.before(), after)
+        .filter(notice -> !notices.contains(notice))
+        .forEach(notices::add);
+    return notices;
+  }
+
+  /**
+   * Reports a step when it begins, before it is carried out. Repetitions are not reported. Adding a
+   * learner is reported as an action instead, once per learner.
+   */
+  private static Optional<ClusterEvent> step(ReportInputs it) {
+    ReconfigStep step = it.step();
+    return it.outcome() instanceof Outcome.Pending
+            && step != ReconfigStep.NONE
+            && step != ReconfigStep.ADD_LEARNER
+            && step != it.before().currentReconfigStep()
+        ? Optional.of(
+            new ClusterEvent(severity(step), step.text(), ActionDescriptions.text(it.action())))
+        : Optional.empty();
+  }
+
+  private static ClusterEvent.Severity severity(ReconfigStep step) {
+    return switch (step) {
+      case UNSAFE_PEERS, UNSAFE_CONFIGURATION -> ClusterEvent.Severity.WARNING;
+      case NONE, ADD_LEARNER, CATCH_UP, LEADER_TRANSFER, ENTER_JOINT, COMMIT_NEW, LEAVE_JOINT ->
+          ClusterEvent.Severity.NORMAL;
+    };
+  }
+
+  /** Warns of an unsafe mode once, when the operator first sees the cluster. */
+  private static Optional<ClusterEvent> unsafe(RaftClusterStatus before, RaftClusterStatus after) {
+    return safetyMode(before).isPresent()
+        ? Optional.empty()
+        : safetyMode(after)
+            .filter(condition -> condition.getStatus().equals("False"))
+            .map(condition -> ClusterEvent.warning(condition.getReason(), condition.getMessage()));
+  }
+
+  private static Optional<Condition> safetyMode(RaftClusterStatus status) {
+    return status.conditions().stream()
+        .filter(condition -> condition.getType().equals(Conditions.SAFETY_MODE))
+        .findFirst();
+  }
+
+  private static Stream<ClusterEvent> violations(
+      RaftClusterStatus before, RaftClusterStatus after) {
+    return after.violations().stream()
+        .filter(violation -> !before.violations().contains(violation))
+        .map(violation -> ClusterEvent.warning("Violation", violation));
+  }
+
+  private static Optional<ClusterEvent> deed(ReportInputs it) {
+    if (!(it.outcome() instanceof Outcome.Done(boolean complete)) || !complete) {
+      return Optional.empty();
+    }
+    return switch (it.action()) {
+      case Action.Scale _,
+          Action.DeleteClaim _,
+          Action.DeletePod _,
+          Action.Annotate _,
+          Action.GrowClaim _,
+          Action.Bootstrap _,
+          Action.AddLearner _,
+          Action.AddReadReplica _,
+          Action.RemoveLearner _ ->
+          Optional.of(
+              ClusterEvent.normal(
+                  ActionDescriptions.reason(it.action()), ActionDescriptions.text(it.action())));
+      case Action.ForceNewCluster _ ->
+          Optional.of(
+              ClusterEvent.warning(
+                  ActionDescriptions.reason(it.action()), ActionDescriptions.text(it.action())));
+      case Action.KeepCertificates(TlsSecret _, TlsStage stage) ->
+          stage == it.seen().workload().tls().stage()
+              ? Optional.empty()
+              : Optional.of(
+                  ClusterEvent.normal(
+                      ActionDescriptions.reason(it.action()),
+                      ActionDescriptions.text(it.action())));
+      case Action.LeaveJoint _ ->
+          it.situation()
+              .map(Situation::configuration)
+              .map(
+                  configuration ->
+                      ClusterEvent.normal(
+                          "MembersChanged",
+                          "the cluster now has %d voters"
+                              .formatted(configuration.voters().size())));
+      case Action.Settled _,
+          Action.Hold _,
+          Action.RecordClusterId _,
+          Action.Restore _,
+          Action.Apply _,
+          Action.LimitDisruption _,
+          Action.OwnClaim _,
+          Action.LabelPod _,
+          Action.CatchUp _,
+          Action.TransferLeader _,
+          Action.EnterJoint _,
+          Action.CommitNew _,
+          Action.StandbyCall _,
+          Action.UnsafePeers _,
+          Action.UnsafeConfiguration _ ->
+          Optional.empty();
+    };
+  }
+
+  private static Optional<ClusterEvent> trouble(RaftClusterStatus before, RaftClusterStatus after) {
+    return degraded(after)
+        .filter(
+            now ->
+                degraded(before)
+                    .filter(
+                        old ->
+                            old.getReason().equals(now.getReason())
+                                && old.getMessage().equals(now.getMessage()))
+                    .isEmpty())
+        .map(now -> ClusterEvent.warning(now.getReason(), now.getMessage()));
+  }
+
+  private static Optional<Condition> degraded(RaftClusterStatus status) {
+    return status.conditions().stream()
+        .filter(condition -> condition.getType().equals(Conditions.DEGRADED))
+        .filter(condition -> condition.getStatus().equals("True"))
+        .findFirst();
+  }
+}

@@ -1,0 +1,261 @@
+package sys.storage.raftcluster.operator.report;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.observe.ObservedReplica;
+import sys.storage.raftcluster.operator.observe.ObservedWorkload;
+import sys.storage.raftcluster.operator.observe.RepairPause;
+import sys.storage.raftcluster.operator.observe.StatusReader;
+import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.plan.HoldReason;
+import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.plan.QuorumLossRecovery;
+import sys.storage.raftcluster.operator.plan.Situation;
+import sys.storage.raftcluster.operator.tls.TlsSecret;
+import sys.storage.raftcluster.operator.tls.TlsStage;
+import sys.storage.raftcluster.operator.workload.ManagedObject;
+
+/** Finds the cluster's problems. Only the most severe problem is reported. */
+final class HealthDiagnosis {
+
+  /**
+   * A problem of the cluster.
+   *
+   * @param reason a Kubernetes reason in CamelCase
+   * @param text a sentence that a person can act on
+   */
+  record Trouble(String reason, String text) {}
+
+  private static final String REPAIR_REFUSED = "RepairRefused";
+
+  private HealthDiagnosis() {}
+
+  static Optional<Trouble> troubles(ReportInputs it) {
+    return impairment(it).or(() -> growthRefused(it)).or(() -> StandbyReport.trouble(it));
+  }
+
+  /** Returns a problem that impairs the members, or soon may. Refused volume growth is excluded. */
+  static Optional<Trouble> impairment(ReportInputs it) {
+    return failed(it)
+        .or(() -> held(it))
+        .or(() -> namesTaken(it))
+        .or(() -> repairsRefused(it))
+        .or(() -> forced(it))
+        .or(() -> pods(it))
+        .or(() -> full(it))
+        .or(() -> notCreated(it))
+        .or(() -> silentVoters(it))
+        .or(() -> certificateRefused(it));
+  }
+
+  /** The least severe impairment, because the members continue with their current certificate. */
+  private static Optional<Trouble> certificateRefused(ReportInputs it) {
+    return it.seen()
+        .workload()
+        .tls()
+        .refusal()
+        .map(refusal -> new Trouble(refusal.reason(), refusal.text()));
+  }
+
+  /**
+   * Reports a failed action. A refused write of an object is reported with the other refused
+   * repairs instead. A standby call that fails does not impair the members: see {@link
+   * StandbyReport#trouble}.
+   */
+  private static Optional<Trouble> failed(ReportInputs it) {
+    return it.outcome() instanceof Outcome.Failed(String reason, String why)
+            && !reason.equals(StatusReader.GROWTH_REFUSED)
+            && !(it.action() instanceof Action.StandbyCall)
+            && refusedNow(it).isEmpty()
+        ? Optional.of(new Trouble(reason, why))
+        : Optional.empty();
+  }
+
+  /**
+   * Reports that a claim cannot grow. The operator does not retry in every pass, so the report is
+   * kept until the claims have grown or no longer need to grow.
+   */
+  static Optional<Trouble> growthRefused(ReportInputs it) {
+    if (it.outcome() instanceof Outcome.Failed(String reason, String why)
+        && reason.equals(StatusReader.GROWTH_REFUSED)) {
+      return Optional.of(new Trouble(reason, why));
+    }
+    boolean small =
+        it.seen().claims().values().stream()
+            .anyMatch(claim -> claim.bytes() < it.desired().storageBytes());
+    return it.before().conditions().stream()
+        .filter(
+            _ ->
+                small
+                    && !(it.outcome() instanceof Outcome.Done
+                        && it.action() instanceof Action.GrowClaim))
+        .filter(condition -> StatusReader.GROWTH_REFUSED.equals(condition.getReason()))
+        .findFirst()
+        .map(condition -> new Trouble(condition.getReason(), condition.getMessage()));
+  }
+
+  /** Reports a hold that needs a user. Adds any pod problem, which may be why a member is down. */
+  private static Optional<Trouble> held(ReportInputs it) {
+    return it.action() instanceof Action.Hold(var reason, String text, var _)
+            && reason.needsPerson()
+        ? Optional.of(
+            new Trouble(reason.text(), pods(it).map(pod -> text + "; " + pod.text()).orElse(text)))
+        : Optional.empty();
+  }
+
+  private static Optional<Trouble> namesTaken(ReportInputs it) {
+    return Optional.of(new TreeSet<>(it.seen().workload().taken().values()))
+        .filter(taken -> !taken.isEmpty())
+        .map(taken -> new Trouble(HoldReason.NAME_TAKEN.text(), HoldReason.nameTaken(taken)));
+  }
+
+  /**
+   * Reports the first refused object in the order of writing. The objects are retried in turn, so
+   * reporting the latest refusal would make the message cycle.
+   */
+  private static Optional<Trouble> repairsRefused(ReportInputs it) {
+    var refused = new HashMap<String, String>();
+    ObservedWorkload workload = it.seen().workload();
+    workload.tls().givenUp().forEach((key, why) -> put(refused, why, ActionDescriptions.kind(key)));
+    workload.givenUp().forEach((key, why) -> put(refused, why, ActionDescriptions.kind(key)));
+    refusedNow(it).ifPresent(now -> refused.put(now.getKey(), now.getValue()));
+    return Stream.concat(
+            Stream.of(TlsSecret.values()).map(ActionDescriptions::kind),
+            Stream.of(ManagedObject.values()).map(ActionDescriptions::kind))
+        .filter(refused::containsKey)
+        .findFirst()
+        .map(
+            first ->
+                new Trouble(
+                    REPAIR_REFUSED,
+                    ("the %s differs from its desired state, and the API server refuses to change"
+                            + " it: %s")
+                        .formatted(first, refused.get(first))));
+  }
+
+  private static void put(Map<String, String> refused, RepairPause repair, String object) {
+    if (repair.refused()) {
+      refused.put(object, repair.why());
+    }
+  }
+
+  /** The object that could not be written in this pass, and why. */
+  private static Optional<Map.Entry<String, String>> refusedNow(ReportInputs it) {
+    return it.outcome() instanceof Outcome.Failed(String _, String why)
+        ? switch (it.action()) {
+          case Action.Apply(ManagedObject piece, int _, int _) ->
+              Optional.of(Map.entry(ActionDescriptions.kind(piece), why));
+          case Action.KeepCertificates(TlsSecret secret, TlsStage _) ->
+              Optional.of(Map.entry(ActionDescriptions.kind(secret), why));
+          case Action _ -> Optional.empty();
+        }
+        : Optional.empty();
+  }
+
+  /**
+   * Whether the status already reports that this pass's write is refused, or that its standby call
+   * fails.
+   */
+  static boolean isRefusedAgain(ReportInputs it) {
+    return (refusedNow(it).isPresent() && wasRefused(it))
+        || (StandbyReport.repeatedFailure(it).isPresent()
+            && !(it.outcome() instanceof Outcome.Done));
+  }
+
+  /** Whether the status says that an object cannot be written. */
+  static boolean wasRefused(ReportInputs it) {
+    return it.before().conditions().stream()
+        .anyMatch(condition -> REPAIR_REFUSED.equals(condition.getReason()));
+  }
+
+  /**
+   * Reports objects that another writer keeps reverting. This is worth noting, but not a problem.
+   */
+  static Optional<String> tolerated(ReportInputs it) {
+    return it.seen().workload().givenUp().entrySet().stream()
+        .filter(entry -> !entry.getValue().refused())
+        .min(Map.Entry.comparingByKey())
+        .map(
+            entry ->
+                "another writer keeps reverting the %s, so the operator leaves it as it is: %s"
+                    .formatted(ActionDescriptions.kind(entry.getKey()), entry.getValue().why()))
+        .or(() -> missingReadReplicas(it));
+  }
+
+  /** Missing read replicas are tolerated: they do not vote, and the others serve the reads. */
+  private static Optional<String> missingReadReplicas(ReportInputs it) {
+    int wanted = it.desired().replicas() == 0 ? 0 : it.desired().readReplicas();
+    int ready = readyReadReplicas(it);
+    return ready < wanted
+        ? Optional.of("%d of %d read replicas are ready".formatted(ready, wanted))
+        : Optional.empty();
+  }
+
+  static int readyReadReplicas(ReportInputs it) {
+    return (int)
+        it.seen().readReplicas().stream()
+            .map(ObservedReplica::pod)
+            .filter(pod -> pod.ready() && !pod.terminating())
+            .count();
+  }
+
+  private static Optional<Trouble> forced(ReportInputs it) {
+    return it.situation()
+        .flatMap(QuorumLossRecovery::loss)
+        .map(text -> new Trouble("NewClusterForced", text));
+  }
+
+  private static Optional<Trouble> pods(ReportInputs it) {
+    return it.seen().pods().values().stream()
+        .map(ObservedPod::problem)
+        .flatMap(Optional::stream)
+        .findFirst()
+        .map(problem -> new Trouble(problem.kind().reason(), problem.text()));
+  }
+
+  /** Reports a full cluster. Only the leader's state counts, because it accepts all writes. */
+  private static Optional<Trouble> full(ReportInputs it) {
+    return it.situation()
+        .flatMap(situation -> situation.leader().full())
+        .map(why -> new Trouble("Full", "the cluster accepts no new data: " + why));
+  }
+
+  private static Optional<Trouble> notCreated(ReportInputs it) {
+    return it.seen()
+        .workload()
+        .notCreated()
+        .map(why -> new Trouble("PodsNotCreated", "Kubernetes cannot create a pod: " + why));
+  }
+
+  private static Optional<Trouble> silentVoters(ReportInputs it) {
+    return it.situation()
+        .map(
+            situation -> {
+              var silent = new TreeSet<>(situation.configuration().voters());
+              silent.removeAll(situation.live());
+              return silent;
+            })
+        .filter(silent -> !silent.isEmpty())
+        .map(
+            silent ->
+                new Trouble(
+                    "MembersUnhealthy",
+                    "the leader gets no response from %s"
+                        .formatted(silent.stream().map(MemberId::name).collect(joining(", ")))));
+  }
+
+  /** Describes for the user how many voters are active, and which member leads. */
+  static String census(Situation situation) {
+    var voters = situation.configuration().voters();
+    long live = voters.stream().filter(situation.live()::contains).count();
+    return "%d of %d voters are active, %s is the leader"
+        .formatted(live, voters.size(), situation.leader().member().name());
+  }
+}

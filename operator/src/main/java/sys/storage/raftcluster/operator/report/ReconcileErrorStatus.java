@@ -1,0 +1,54 @@
+package sys.storage.raftcluster.operator.report;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import sys.storage.raftcluster.api.RaftClusterStatus;
+
+/** Builds the status after a pass failed with an exception. Only Degraded is updated. */
+public final class ReconcileErrorStatus {
+
+  private static final String REASON = "OperatorFails";
+
+  private ReconcileErrorStatus() {}
+
+  public static RaftClusterStatus of(
+      RaftClusterStatus before, RuntimeException failure, Instant now) {
+    String message = text(failure);
+    List<Condition> conditions =
+        before.conditions().stream()
+            .map(old -> old.getType().equals(Conditions.DEGRADED) ? degraded(old, message) : old)
+            .toList();
+    boolean known = conditions.stream().anyMatch(it -> it.getType().equals(Conditions.DEGRADED));
+    return before.withConditions(known ? conditions : List.of(degraded(first(now), message)));
+  }
+
+  private static Condition first(Instant now) {
+    return new ConditionBuilder()
+        .withType(Conditions.DEGRADED)
+        .withStatus("False")
+        .withObservedGeneration(0L)
+        .withLastTransitionTime(now.truncatedTo(ChronoUnit.SECONDS).toString())
+        .build();
+  }
+
+  private static Condition degraded(Condition old, String message) {
+    return new ConditionBuilder(old)
+        .withStatus("True")
+        .withReason(REASON)
+        .withMessage(message)
+        .build();
+  }
+
+  private static String text(RuntimeException failure) {
+    if (failure instanceof KubernetesClientException refusal && refusal.getStatus() != null) {
+      return "the operator cannot continue because the API server returned an error: "
+          + refusal.getStatus().getMessage();
+    }
+    return "the operator cannot continue: %s: %s; see the operator's log for details"
+        .formatted(failure.getClass().getSimpleName(), failure.getMessage());
+  }
+}

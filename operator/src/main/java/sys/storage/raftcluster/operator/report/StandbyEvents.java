@@ -1,0 +1,56 @@
+package sys.storage.raftcluster.operator.report;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.observe.StatusReader;
+
+/** The events of a cluster that has changed its role or discarded writes. */
+final class StandbyEvents {
+
+  private StandbyEvents() {}
+
+  static Stream<ClusterEvent> of(RaftClusterStatus before, RaftClusterStatus after) {
+    return Stream.concat(role(before, after).stream(), diverged(before, after).stream());
+  }
+
+  private static Optional<ClusterEvent> role(RaftClusterStatus before, RaftClusterStatus after) {
+    if (after.standby().role().equals(before.standby().role())) {
+      return Optional.empty();
+    }
+    return switch (after.standby().role()) {
+      case StandbyStatus.STANDBY ->
+          Optional.of(
+              ClusterEvent.normal(
+                  "BecameStandby", "the cluster is now a standby, and refuses writes"));
+      case StandbyStatus.PRIMARY ->
+          Conditions.find(after, SwitchoverConditions.PROMOTED)
+              .map(
+                  promoted ->
+                      promoted.getReason().equals(SwitchoverConditions.LOSSLESS)
+                          ? ClusterEvent.normal(
+                              SwitchoverConditions.PROMOTED, promoted.getMessage())
+                          : ClusterEvent.warning(
+                              SwitchoverConditions.PROMOTED, promoted.getMessage()));
+      case StandbyStatus.FENCED ->
+          Optional.of(
+              ClusterEvent.warning(
+                  StandbyReport.FENCED,
+                  Conditions.find(after, StatusReader.REPLICATING)
+                      .filter(condition -> condition.getReason().equals(StandbyReport.FENCED))
+                      .map(condition -> condition.getMessage())
+                      .orElse("a standby has taken over, so this cluster refuses writes")));
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<ClusterEvent> diverged(
+      RaftClusterStatus before, RaftClusterStatus after) {
+    Optional<String> known =
+        Conditions.find(before, SwitchoverConditions.DIVERGED).map(SwitchoverConditions::revisions);
+    return Conditions.find(after, SwitchoverConditions.DIVERGED)
+        .filter(now -> !known.equals(Optional.of(SwitchoverConditions.revisions(now))))
+        .map(now -> ClusterEvent.warning(SwitchoverConditions.DIVERGED, now.getMessage()));
+  }
+}

@@ -1,0 +1,185 @@
+package sys.storage.raftcluster.operator.report;
+
+import static sys.storage.raftcluster.operator.observe.StatusReader.REPLICATING;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raftcluster.api.StandbyState;
+import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.plan.HoldReason;
+import sys.storage.raftcluster.operator.plan.StandbyTransition;
+import sys.storage.raftcluster.operator.report.Conditions.Verdict;
+
+/**
+ * The field {@code status.standby} and the condition {@code Replicating}. The delay and the
+ * leader's message can differ in every pass, and each status write triggers a pass. They are
+ * therefore refreshed at a limited rate. Every other change is reported at once.
+ */
+record StandbyReport(StandbyState state, Optional<Condition> condition) {
+
+  static final String FENCED = "Fenced";
+  private static final String REFUSED = "Refused";
+  private static final String STARTING = "Starting";
+  private static final Duration REFRESH = Duration.ofSeconds(10);
+
+  static StandbyReport of(ReportInputs it) {
+    StandbyState old = it.before().standby();
+    Optional<Condition> oldCondition = Conditions.find(it.before(), REPLICATING);
+    StandbyState state = state(it, old.updatedAt());
+    Optional<Condition> condition =
+        verdict(it, state).map(verdict -> Conditions.condition(it, REPLICATING, verdict));
+    if (state.equals(StandbyState.NONE) || (state.equals(old) && condition.equals(oldCondition))) {
+      return new StandbyReport(state, condition);
+    }
+    boolean onlyProgress =
+        state.role().equals(old.role())
+            && state.epoch() == old.epoch()
+            && state.promotedAtRevision() == old.promotedAtRevision()
+            && (state.delaySeconds() < 0) == (old.delaySeconds() < 0)
+            && condition
+                .map(StandbyReport::essence)
+                .equals(oldCondition.map(StandbyReport::essence));
+    return onlyProgress && isRecent(old.updatedAt(), it.now())
+        ? new StandbyReport(old, oldCondition)
+        : new StandbyReport(
+            state(it, it.now().truncatedTo(ChronoUnit.SECONDS).toString()), condition);
+  }
+
+  /** Returns what a person has to fix. None of it keeps the members from serving reads. */
+  static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {
+    return obstacle(it)
+        .map(hold -> new HealthDiagnosis.Trouble(hold.reason().text(), hold.text()))
+        .or(
+            () ->
+                of(it)
+                    .condition()
+                    .filter(
+                        found ->
+                            found.getReason().equals(FENCED) || found.getReason().equals(REFUSED))
+                    .map(
+                        found ->
+                            new HealthDiagnosis.Trouble(found.getReason(), found.getMessage())));
+  }
+
+  /** Returns the earlier failure of this pass's action, if the action is a retry. */
+  static Optional<Action.Hold> repeatedFailure(ReportInputs it) {
+    return it.action() instanceof Action.StandbyCall call
+        ? StandbyTransition.failure(it.seen(), call)
+        : Optional.empty();
+  }
+
+  /** Before the bootstrap there is no leader, so only the action shows that a call is failing. */
+  private static Optional<Action.Hold> obstacle(ReportInputs it) {
+    return StandbyTransition.obstacle(it.desired(), it.seen())
+        .or(() -> repeatedFailure(it))
+        .or(
+            () ->
+                it.action() instanceof Action.Hold hold
+                        && hold.reason() == HoldReason.STANDBY_CALL_FAILS
+                    ? Optional.of(hold)
+                    : Optional.empty());
+  }
+
+  private static String essence(Condition condition) {
+    return condition.getReason() + "/" + condition.getObservedGeneration();
+  }
+
+  private static boolean isRecent(String time, Instant now) {
+    try {
+      return Duration.between(Instant.parse(time), now).abs().compareTo(REFRESH) < 0;
+    } catch (DateTimeException e) {
+      return false;
+    }
+  }
+
+  private static StandbyState state(ReportInputs it, String updatedAt) {
+    Optional<NodeStatus> leader = StandbyTransition.leader(it.seen());
+    if (leader.isPresent()) {
+      return leader.get().standby().map(now -> state(now, updatedAt)).orElse(StandbyState.NONE);
+    }
+    // Only a leader can change the role, so the last known role still holds.
+    StandbyState old = it.before().standby();
+    long delay = copies(old.role()) ? StandbyState.UNKNOWN : 0;
+    return old.equals(StandbyState.NONE)
+        ? old
+        : new StandbyState(
+            old.role(), old.epoch(), delay, delay, updatedAt, old.promotedAtRevision());
+  }
+
+  private static StandbyState state(StandbyStatus status, String updatedAt) {
+    long seconds =
+        status
+            .copying()
+            .flatMap(Copying::delayMillis)
+            .map(millis -> Duration.ofMillis(millis).toSeconds())
+            .orElse(copies(status.role()) ? StandbyState.UNKNOWN : 0);
+    return new StandbyState(
+        status.role(),
+        status.epoch(),
+        seconds,
+        seconds > 0 ? status.copying().orElseThrow().delayRevisions() : seconds,
+        updatedAt,
+        status.promotion().map(StandbyStatus.Promotion::revision).orElse(0L));
+  }
+
+  /** Whether a cluster in this role copies a primary. */
+  static boolean copies(String role) {
+    return role.equals(StandbyStatus.STANDBY) || role.equals(StandbyStatus.PROMOTING);
+  }
+
+  private static Optional<Verdict> verdict(ReportInputs it, StandbyState state) {
+    if (!it.desired().standby()) {
+      return state.role().equals(StandbyStatus.FENCED) ? Optional.of(fenced(it)) : Optional.empty();
+    }
+    // A leader that follows with an earlier access may be copying another primary.
+    Optional<Verdict> copying =
+        StandbyTransition.leader(it.seen())
+            .filter(leader -> StandbyTransition.hasAccess(it.seen(), leader))
+            .flatMap(NodeStatus::standby)
+            .filter(status -> status.role().equals(StandbyStatus.STANDBY))
+            .flatMap(StandbyStatus::copying)
+            .map(StandbyReport::copying);
+    return copying
+        .or(() -> obstacle(it).map(hold -> new Verdict(false, hold.reason().text(), hold.text())))
+        .or(() -> Optional.of(notYet(it)));
+  }
+
+  private static Verdict copying(Copying copying) {
+    return switch (copying.state()) {
+      case Copying.FOLLOWING -> new Verdict(true, "Following", copying.message());
+      case Copying.LOADING -> new Verdict(false, "Loading", copying.message());
+      case Copying.REFUSED -> new Verdict(false, REFUSED, copying.message());
+      default -> new Verdict(false, "Disconnected", copying.message());
+    };
+  }
+
+  private static Verdict notYet(ReportInputs it) {
+    if (it.seen().recorded().born() && StandbyTransition.leader(it.seen()).isEmpty()) {
+      return new Verdict(false, "NoLeader", "the cluster copies nothing while it has no leader");
+    }
+    return new Verdict(
+        false,
+        STARTING,
+        "the cluster does not follow the primary in spec.replicaOf yet: see the Progressing"
+            + " condition");
+  }
+
+  private static Verdict fenced(ReportInputs it) {
+    return new Verdict(
+        false,
+        FENCED,
+        ("a standby has taken over, so this cluster refuses writes and copies nothing. To make it"
+                + " a standby of the new primary, run: kubectl patch raftcluster %s -n %s"
+                + " --type=merge -p"
+                + " '{\"spec\":{\"replicaOf\":{\"endpoints\":[\"https://NEW-PRIMARY:8080\"]}}}'")
+            .formatted(
+                it.cluster().getMetadata().getName(), it.cluster().getMetadata().getNamespace()));
+  }
+}

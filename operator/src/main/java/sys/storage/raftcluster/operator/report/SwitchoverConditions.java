@@ -1,0 +1,117 @@
+package sys.storage.raftcluster.operator.report;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Optional;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raftcluster.operator.plan.StandbyTransition;
+import sys.storage.raftcluster.operator.report.Conditions.Verdict;
+
+/** The conditions that report the result of a change of role: Promoted and Diverged. */
+final class SwitchoverConditions {
+
+  static final String PROMOTED = "Promoted";
+  static final String DIVERGED = "Diverged";
+  static final String LOSSLESS = "Lossless";
+
+  private SwitchoverConditions() {}
+
+  static Optional<Condition> promoted(ReportInputs it) {
+    if (it.desired().standby()) {
+      return Optional.empty();
+    }
+    Optional<NodeStatus> leader = StandbyTransition.leader(it.seen());
+    String role = StandbyReport.of(it).state().role();
+    if (StandbyReport.copies(role)) {
+      return Optional.of(Conditions.condition(it, PROMOTED, promoting(role)));
+    }
+    if (leader.isEmpty()) {
+      // The condition keeps its old generation, because no leader confirms it for the current one.
+      return Conditions.find(it.before(), PROMOTED);
+    }
+    return leader
+        .flatMap(NodeStatus::standby)
+        .filter(status -> status.role().equals(StandbyStatus.PRIMARY))
+        .flatMap(status -> status.promotion().map(done -> promoted(status.epoch(), done)))
+        .map(verdict -> Conditions.condition(it, PROMOTED, verdict));
+  }
+
+  private static Verdict promoting(String role) {
+    return new Verdict(
+        false,
+        "Promoting",
+        role.equals(StandbyStatus.PROMOTING)
+            ? "the cluster is taking over from its primary, and refuses writes until it is done"
+            : "spec.replicaOf was removed, but the promotion has not started yet: see the"
+                + " Progressing condition");
+  }
+
+  private static Verdict promoted(long epoch, StandbyStatus.Promotion promotion) {
+    return new Verdict(
+        true,
+        promotion.lossless() ? LOSSLESS : "Forced",
+        ("the cluster is the primary of epoch %d, and has every write of the former primary up to"
+                + " revision %d; %s; %s")
+            .formatted(
+                epoch,
+                promotion.revision(),
+                promotion.lossless()
+                    ? "no write was lost"
+                    : "any later writes of the former primary are missing",
+                promotion.formerFenced()
+                    ? "the former primary is fenced"
+                    : "the former primary is not fenced yet, and may still accept writes"));
+  }
+
+  static Optional<Condition> diverged(ReportInputs it) {
+    Optional<Verdict> reported =
+        it.seen()
+            .active()
+            .filter(node -> node.clusterId().equals(it.seen().recorded().clusterId()))
+            .flatMap(node -> discarded(it, node).stream())
+            .findFirst();
+    // The only member that has the file may be restarting.
+    boolean allAnswer =
+        it.seen().leader().asOptional().isPresent()
+            && it.seen().answering().count() >= it.desired().replicas();
+    return reported
+        .or(
+            () ->
+                Conditions.find(it.before(), DIVERGED)
+                    .filter(_ -> !allAnswer)
+                    .map(old -> new Verdict(true, old.getReason(), old.getMessage())))
+        .map(verdict -> Conditions.condition(it, DIVERGED, verdict));
+  }
+
+  private static Optional<Verdict> discarded(ReportInputs it, NodeStatus node) {
+    return node.standby()
+        .flatMap(StandbyStatus::diverged)
+        .map(
+            diverged ->
+                new Verdict(
+                    true,
+                    "WritesDiscarded",
+                    ("the writes after revision %d up to revision %d were discarded because the"
+                            + " primary does not have them; %s")
+                        .formatted(
+                            diverged.afterRevision(), diverged.lastRevision(), fetch(it, node))));
+  }
+
+  private static String fetch(ReportInputs it, NodeStatus node) {
+    String namespace = it.cluster().getMetadata().getNamespace();
+    return ("to fetch them, run kubectl port-forward -n %s pod/%s 9090, and then: curl -H"
+            + " \"Authorization: Bearer $(kubectl get secret -n %s %s -o jsonpath='{.data.secret}'"
+            + " | base64 -d)\" %slocalhost:9090/admin/diverged")
+        .formatted(
+            namespace,
+            node.member().name(),
+            namespace,
+            it.desired().names().adminSecret(),
+            node.tls().isPresent() ? "--cacert ca.crt https://" : "");
+  }
+
+  /** The part of a Diverged message that does not depend on which member has answered. */
+  static String revisions(Condition diverged) {
+    return diverged.getMessage().replaceFirst(";.*", "");
+  }
+}

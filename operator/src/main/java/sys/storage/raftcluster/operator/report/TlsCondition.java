@@ -1,0 +1,93 @@
+package sys.storage.raftcluster.operator.report;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sys.storage.raft.client.tls.TlsMode;
+import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedTls;
+import sys.storage.raftcluster.operator.tls.CertificateRefusal;
+import sys.storage.raftcluster.operator.tls.TlsStage;
+
+/** Reports whether members and clients use TLS, and when the members' certificate expires. */
+final class TlsCondition {
+
+  static final String REQUIRED = "TlsRequired";
+  static final String TURNING_ON = "TurningOn";
+  static final String TURNING_OFF = "TurningOff";
+
+  private TlsCondition() {}
+
+  /** Returns the condition's content; empty for a cluster that neither uses nor requests TLS. */
+  static Optional<Conditions.Verdict> of(ReportInputs it) {
+    ObservedTls tls = it.seen().workload().tls();
+    return tls.asked() || tls.stage() != TlsStage.OFF
+        ? Optional.of(verdict(tls, acceptingPlainText(it.seen()), it.now()))
+        : Optional.empty();
+  }
+
+  /** A kubelet needs up to two minutes to update the files from which a member reads its mode. */
+  private static List<String> acceptingPlainText(Observation seen) {
+    return Stream.concat(
+            seen.answering(),
+            seen.readReplicas().stream().flatMap(replica -> replica.node().asOptional().stream()))
+        .filter(
+            node ->
+                node.tls().filter(tls -> tls.mode().equals(TlsMode.REQUIRED.wireName())).isEmpty())
+        .map(node -> node.member().name())
+        .toList();
+  }
+
+  private static Conditions.Verdict verdict(ObservedTls tls, List<String> plain, Instant now) {
+    boolean required = tls.stage() == TlsStage.REQUIRED && plain.isEmpty();
+    if (tls.refusal().isPresent()) {
+      CertificateRefusal refusal = tls.refusal().get();
+      return new Conditions.Verdict(
+          required, refusal.reason(), refusal.text() + "; until then " + meanwhile(tls, now));
+    }
+    if (!tls.asked()) {
+      return new Conditions.Verdict(
+          required,
+          TURNING_OFF,
+          "spec.tls was removed: the members switch back to plain text, one at a time");
+    }
+    if (required) {
+      return new Conditions.Verdict(true, REQUIRED, "members and clients use TLS" + end(tls));
+    }
+    return new Conditions.Verdict(
+        false,
+        TURNING_ON,
+        tls.stage() == TlsStage.REQUIRED
+            ? "plain text is still accepted by %s; Kubernetes needs up to two minutes to update the files in a pod"
+                .formatted(String.join(", ", plain))
+            : "plain text is also accepted until every member has restarted with a certificate");
+  }
+
+  private static String end(ObservedTls tls) {
+    return tls.notAfter()
+        .map(
+            end ->
+                tls.renewed()
+                    ? "; the certificate expires on %s and is renewed one month earlier"
+                        .formatted(day(end))
+                    : "; the certificate expires on %s: renew its Secret before then"
+                        .formatted(day(end)))
+        .orElse("");
+  }
+
+  private static String meanwhile(ObservedTls tls, Instant now) {
+    return tls.notAfter()
+        .map(
+            end ->
+                "the members keep their current certificate, which %s on %s"
+                    .formatted(end.isAfter(now) ? "expires" : "expired", day(end)))
+        .orElse("the members get no certificate");
+  }
+
+  private static LocalDate day(Instant time) {
+    return LocalDate.ofInstant(time, ZoneOffset.UTC);
+  }
+}

@@ -1,0 +1,49 @@
+package sys.storage.raftcluster.operator.tls;
+
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The files that the members hold, and the steps that replace them. Members see new files at
+ * different times, up to two minutes apart. All members must therefore trust a new authority before
+ * any member presents a certificate from it. They keep trusting the old authority until no member
+ * presents a certificate from it.
+ *
+ * @param since when the authorities were changed; empty once every member knows them
+ */
+record CertificateRotation(MemberKeyMaterial files, Optional<Instant> since) {
+
+  /** The time within which every member has seen new files. */
+  static final Duration SPREAD = Duration.ofMinutes(4);
+
+  /** Starts with no change in progress: for the first files, or to replace unusable ones. */
+  static CertificateRotation begin(MemberKeyMaterial files) {
+    return new CertificateRotation(files, Optional.empty());
+  }
+
+  /** Returns what the members should hold now; the same object when nothing changes. */
+  CertificateRotation next(CertificateSource source, Instant now) {
+    if (!files.notAfter().isAfter(now)) {
+      return begin(source.next()); // No member trusts an expired certificate.
+    }
+    List<X509Certificate> authorities = source.authorities();
+    if (!new HashSet<>(files.authorities()).containsAll(authorities)) {
+      return new CertificateRotation(
+          files.trusting(files.authoritiesAfter(authorities)), Optional.of(now));
+    }
+    boolean known = since.filter(at -> at.plus(SPREAD).isAfter(now)).isEmpty();
+    boolean trustsOthers = files.authorities().size() > new HashSet<>(authorities).size();
+    if (source.isContentWith(files)) {
+      return trustsOthers && known ? begin(files.trusting(authorities)) : this;
+    }
+    return known
+        ? new CertificateRotation(
+            source.next().trusting(files.authoritiesAfter(authorities)),
+            trustsOthers ? Optional.of(now) : Optional.empty())
+        : this;
+  }
+}

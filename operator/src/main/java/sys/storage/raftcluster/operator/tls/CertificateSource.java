@@ -1,0 +1,86 @@
+package sys.storage.raftcluster.operator.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import sys.storage.raft.client.tls.CertificateNames;
+
+/** Where the members' certificate comes from. */
+sealed interface CertificateSource {
+
+  /** Returns the authorities that the members should trust. */
+  List<X509Certificate> authorities();
+
+  /** Whether the members' current certificate can be kept. */
+  boolean isContentWith(MemberKeyMaterial held);
+
+  /** Returns the files that replace the members' current ones. */
+  MemberKeyMaterial next();
+
+  /** Files that the user has provided and that have passed validation. */
+  record Given(MemberKeyMaterial files) implements CertificateSource {
+
+    @Override
+    public List<X509Certificate> authorities() {
+      return files.authorities();
+    }
+
+    @Override
+    public boolean isContentWith(MemberKeyMaterial held) {
+      return held.chain().equals(files.chain());
+    }
+
+    @Override
+    public MemberKeyMaterial next() {
+      return files;
+    }
+  }
+
+  /** The operator signs the certificate with its own authority. */
+  record Own(CertificateAuthority authority, MemberHostNames hosts, Instant now)
+      implements CertificateSource {
+
+    private static final int PARTS = 3;
+
+    @Override
+    public List<X509Certificate> authorities() {
+      return List.of(authority.certificate());
+    }
+
+    /**
+     * A certificate is renewed with a third of its lifetime left, which leaves time to fix errors.
+     */
+    @Override
+    public boolean isContentWith(MemberKeyMaterial held) {
+      Instant start = held.certificate().getNotBefore().toInstant();
+      Duration third = Duration.between(start, held.notAfter()).dividedBy(PARTS);
+      return !now.isBefore(start)
+          && now.isBefore(held.notAfter().minus(third))
+          && isSignedHere(held.certificate())
+          && hosts.signed().stream()
+              .allMatch(name -> CertificateNames.cover(held.certificate(), name));
+    }
+
+    private boolean isSignedHere(X509Certificate certificate) {
+      PublicKey signer = authority.certificate().getPublicKey();
+      return SignatureCache.holds(() -> verifies(signer, certificate), signer, certificate);
+    }
+
+    private static boolean verifies(PublicKey signer, X509Certificate certificate) {
+      try {
+        certificate.verify(signer);
+        return true;
+      } catch (GeneralSecurityException e) {
+        return false;
+      }
+    }
+
+    @Override
+    public MemberKeyMaterial next() {
+      return authority.sign(hosts.names().cluster(), hosts.signed(), now);
+    }
+  }
+}

@@ -1,9 +1,0 @@
-package sys.storage.raftcluster.operator.tls;
-
-/**
- * Why the members do not get the requested certificate.
- *
- * @param reason a Kubernetes reason in CamelCase
- * @param text names the cause and the next step
- */
-public record Refusal(String reason, String text) {}

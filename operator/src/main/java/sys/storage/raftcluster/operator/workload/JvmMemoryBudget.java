@@ -1,0 +1,97 @@
+package sys.storage.raftcluster.operator.workload;
+
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Divides the memory limit of a member's container. The heap holds requests and data in transit.
+ * Direct memory holds keys and values. The rest is for the JVM itself. Without a limit, the pod
+ * sets no variables and the image's defaults apply.
+ */
+final class JvmMemoryBudget {
+
+  static final String HEAP = "RAFT_HEAP";
+  static final String DATA = "RAFT_DIRECT_MEMORY";
+
+  /**
+   * The variable that the image's {@code java} reads. {@code bin/raft-node} reads the two above.
+   */
+  static final String JVM = "JDK_JAVA_OPTIONS";
+
+  private static final long MEBI = 1 << 20;
+  private static final long SMALLEST_HEAP = 64;
+  private static final long LARGEST_HEAP = 1024;
+  private static final long SMALLEST_DATA = 64;
+
+  /** MiB reserved for compiled code, classes, thread stacks and connection buffers. */
+  private static final long JVM_ITSELF = 128;
+
+  private JvmMemoryBudget() {}
+
+  /**
+   * Returns the variables that pass the limit to the member. The user's variables take priority.
+   */
+  static List<EnvVar> environment(ResourceRequirements resources, List<EnvVar> users) {
+    var environment = new ArrayList<EnvVar>();
+    OptionalLong limit = limit(resources);
+    if (limit.isPresent()) {
+      long mebibytes = limit.getAsLong() / MEBI;
+      long spare = mebibytes - JVM_ITSELF - SMALLEST_DATA;
+      long heap = Math.clamp(Math.min(mebibytes * 3 / 8, spare), SMALLEST_HEAP, LARGEST_HEAP);
+      long data = mebibytes - heap - Math.max(JVM_ITSELF, mebibytes / 8);
+      add(environment, users, HEAP, heap + "m");
+      add(environment, users, DATA, Math.max(SMALLEST_DATA, data) + "m");
+    }
+    return environment;
+  }
+
+  /**
+   * Returns the memory limit in bytes; empty if it is unset or not a valid quantity. The API server
+   * rejects pods with an invalid limit and reports the reason.
+   */
+  static OptionalLong limit(ResourceRequirements resources) {
+    Quantity limit = resources.getLimits() == null ? null : resources.getLimits().get("memory");
+    try {
+      return limit == null
+          ? OptionalLong.empty()
+          : OptionalLong.of(Quantity.getAmountInBytes(limit).longValue());
+    } catch (IllegalArgumentException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  /**
+   * Returns the options for the image's JVM if {@link #HEAP} or {@link #DATA} is set.
+   *
+   * @param environment the container's variables so far
+   */
+  static List<EnvVar> jvmOptions(List<EnvVar> environment) {
+    var options = new StringBuilder("@/app/jvm.options");
+    if (isSet(environment, HEAP)) {
+      options.append(" -Xmx$(").append(HEAP).append(')');
+    }
+    if (isSet(environment, DATA)) {
+      options.append(" -XX:MaxDirectMemorySize=$(").append(DATA).append(')');
+    }
+    var added = new ArrayList<EnvVar>();
+    if (isSet(environment, HEAP) || isSet(environment, DATA)) {
+      add(added, environment, JVM, options.toString());
+    }
+    return added;
+  }
+
+  private static void add(List<EnvVar> to, List<EnvVar> users, String name, String value) {
+    if (!isSet(users, name)) {
+      to.add(new EnvVarBuilder().withName(name).withValue(value).build());
+    }
+  }
+
+  private static boolean isSet(List<EnvVar> environment, String name) {
+    return environment.stream().anyMatch(variable -> variable.getName().equals(name));
+  }
+}

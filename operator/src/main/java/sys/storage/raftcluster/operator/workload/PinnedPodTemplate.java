@@ -1,0 +1,102 @@
+package sys.storage.raftcluster.operator.workload;
+
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import sys.storage.raftcluster.api.RaftCluster;
+
+/**
+ * The pod template that members currently use. A new operator release may build a different
+ * template from the same resource. Writing that template would restart every member of every
+ * cluster without a user's request, and the new image would then restart them again. The template
+ * therefore stays unchanged until the user causes a rolling update. That update includes the
+ * operator's own changes.
+ *
+ * @param template the template from which new pods are created
+ * @param wish the digest of the template that this operator would build
+ * @param former the template as text, if it differs from the one that this operator would build
+ */
+record PinnedPodTemplate(PodTemplateSpec template, String wish, Optional<String> former) {
+
+  /** Annotation with the digest of the template that the writing operator would have built. */
+  static final String WISH = "storage.sys/pod-template-wish";
+
+  /**
+   * Annotation with the template in use, if another operator release built it. The copy is needed
+   * because others may modify the StatefulSet's actual template.
+   */
+  static final String TEMPLATE = "storage.sys/pod-template";
+
+  private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+  static PinnedPodTemplate of(
+      RaftCluster cluster, Names names, Optional<StatefulSet> existing, boolean tls) {
+    PodTemplateSpec newest = PodTemplates.build(cluster, names, tls);
+    String wish = Digest.of(newest);
+    return existing
+        .filter(set -> isWanted(cluster, set, wish))
+        .filter(set -> TlsMount.isIn(set.getSpec().getTemplate().getSpec(), names) == tls)
+        .flatMap(set -> former(set, newest, wish))
+        .map(
+            text ->
+                new PinnedPodTemplate(
+                    JSON.unmarshal(text, PodTemplateSpec.class), wish, Optional.of(text)))
+        // Discard a template that was restored from a backup of another namespace.
+        .filter(
+            former ->
+                PeerNamespaceCheck.elsewhere(
+                        former.template().getSpec(), cluster.getMetadata().getNamespace())
+                    .isEmpty())
+        .orElseGet(() -> new PinnedPodTemplate(newest, wish, Optional.empty()));
+  }
+
+  /**
+   * Whether the user has requested no other template since the StatefulSet was written. That holds
+   * if this operator would build the same template, or the resource's generation is unchanged.
+   */
+  private static boolean isWanted(RaftCluster cluster, StatefulSet set, String wish) {
+    Map<String, String> annotations = set.getMetadata().getAnnotations();
+    return wish.equals(annotations.get(WISH))
+        || String.valueOf(cluster.getMetadata().getGeneration())
+            .equals(annotations.get(DesiredObjects.GENERATION));
+  }
+
+  private static Optional<String> former(StatefulSet set, PodTemplateSpec newest, String wish) {
+    Map<String, String> annotations = set.getMetadata().getAnnotations();
+    return Optional.ofNullable(annotations.get(TEMPLATE))
+        .or(
+            () ->
+                wish.equals(annotations.get(WISH)) ? Optional.empty() : applied(set, tree(newest)));
+  }
+
+  /**
+   * Returns the template that another operator release has applied. Returns empty if others have
+   * modified those fields since, because the original can then no longer be reconstructed.
+   */
+  private static Optional<String> applied(StatefulSet set, Map<?, ?> newest) {
+    return OwnedFields.appliedBy(Ownership.FIELD_MANAGER, set.getMetadata())
+        .map(fields -> fields.at("spec", "template"))
+        .filter(
+            fields ->
+                OwnedFields.ofOthers(Ownership.FIELD_MANAGER, set.getMetadata()).stream()
+                    .noneMatch(other -> fields.lacks(other.at("spec", "template"), newest)))
+        .map(fields -> fields.of(tree(set.getSpec().getTemplate())))
+        .filter(own -> !own.isEmpty() && !own.equals(newest))
+        .map(JSON::asJson);
+  }
+
+  private static Map<?, ?> tree(PodTemplateSpec template) {
+    return JSON.convertValue(template, Map.class);
+  }
+
+  /** Returns the StatefulSet annotations that describe its template. */
+  Map<String, String> annotations() {
+    var annotations = new TreeMap<String, String>();
+    annotations.put(WISH, wish);
+    former.ifPresent(text -> annotations.put(TEMPLATE, text));
+    return annotations;
+  }
+}

@@ -1,0 +1,37 @@
+package sys.storage.raft.node;
+
+import java.io.PrintWriter;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import sys.storage.raft.node.snapshot.ProgressListener;
+
+/** Prints the progress of a long task every few seconds. A shorter task prints nothing. */
+final class ProgressPrinter implements ProgressListener {
+
+  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final PrintWriter out;
+  private final LongSupplier clock;
+  private long told;
+
+  /**
+   * Starts the first interval.
+   *
+   * @param clock returns the time in nanoseconds
+   */
+  ProgressPrinter(PrintWriter out, LongSupplier clock) {
+    this.out = out;
+    this.clock = clock;
+    this.told = clock.getAsLong();
+  }
+
+  @Override
+  public void at(String work, long done, long total) {
+    long now = clock.getAsLong();
+    if (now - told >= INTERVAL_NANOS) {
+      told = now;
+      out.printf("%s: %d %%%n", work, total == 0 ? 0 : 100 * done / total);
+      out.flush();
+    }
+  }
+}

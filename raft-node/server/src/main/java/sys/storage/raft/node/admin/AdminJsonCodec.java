@@ -1,0 +1,47 @@
+package sys.storage.raft.node.admin;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.javalin.http.Context;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestBodyReader;
+
+/** Reads the request bodies and writes the response bodies of the admin API. */
+final class AdminJsonCodec {
+
+  /** Far more than the largest configuration needs. */
+  private static final int MAX_BYTES = 64 << 10;
+
+  private AdminJsonCodec() {}
+
+  static <T extends AdminRequest> T read(Context ctx, Class<T> type) {
+    T request = RequestBodyReader.json(ctx, MAX_BYTES, type);
+    if (request.operatorEpoch() < 0) {
+      throw ProblemException.badRequest(
+          ("operatorEpoch %d is outside 0..%d: use the number of transitions of the operator's"
+                  + " Lease")
+              .formatted(request.operatorEpoch(), Long.MAX_VALUE));
+    }
+    return request;
+  }
+
+  /** Responds with the result of a call, and with the values that the next call must pass. */
+  static void write(Context ctx, AdminResultEnvelope<?> reported) {
+    ObjectNode answer = Json.MAPPER.valueToTree(reported.result());
+    answer
+        .put("clusterId", reported.clusterId().toString())
+        .put("operatorEpoch", reported.core().operatorEpoch())
+        .put("expectedConfigurationIndex", reported.core().configurationIndex());
+    write(ctx, answer);
+  }
+
+  static void write(Context ctx, Object answer) {
+    try {
+      ctx.contentType(RequestBodyReader.JSON).result(Json.MAPPER.writeValueAsBytes(answer));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("cannot write an answer as JSON", e);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package sys.storage.raft.node.admin;
+
+import java.util.function.Function;
+import java.util.function.Predicate;
+import sys.storage.raft.core.SafetyMode;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.member.RaftNode;
+
+/**
+ * The admin API without HTTP. Calls never block: they return futures that the member completes. A
+ * refusal is a {@link sys.storage.raft.node.http.ProblemException}, which is either thrown or fails
+ * the future.
+ *
+ * @param membership changes of the configuration
+ * @param progress steps that wait for members
+ * @param maintenance everything else
+ */
+public record AdminOperations(
+    MembershipOperations membership,
+    CatchUpAndLeaveJointOperations progress,
+    MaintenanceOperations maintenance) {
+
+  /**
+   * Creates the admin API of a member.
+   *
+   * @param addresses returns the address of a member's admin port, {@code http://host:port}
+   * @param reachable whether there is a connection to a member
+   */
+  public AdminOperations(
+      RaftNode node,
+      SafetyMode mode,
+      Function<MemberId, String> addresses,
+      Predicate<MemberId> reachable,
+      MemberStatusBuilder view) {
+    this(new AdminPreconditions(node, addresses), mode, reachable, view);
+  }
+
+  private AdminOperations(
+      AdminPreconditions access,
+      SafetyMode mode,
+      Predicate<MemberId> reachable,
+      MemberStatusBuilder view) {
+    this(
+        new MembershipOperations(access, mode),
+        new CatchUpAndLeaveJointOperations(access, reachable),
+        new MaintenanceOperations(access, mode, view));
+  }
+}

@@ -1,0 +1,13 @@
+package sys.storage.raft.node.admin;
+
+import java.util.UUID;
+import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.core.CoreStatus;
+
+/**
+ * The result of an admin call, with the values that the next call must pass.
+ *
+ * @param core the status of the member after it handled the call
+ */
+public record AdminResultEnvelope<T extends AdminResult>(
+    T result, UUID clusterId, CoreStatus core) {}

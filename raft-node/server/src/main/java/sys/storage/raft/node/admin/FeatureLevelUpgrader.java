@@ -1,0 +1,176 @@
+package sys.storage.raft.node.admin;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.Member;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.core.CoreStatus;
+import sys.storage.raft.core.Role;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReplicatedSettings;
+
+/**
+ * Raises the cluster's feature level, so that a rolling update to a new release completes
+ * automatically. The leader raises the level when every member, including learners, reports in its
+ * status that it supports the new level. The leader waits for members that do not answer, because
+ * they may run an older release.
+ *
+ * <p>The leader also writes its own history limits to the log. All members apply these limits.
+ */
+public final class FeatureLevelUpgrader implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(FeatureLevelUpgrader.class);
+
+  /**
+   * Checks are this many times more frequent while the level can still rise. A new cluster
+   * therefore reaches the highest level quickly.
+   */
+  private static final int HASTE = 5;
+
+  /** The level assumed for a release that reports no feature level in its status. */
+  private static final int FIRST = 1;
+
+  private final RaftNode node;
+  private final KeyValueState state;
+  private final HistoryLimits limits;
+  private final PeerAdminClient reports;
+  private final Duration interval;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private String waitsFor = "";
+
+  /**
+   * Creates the background check without starting it.
+   *
+   * @param limits the history limits configured on this member
+   * @param interval the time between two checks of the members
+   */
+  public FeatureLevelUpgrader(
+      RaftNode node,
+      KeyValueState state,
+      HistoryLimits limits,
+      PeerAdminClient reports,
+      Duration interval) {
+    this.node = node;
+    this.state = state;
+    this.limits = limits;
+    this.reports = reports;
+    this.interval = interval;
+  }
+
+  /** Starts the periodic checks, which run until {@link #close}. */
+  public void start() {
+    Thread.ofVirtual().name("feature-levels").start(this::run);
+  }
+
+  private void run() {
+    try {
+      while (!closed.await(untilNextLook().toMillis(), TimeUnit.MILLISECONDS)) {
+        Optional<RaftMember> member = node.member();
+        if (member.isPresent()) {
+          raise(member.get());
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Duration untilNextLook() {
+    boolean canRise =
+        node.member()
+            .map(member -> member.state().featureLevel() < KeyValueState.HIGHEST_FEATURE_LEVEL)
+            .orElse(true);
+    return canRise ? interval.dividedBy(HASTE) : interval;
+  }
+
+  private void raise(RaftMember member) throws InterruptedException {
+    int present = state.featureLevel();
+    int next = KeyValueState.HIGHEST_FEATURE_LEVEL;
+    CoreStatus core = member.status();
+    // A standby takes the level and the limits from the log of its primary.
+    if (core.role() != Role.LEADER || !state.lineage().standing().acceptsWrites()) {
+      return;
+    }
+    if (present == next) {
+      keepLimits(member);
+      return;
+    }
+    for (MemberId peer : core.configuration().members()) {
+      int known = peer.equals(member.self()) ? next : highestLevel(member, peer);
+      if (known <= present) {
+        waitFor(peer, next);
+        return;
+      }
+      next = Math.min(next, known);
+    }
+    log.info("all members support feature level {}: it is now enabled", next);
+    // If a change of leader loses this entry, the next leader proposes the level again.
+    var unused = member.changeRules(new ReplicatedSettings(next, limits));
+  }
+
+  /** Whether every member says that it supports a level. Blocks while it asks them. */
+  public boolean areSupported(int level) throws InterruptedException {
+    RaftMember member = node.member().orElseThrow();
+    for (MemberId peer : member.status().configuration().members()) {
+      int known =
+          peer.equals(member.self())
+              ? KeyValueState.HIGHEST_FEATURE_LEVEL
+              : highestLevel(member, peer);
+      if (known < level) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Replicates this leader's history limits if the cluster uses other limits. That happens after
+   * the settings change, or when the leader changes while new settings are rolled out.
+   */
+  private void keepLimits(RaftMember member) {
+    if (!state.historyLimits().equals(limits)) {
+      log.info(
+          "all members now keep {} revisions, as configured on this leader",
+          limits.historyRevisions());
+      var unused = member.changeRules(new ReplicatedSettings(state.featureLevel(), limits));
+    }
+  }
+
+  private void waitFor(MemberId peer, int level) {
+    if (!waitsFor.equals(peer.name())) {
+      waitsFor = peer.name();
+      log.info(
+          "feature level {} cannot be enabled yet: {} does not answer or runs an older release",
+          level,
+          waitsFor);
+    }
+  }
+
+  /** Returns the highest level that a peer supports; 0 if the expected peer does not answer. */
+  private int highestLevel(RaftMember member, MemberId peer) throws InterruptedException {
+    try {
+      NodeStatus status = reports.read(peer, "/admin/status", NodeStatus.class);
+      boolean meant =
+          status.member().equals(Member.of(peer))
+              && status.clusterId().equals(Optional.of(member.clusterId()));
+      return meant ? status.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(FIRST) : 0;
+    } catch (IOException e) {
+      log.debug("no status from {}: {}", peer.name(), e.toString());
+      return 0;
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

@@ -1,0 +1,189 @@
+package sys.storage.raft.node.admin;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import sys.storage.raft.client.ConfigurationView;
+import sys.storage.raft.client.Member;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.core.CoreStatus;
+import sys.storage.raft.core.Role;
+import sys.storage.raft.core.SafetyMode;
+import sys.storage.raft.core.configuration.Configuration;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.member.CopiedDataDirectory;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.SafetyViolations;
+import sys.storage.raft.node.state.KeyValueState;
+
+/** Builds a member's status as the admin API returns it. Thread-safe. */
+public final class MemberStatusBuilder {
+
+  private final RaftNode node;
+  private final SafetyMode safetyMode;
+  private final SafetyViolations violations;
+  private final Supplier<Optional<NodeStatus.Tls>> tls;
+  private final Supplier<StandbyStatus> standby;
+
+  /**
+   * Creates the view for a member that uses no TLS and is not part of a standby.
+   *
+   * @param safetyMode the mode that the member was started with
+   */
+  public MemberStatusBuilder(RaftNode node, SafetyMode safetyMode, SafetyViolations violations) {
+    this(node, safetyMode, violations, Optional::empty, () -> StandbyStatus.ORDINARY);
+  }
+
+  /**
+   * Creates the view.
+   *
+   * @param tls supplies the member's current TLS status
+   */
+  public MemberStatusBuilder(
+      RaftNode node,
+      SafetyMode safetyMode,
+      SafetyViolations violations,
+      Supplier<Optional<NodeStatus.Tls>> tls,
+      Supplier<StandbyStatus> standby) {
+    this.node = node;
+    this.safetyMode = safetyMode;
+    this.violations = violations;
+    this.tls = tls;
+    this.standby = standby;
+  }
+
+  /** Returns the status, which may be a few milliseconds old. */
+  public NodeStatus status() {
+    return node.member()
+        .map(member -> of(member, member.status()))
+        .orElseGet(() -> node.copy().map(this::copy).orElseGet(() -> blank(node.clusterId())));
+  }
+
+  /** Returns the status as of the time the data was copied, without a leader or peers. */
+  private NodeStatus copy(CopiedDataDirectory copy) {
+    CoreStatus core = copy.status();
+    return new NodeStatus(
+        Member.of(node.self()),
+        NodeStatus.COPY,
+        Optional.of(copy.clusterId()),
+        NodeStatus.COPY,
+        core.term(),
+        Optional.empty(),
+        configuration(core),
+        core.operatorEpoch(),
+        core.commitIndex(),
+        core.appliedIndex(),
+        core.durableIndex(),
+        core.lastIndex(),
+        core.lastTerm(),
+        core.snapshotIndex(),
+        0,
+        List.of(),
+        safetyMode.text(),
+        List.of(),
+        Optional.of(new NodeStatus.FeatureLevel(0, KeyValueState.HIGHEST_FEATURE_LEVEL)),
+        Optional.empty(),
+        tls.get(),
+        Optional.of(new NodeStatus.Copy(copy.home(), copy.here())));
+  }
+
+  /** Builds the member's status from the given status of its Raft core. */
+  public NodeStatus of(RaftMember member, CoreStatus core) {
+    boolean removed = core.role() == Role.RETIRED;
+    return new NodeStatus(
+            Member.of(node.self()),
+            removed ? NodeStatus.REMOVED : NodeStatus.ACTIVE,
+            Optional.of(member.clusterId()),
+            role(core),
+            core.term(),
+            core.leader().map(Member::of),
+            configuration(core),
+            core.operatorEpoch(),
+            core.commitIndex(),
+            core.appliedIndex(),
+            core.durableIndex(),
+            core.lastIndex(),
+            core.lastTerm(),
+            core.snapshotIndex(),
+            member.state().revision(),
+            core.peers().stream().map(peer -> peer(core, peer)).toList(),
+            safetyMode.text(),
+            violations.all(),
+            Optional.of(
+                new NodeStatus.FeatureLevel(
+                    member.state().featureLevel(), KeyValueState.HIGHEST_FEATURE_LEVEL)),
+            member.full(),
+            tls.get(),
+            Optional.empty())
+        .with(standby.get());
+  }
+
+  private NodeStatus blank(Optional<UUID> clusterId) {
+    return new NodeStatus(
+            Member.of(node.self()),
+            NodeStatus.BLANK,
+            clusterId,
+            NodeStatus.BLANK,
+            0,
+            Optional.empty(),
+            ConfigurationView.of(0, false, Configuration.EMPTY),
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            List.of(),
+            safetyMode.text(),
+            List.of(),
+            Optional.of(new NodeStatus.FeatureLevel(0, KeyValueState.HIGHEST_FEATURE_LEVEL)),
+            Optional.empty(),
+            tls.get(),
+            Optional.empty())
+        .with(standby.get());
+  }
+
+  private String role(CoreStatus core) {
+    return switch (core.role()) {
+      case FOLLOWER -> isLearner(core.configuration(), node.self()) ? "learner" : "follower";
+      case PRE_CANDIDATE -> "pre-candidate";
+      case CANDIDATE -> "candidate";
+      case LEADER -> NodeStatus.LEADER;
+      case RETIRED -> NodeStatus.REMOVED;
+    };
+  }
+
+  private static boolean isLearner(Configuration configuration, MemberId member) {
+    return configuration.contains(member) && !configuration.isVoter(member);
+  }
+
+  static ConfigurationView configuration(CoreStatus core) {
+    return ConfigurationView.of(
+        core.configurationIndex(), core.configurationCommitted(), core.configuration());
+  }
+
+  static NodeStatus.Peer peer(CoreStatus core, CoreStatus.PeerStatus peer) {
+    String replication =
+        switch (peer.replication()) {
+          case PROBE -> "probe";
+          case REPLICATE -> "replicate";
+          case SNAPSHOT -> "snapshot";
+        };
+    return new NodeStatus.Peer(
+        Member.of(peer.member()),
+        replication,
+        peer.matchIndex(),
+        Math.max(0, core.lastIndex() - peer.matchIndex()),
+        peer.active(),
+        peer.caughtUp(),
+        peer.nanosSinceContact() < 0
+            ? -1
+            : TimeUnit.NANOSECONDS.toMillis(peer.nanosSinceContact()));
+  }
+}

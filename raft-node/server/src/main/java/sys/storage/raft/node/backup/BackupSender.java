@@ -1,0 +1,98 @@
+package sys.storage.raft.node.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.TransferThrottle;
+
+/**
+ * Sends a backup to a blank member, which creates a new cluster from it. An interrupted restore can
+ * always be repeated, because only the member records the progress.
+ */
+final class BackupSender {
+
+  /** The largest part that a member accepts. */
+  private static final int PART_BYTES = 1 << 20;
+
+  private final MemberAdminClient calls;
+  private final BackupStore store;
+  private final PointInTimeOptions moment;
+  private final Path directory;
+
+  /**
+   * Prepares a restore.
+   *
+   * @param moment the point in time to recover; if none is given, the time of the backup
+   * @param directory a working directory; if a moment is given, it needs room for twice the state
+   */
+  BackupSender(
+      MemberAdminClient calls, BackupStore store, PointInTimeOptions moment, Path directory) {
+    this.calls = calls;
+    this.store = store;
+    this.moment = moment;
+    this.directory = directory;
+  }
+
+  /**
+   * Sends the backup, and asks the member to restore it.
+   *
+   * @param name the name of a backup, or of any file that {@code etcdctl snapshot save} has written
+   * @param member {@code http://host:port} of the member's admin API
+   * @return whether the member had already been restored before this call
+   * @throws IOException when the backup is damaged or cannot be read, or the member rejects it
+   */
+  boolean bring(String name, URI member, AdminRequest.Restore request, TransferThrottle pace)
+      throws IOException, InterruptedException {
+    NodeStatus status = calls.status(member);
+    if (status.clusterId().equals(Optional.of(request.clusterId()))) {
+      return true;
+    }
+    if (moment.isGiven()) {
+      sendPast(name, member, pace);
+    } else {
+      StoredBackup.find(store, name).read((at, part) -> send(member, at, part, pace));
+    }
+    return calls
+        .post(member, "/admin/restore", request, AdminResult.NewCluster.class)
+        .alreadyDone();
+  }
+
+  private void sendPast(String name, URI member, TransferThrottle pace)
+      throws IOException, InterruptedException {
+    Path file = Files.createTempFile(directory, "past", Manifest.DATA);
+    try {
+      Files.delete(file); // Saving creates the file again.
+      try (PointInTimeState past = PointInTimeState.at(store, name, moment, directory)) {
+        past.save(file);
+      }
+      try (InputStream in = Files.newInputStream(file)) {
+        long at = 0;
+        for (byte[] part = in.readNBytes(PART_BYTES);
+            part.length > 0;
+            part = in.readNBytes(PART_BYTES)) {
+          send(member, at, part, pace);
+          at += part.length;
+        }
+      }
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private void send(URI member, long offset, byte[] bytes, TransferThrottle pace)
+      throws IOException, InterruptedException {
+    for (int at = 0; at < bytes.length; at += PART_BYTES) {
+      byte[] part = Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + PART_BYTES));
+      calls.post(member, "/admin/restore/" + (offset + at), part);
+      pace.passed(part.length);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package sys.storage.raft.node.backup;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.backup.store.BucketStore;
+import sys.storage.raft.node.backup.store.StoreException;
+import sys.storage.raft.node.backup.store.VolumeStore;
+
+/** Options that say where backups are kept. */
+final class BackupStoreOptions {
+
+  private static final String BUCKET = "s3://";
+
+  @Option(
+      names = "--store",
+      paramLabel = "PLACE",
+      required = true,
+      description =
+          "Where backups are kept: a directory, or s3://BUCKET/PREFIX. Credentials for a bucket are"
+              + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the pod's workload identity.")
+  private String store = "";
+
+  @Option(
+      names = "--s3-endpoint",
+      paramLabel = "URL",
+      description = "URL of an S3-compatible store other than AWS S3.")
+  private Optional<URI> endpoint = Optional.empty();
+
+  @Option(
+      names = "--s3-region",
+      paramLabel = "NAME",
+      defaultValue = "us-east-1",
+      description = "Region of the bucket. Default: ${DEFAULT-VALUE}")
+  private String region = "";
+
+  /** Opens the store. The S3 classes are loaded only here, and only for a bucket. */
+  BackupStore open() throws StoreException {
+    if (!store.startsWith(BUCKET)) {
+      return new VolumeStore(Path.of(store));
+    }
+    String[] parts = store.substring(BUCKET.length()).split("/", 2);
+    String prefix = parts.length < 2 ? "" : parts[1].replaceAll("^/+|/+$", "");
+    return BucketStore.open(new BucketStore.Options(parts[0], prefix, endpoint, region));
+  }
+}

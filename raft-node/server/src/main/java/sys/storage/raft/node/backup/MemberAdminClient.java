@@ -1,0 +1,202 @@
+package sys.storage.raft.node.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.client.BytesRequestContent;
+import org.eclipse.jetty.client.CompletableResponseListener;
+import org.eclipse.jetty.client.ContentResponse;
+import org.eclipse.jetty.client.HttpClient;
+import org.eclipse.jetty.client.Request;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.jetty.HttpClients;
+import sys.storage.raft.node.tls.NodeTls;
+
+/** Calls the admin API of members in the same way as other members do. Not thread-safe. */
+final class MemberAdminClient implements AutoCloseable {
+
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Time enough to write a large state to a slow volume. */
+  private static final Duration LONGEST_CALL = Duration.ofMinutes(10);
+
+  private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
+
+  /** Larger than the largest log entry. Jetty's default of 2 MiB is not. */
+  private static final int LONGEST_ANSWER_BYTES = 32 << 20;
+
+  private static final int TRIES = 5;
+  private static final long PAUSE_MILLIS = 500;
+
+  private final HttpClient http;
+  private final Optional<NodeTls> tls;
+  private final List<String> secrets;
+
+  /**
+   * Starts the HTTP client.
+   *
+   * @param tls empty for plain text
+   * @param secrets the secrets of the admin API, tried in order; none if the API requires none
+   */
+  MemberAdminClient(Optional<NodeTls> tls, AdminSecrets secrets) throws IOException {
+    this.tls = tls;
+    this.secrets = secrets.values().isEmpty() ? List.of("") : secrets.values();
+    this.http = HttpClients.client("backup", tls);
+    http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
+    http.setIdleTimeout(LONGEST_CALL.toMillis());
+    http.setFollowRedirects(false);
+    try {
+      http.start();
+    } catch (Exception e) { // Jetty declares no narrower type.
+      throw new IOException("cannot start a client", e);
+    }
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Call(String method, String path, String type, byte[] body, Duration limit) {}
+
+  /** Thrown when a member responds with an error status. */
+  static final class Refused extends IOException {
+
+    private static final long serialVersionUID = 1;
+
+    private final int status;
+
+    private Refused(int status, String why) {
+      super(why);
+      this.status = status;
+    }
+
+    /** Whether the member's release has no such call. */
+    boolean isUnknownCall() {
+      return status == HttpStatus.NOT_FOUND_404 || status == HttpStatus.METHOD_NOT_ALLOWED_405;
+    }
+
+    /** Whether the member has already compacted the requested entries. */
+    boolean isCompacted() {
+      return status == HttpStatus.GONE_410;
+    }
+  }
+
+  /**
+   * Asks a member for its status.
+   *
+   * @param member {@code http://host:port} of its admin API, with or without TLS
+   */
+  NodeStatus status(URI member) throws IOException, InterruptedException {
+    return Json.read(poll(member, "/admin/status"), NodeStatus.class);
+  }
+
+  /** Reads bytes once, with a short time limit: the caller can ask another member. */
+  byte[] poll(URI member, String path) throws IOException, InterruptedException {
+    return call(member, new Call("GET", path, RequestBodyReader.JSON, new byte[0], LONGEST_POLL));
+  }
+
+  /** Reads bytes, and retries if the connection breaks. */
+  byte[] get(URI member, String path) throws IOException, InterruptedException {
+    return again(member, new Call("GET", path, RequestBodyReader.JSON, new byte[0], LONGEST_CALL));
+  }
+
+  /** Posts JSON without retrying. */
+  <T> T post(URI member, String path, Object body, Class<T> type)
+      throws IOException, InterruptedException {
+    byte[] json = Json.MAPPER.writeValueAsBytes(body);
+    return Json.read(
+        call(member, new Call("POST", path, RequestBodyReader.JSON, json, LONGEST_CALL)), type);
+  }
+
+  /** Posts bytes, and retries if the connection breaks. */
+  void post(URI member, String path, byte[] bytes) throws IOException, InterruptedException {
+    var unused =
+        again(member, new Call("POST", path, RequestBodyReader.BYTES, bytes, LONGEST_CALL));
+  }
+
+  /** Retries after a broken connection. Reading or writing a part twice does no harm. */
+  private byte[] again(URI member, Call call) throws IOException, InterruptedException {
+    for (int left = TRIES - 1; ; left--) {
+      try {
+        return call(member, call);
+      } catch (Refused e) {
+        throw e;
+      } catch (IOException e) {
+        if (left == 0) {
+          throw e;
+        }
+        Thread.sleep(PAUSE_MILLIS);
+      }
+    }
+  }
+
+  private byte[] call(URI member, Call call) throws IOException, InterruptedException {
+    URI uri = member.resolve(call.path);
+    int next = 0;
+    ContentResponse answer;
+    do {
+      answer = send(uri, call, secrets.get(next));
+      next++;
+    } while (answer.getStatus() == HttpStatus.UNAUTHORIZED_401 && next < secrets.size());
+    if (answer.getStatus() != HttpStatus.OK_200) {
+      throw refused(member, answer);
+    }
+    return answer.getContent();
+  }
+
+  private ContentResponse send(URI uri, Call call, String secret)
+      throws IOException, InterruptedException {
+    Request request =
+        http.newRequest(tls.map(node -> node.toward(uri)).orElse(uri))
+            .method(call.method)
+            .timeout(call.limit.toMillis(), TimeUnit.MILLISECONDS);
+    if (!secret.isEmpty()) {
+      request.headers(
+          headers -> headers.put(HttpHeader.AUTHORIZATION, AdminSecrets.SCHEME + " " + secret));
+    }
+    if (call.body.length > 0) {
+      request.body(new BytesRequestContent(call.type, call.body));
+    }
+    try {
+      return new CompletableResponseListener(request, LONGEST_ANSWER_BYTES).send().get();
+    } catch (ExecutionException e) {
+      tls.ifPresent(node -> node.failed(uri));
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      // Jetty's message for an early end is a dump of the whole connection.
+      String why = cause instanceof EOFException ? "the connection was closed" : cause.toString();
+      throw new IOException("%s does not answer: %s".formatted(uri, why), e);
+    }
+  }
+
+  private static Refused refused(URI member, ContentResponse answer) {
+    String why;
+    try {
+      why = Json.read(answer.getContent(), Problem.class).detail();
+    } catch (IOException notOurs) {
+      why = new String(answer.getContent(), UTF_8);
+    }
+    return new Refused(
+        answer.getStatus(),
+        "%s responded with %d: %s".formatted(member, answer.getStatus(), why.strip()));
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      http.stop();
+    } catch (Exception e) { // Jetty declares no narrower type.
+      throw new IOException("cannot stop a client", e);
+    }
+    tls.ifPresent(NodeTls::close);
+  }
+}

@@ -1,0 +1,56 @@
+package sys.storage.raft.node.backup.member;
+
+import java.io.IOException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
+import sys.storage.raft.node.snapshot.TransferThrottle;
+import sys.storage.raft.node.store.Store;
+
+/** Takes the snapshot from which a backup is made. */
+public final class BackupSnapshotTaker {
+
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long LOOK_AGAIN_MILLIS = 50;
+
+  private BackupSnapshotTaker() {}
+
+  /**
+   * Saves a snapshot that includes every write acknowledged before this call. If no leader can
+   * confirm that, the snapshot holds this member's current state, which may be the only copy left.
+   *
+   * @param mebibytesPerSecond the rate limit for writing the snapshot, or {@link
+   *     TransferThrottle#UNLIMITED}
+   * @return the open snapshot, which the caller must close
+   * @throws CompletionException when the snapshot could not be written or read
+   */
+  public static OpenSnapshotFile take(RaftMember member, Store store, int mebibytesPerSecond)
+      throws InterruptedException {
+    awaitNewest(store);
+    member.takeSnapshot(mebibytesPerSecond).join();
+    try {
+      return member.holdSnapshot();
+    } catch (IOException e) {
+      throw new CompletionException(e);
+    }
+  }
+
+  private static void awaitNewest(Store store) throws InterruptedException {
+    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    while (System.nanoTime() - deadline < 0) {
+      try {
+        if (store.current(false).get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)
+            instanceof ReadResult.Ready) {
+          return;
+        }
+      } catch (ExecutionException | TimeoutException _) {
+        // A leader may be elected soon.
+      }
+      Thread.sleep(LOOK_AGAIN_MILLIS);
+    }
+  }
+}

@@ -1,0 +1,48 @@
+package sys.storage.raft.node.etcd;
+
+import io.grpc.Context;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.util.concurrent.Executor;
+import sys.storage.raft.node.member.UncaughtErrors;
+
+/** Runs calls that block, each on its own thread. */
+final class BlockingCallRunner {
+
+  private BlockingCallRunner() {}
+
+  /** Returns an executor whose tasks may block, and which run in the current call's context. */
+  static Executor threads() {
+    return Context.current().fixedContextExecutor(Thread::startVirtualThread);
+  }
+
+  /** The work that answers a call. */
+  @FunctionalInterface
+  interface Work {
+    void run() throws InterruptedException;
+  }
+
+  /** Starts the work on a new thread. An exception becomes the call's error status. */
+  static void start(ServerCallStreamObserver<?> out, Work work) {
+    // Without a cancel handler, responding to a disconnected client throws.
+    out.setOnCancelHandler(() -> {});
+    // Fork the context so that a cancellation does not reach the work. The work may still have to
+    // clean up for its client, for example by leaving a lock queue.
+    Context context = Context.current().fork();
+    Thread.ofVirtual()
+        .name("etcd-call")
+        .start(
+            UncaughtErrors.reporting(
+                context.wrap(
+                    () -> {
+                      try {
+                        work.run();
+                      } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                      } catch (RuntimeException e) {
+                        if (!out.isCancelled()) {
+                          out.onError(EtcdErrors.of(e));
+                        }
+                      }
+                    })));
+  }
+}

@@ -1,0 +1,75 @@
+package sys.storage.raft.node.etcd;
+
+import io.grpc.Context;
+import io.grpc.MethodDescriptor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.store.Store;
+
+/**
+ * Answers linearizable queries: locally if this member can confirm that it is up to date, otherwise
+ * at the leader.
+ */
+final class LinearizableQueryExecutor {
+
+  private final LocalMember self;
+  private final EtcdRequestRouter leader;
+  private final Store store;
+  private final Supplier<CompletableFuture<ReadResult>> confirmation;
+
+  /**
+   * @param confirmation returns a future that completes when this member's state is recent enough
+   *     to answer a query, or when that cannot be confirmed
+   */
+  LinearizableQueryExecutor(
+      LocalMember self,
+      EtcdRequestRouter leader,
+      Store store,
+      Supplier<CompletableFuture<ReadResult>> confirmation) {
+    this.confirmation = confirmation;
+    this.self = self;
+    this.leader = leader;
+    this.store = store;
+  }
+
+  /** Finds the answer in the state of a member; may block. */
+  @FunctionalInterface
+  interface Query<Q, A> {
+    A at(RaftMember member, Q request);
+  }
+
+  <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request, Query<Q, A> look) {
+    RaftMember member = self.present();
+    EtcdRequestRouter.AtLeader<Q, A> fresh = (at, asked) -> answer(at, asked, look);
+    // A forwarded request is meant for the leader, and must not be forwarded again.
+    if (CallHeadersInterceptor.isForwarded() || !store.answersReads()) {
+      return leader.ask(method, request, fresh);
+    }
+    Executor inContext = Context.current().fixedContextExecutor(Runnable::run);
+    return answer(member, request, look)
+        .exceptionallyComposeAsync(
+            failure ->
+                EtcdErrors.isNotExecuted(failure)
+                    ? leader.ask(method, request, fresh)
+                    : CompletableFuture.failedFuture(failure),
+            inContext);
+  }
+
+  private <Q, A> CompletableFuture<A> answer(RaftMember member, Q request, Query<Q, A> look) {
+    // The query may block, so it must not run on the thread that confirms reads.
+    return confirmation
+        .get()
+        .thenApplyAsync(
+            result -> {
+              if (result instanceof RetryableRefusal notNow) {
+                throw EtcdErrors.of(notNow);
+              }
+              return look.at(member, request);
+            },
+            BlockingCallRunner.threads());
+  }
+}

@@ -1,0 +1,71 @@
+package sys.storage.raft.node.etcd;
+
+import com.google.protobuf.ByteString;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.concurrent.CompletionException;
+import sys.storage.raft.etcd.api.SnapshotResponse;
+import sys.storage.raft.node.backup.member.BackupSnapshotTaker;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
+import sys.storage.raft.node.snapshot.TransferThrottle;
+import sys.storage.raft.node.store.Store;
+
+/** Saves a snapshot and sends it, as fast as the client takes it. */
+final class SnapshotStreamTask implements BlockingCallRunner.Work {
+
+  private static final int CHUNK_BYTES = 64 << 10;
+
+  private final RaftMember member;
+  private final Store store;
+  private final FlowControlledSender<SnapshotResponse> out;
+  private final MessageDigest hash = EtcdctlSnapshotFormat.newHash();
+  private long left;
+
+  SnapshotStreamTask(
+      RaftMember member, Store store, ServerCallStreamObserver<SnapshotResponse> out) {
+    this.member = member;
+    this.store = store;
+    this.out = new FlowControlledSender<>(out);
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    try (OpenSnapshotFile snapshot =
+        BackupSnapshotTaker.take(member, store, TransferThrottle.UNLIMITED)) {
+      send(snapshot);
+    } catch (IOException | CompletionException e) {
+      throw EtcdErrors.of(e);
+    }
+    out.end();
+  }
+
+  private void send(OpenSnapshotFile snapshot) throws IOException, InterruptedException {
+    long size = snapshot.metadata().sizeBytes();
+    byte[] filling = EtcdctlSnapshotFormat.filling(size);
+    left = size + filling.length + hash.getDigestLength();
+    for (long at = 0; at < size; ) {
+      byte[] chunk = snapshot.read(at, (int) Math.min(CHUNK_BYTES, size - at));
+      hash.update(chunk);
+      send(chunk);
+      at += chunk.length;
+    }
+    hash.update(filling);
+    send(filling);
+    send(hash.digest());
+  }
+
+  private void send(byte[] chunk) throws InterruptedException {
+    out.awaitReady();
+    left -= chunk.length;
+    out.send(
+        SnapshotResponse.newBuilder()
+            .setHeader(ResponseHeaders.of(member))
+            .setRemainingBytes(left)
+            .setBlob(ByteString.copyFrom(chunk))
+            .setVersion(MaintenanceService.PROTOCOL_VERSION)
+            .build());
+  }
+}

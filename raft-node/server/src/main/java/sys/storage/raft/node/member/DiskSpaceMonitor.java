@@ -1,0 +1,138 @@
+package sys.storage.raft.node.member;
+
+import java.io.IOException;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.core.Event;
+import sys.storage.raft.node.member.RetryableRefusal.Why;
+import sys.storage.raft.node.storage.NodeStorage;
+import sys.storage.raft.node.storage.VolumeUse;
+
+/**
+ * Keeps free space on the volume. When space is low, it drops older snapshots and log entries, and
+ * asks for a snapshot if that would free space. It also tells {@link CapacityCheck} how much more
+ * data fits. Not thread-safe.
+ */
+final class DiskSpaceMonitor {
+
+  private static final Logger log = LoggerFactory.getLogger(DiskSpaceMonitor.class);
+
+  /** The volume is full below 1/USED_UP of its capacity in free space, and recovers at 1/BACK. */
+  private static final int USED_UP = 64;
+
+  private static final int BACK = 32;
+
+  private final String member;
+  private final NodeStorage storage;
+  private final Mailbox mailbox;
+  private final CapacityCheck room;
+
+  /** The last entry that the core was told to drop. */
+  private long givenUp;
+
+  private boolean full;
+  private boolean unreadable;
+  private boolean shortOfRoom;
+  private boolean logIsLong;
+  private long unsavedBytes;
+
+  DiskSpaceMonitor(String member, NodeStorage storage, Mailbox mailbox, CapacityCheck room) {
+    this.member = member;
+    this.storage = storage;
+    this.mailbox = mailbox;
+    this.room = room;
+  }
+
+  /**
+   * Measures the volume, and frees space if necessary.
+   *
+   * @param snapshotsFail whether the last snapshot could not be written
+   */
+  void look(boolean snapshotsFail) {
+    try {
+      VolumeUse use = storage.volumeUse();
+      long surplus = storage.logSurplus(use.logLimitBytes());
+      if (surplus > 0) {
+        mailbox.post(new Event.LogTooLarge(surplus));
+      }
+      boolean logShrinks = surplus > givenUp;
+      givenUp = Math.max(givenUp, surplus);
+      if (use.isShort() && !logShrinks) {
+        // A last resort, because a peer that is receiving an older snapshot has to start over.
+        storage.keepNewestSnapshot();
+      }
+      judge(use, logShrinks, snapshotsFail);
+      unreadable = false;
+    } catch (IOException e) {
+      if (!unreadable) {
+        log.warn("cannot read the free space of the volume: {}", e.toString());
+      }
+      unreadable = true;
+    }
+  }
+
+  private void judge(VolumeUse use, boolean logShrinks, boolean snapshotsFail) {
+    long capacity = use.capacityBytes();
+    boolean usedUp = use.roomBytes() < capacity / (full ? BACK : USED_UP);
+    boolean snapshotHelps = !snapshotsFail && use.unsavedBytes() > capacity / USED_UP;
+    boolean nowFull = usedUp && (full || !(logShrinks || snapshotHelps));
+    // Each byte is written twice: to the log, and to the next snapshot.
+    boolean refused =
+        nowFull
+            ? room.measured(CapacityCheck.Resource.VOLUME, 0, Why.FULL, () -> refusal(use))
+            : room.measured(
+                CapacityCheck.Resource.VOLUME,
+                usedUp ? 0 : use.roomBytes() / 2,
+                Why.OVERLOADED,
+                () ->
+                    "the volume of %s is low on space until a snapshot is written: retry later"
+                        .formatted(member));
+    if (nowFull != full) {
+      full = nowFull;
+      log.warn(
+          "{}",
+          full
+              ? refusal(use)
+              : "the volume of %s has free space again: writes are accepted".formatted(member));
+    }
+    // A refused write triggers a snapshot, even if there is still space for smaller writes.
+    shortOfRoom = usedUp || refused;
+    unsavedBytes = use.unsavedBytes();
+    logIsLong = use.unsavedBytes() > use.shareBytes() || (usedUp && snapshotHelps);
+  }
+
+  private String refusal(VolumeUse use) {
+    return "the volume of %s is full: %s of %s are free, and the next snapshot may need %s. Delete keys, or enlarge the volume"
+        .formatted(
+            member,
+            text(use.freeBytes()),
+            text(use.capacityBytes()),
+            text(use.nextSnapshotBytes()));
+  }
+
+  private static String text(long bytes) {
+    return bytes < 10 << 20
+        ? "%d KiB".formatted(bytes >> 10)
+        : bytes < 10L << 30
+            ? "%d MiB".formatted(bytes >> 20)
+            : String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1 << 30));
+  }
+
+  /**
+   * Whether writes are refused for lack of space. A snapshot may show that space has been freed.
+   */
+  boolean isShortOfRoom() {
+    return shortOfRoom;
+  }
+
+  /** Whether the log has grown by enough of the volume that a snapshot is due. */
+  boolean isLogLong() {
+    return logIsLong;
+  }
+
+  /** Bytes of the log that the newest snapshot does not hold. */
+  long unsavedBytes() {
+    return unsavedBytes;
+  }
+}

@@ -1,0 +1,26 @@
+package sys.storage.raft.node.member;
+
+import java.util.UUID;
+
+/** Ends the process when going on could lose what was acknowledged. Any thread. */
+public interface FatalErrorHandler {
+
+  /** A write or fsync failed, or what was read is damaged. Does not return. */
+  void storageFailed(Throwable cause);
+
+  /**
+   * Ends the process so that the next one starts as the only voter of the new cluster. The member
+   * is already stopped. This method returns, and the process ends shortly afterwards, so that the
+   * requester gets a response.
+   */
+  void newClusterDecided(UUID newClusterId);
+
+  /**
+   * Ends the process after an uncaught exception, because the node cannot work without the thread.
+   * Does not return, unless the node is already shutting down.
+   */
+  void threadDied(Thread thread, Throwable cause);
+
+  /** The protocol or the state machine found itself in an impossible state. Does not return. */
+  void invariantViolated(Throwable cause);
+}

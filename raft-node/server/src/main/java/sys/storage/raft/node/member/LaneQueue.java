@@ -1,0 +1,50 @@
+package sys.storage.raft.node.member;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/**
+ * The queue of a lane, which takes all items at once. The queue is unbounded, because the core
+ * limits what it hands out. The loop must never block here, because a leader has to notice that its
+ * disk hangs. Thread-safe.
+ */
+final class LaneQueue<T> {
+
+  private final Lane lane;
+  private List<T> items = new ArrayList<>();
+
+  /**
+   * @param lane {@link Lane#help} is called on it for each added item
+   */
+  LaneQueue(Lane lane) {
+    this.lane = lane;
+  }
+
+  void add(T item) {
+    synchronized (this) {
+      items.add(item);
+    }
+    lane.help();
+  }
+
+  synchronized List<T> takeAll() {
+    List<T> all = items;
+    items = new ArrayList<>();
+    return all;
+  }
+
+  /** Sums the weights of the queued items. */
+  synchronized int sum(ToIntFunction<T> weight) {
+    return items.stream().mapToInt(weight).sum();
+  }
+
+  synchronized int size() {
+    return items.size();
+  }
+
+  /** See {@link Work#restNanos}. */
+  synchronized long restNanos() {
+    return items.isEmpty() ? Work.UNTIL_WOKEN : 0;
+  }
+}

@@ -1,0 +1,52 @@
+package sys.storage.raft.node.member;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.member.RetryableRefusal.Why;
+import sys.storage.raft.node.state.MemoryLimit;
+import sys.storage.raft.node.state.StateMachine;
+
+/**
+ * Tells {@link CapacityCheck} how much more data fits into the state's memory. The limit must be
+ * enforced before a command enters the log. Otherwise all members would run out of memory at the
+ * same entry. Not thread-safe.
+ */
+final class MemoryMonitor {
+
+  private static final Logger log = LoggerFactory.getLogger(MemoryMonitor.class);
+
+  private final String member;
+  private final StateMachine state;
+  private final CapacityCheck room;
+  private final long most;
+  private boolean full;
+
+  /**
+   * @param most bytes that the state may take
+   */
+  MemoryMonitor(String member, StateMachine state, CapacityCheck room, long most) {
+    this.member = member;
+    this.state = state;
+    this.room = room;
+    this.most = most;
+  }
+
+  void look() {
+    long left = MemoryLimit.fullAt(most) - state.memoryBytes();
+    room.measured(CapacityCheck.Resource.MEMORY, Math.max(0, left), Why.FULL, this::refusal);
+    boolean nowFull = left <= 0;
+    if (nowFull != full) {
+      full = nowFull;
+      log.warn(
+          "{}",
+          full
+              ? refusal()
+              : "the state of %s fits in memory again: writes are accepted".formatted(member));
+    }
+  }
+
+  private String refusal() {
+    return "keys and values take %d of the %d MiB of memory that %s has for them. Delete keys, or give the members more memory (spec.resources.limits.memory; on a laptop RAFT_DIRECT_MEMORY)"
+        .formatted(state.memoryBytes() >> 20, most >> 20, member);
+  }
+}

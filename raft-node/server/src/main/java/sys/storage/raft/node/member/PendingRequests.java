@@ -1,0 +1,179 @@
+package sys.storage.raft.node.member;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import sys.storage.raft.core.Event;
+import sys.storage.raft.core.Refusal;
+import sys.storage.raft.core.Reply;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.ApplyResult;
+
+/**
+ * Tracks unanswered requests. A request waits for the core's reply under its request id. A command
+ * in the log waits for its execution under its index and term. If that index is executed with
+ * another term, the command was definitely not committed.
+ */
+public final class PendingRequests {
+
+  private final AtomicLong nextRequest = new AtomicLong(1);
+  private final Map<Long, Waiting> requests = new ConcurrentHashMap<>();
+  private final Map<Long, InLog> commands = new ConcurrentHashMap<>();
+
+  /** The thread that is currently answering commands; null if there is none. */
+  private volatile @Nullable Thread answering;
+
+  /** Whether the answering thread is answering a batch of exactly one entry. */
+  private boolean answersOne;
+
+  /** Actions that the answering thread runs after it has answered the batch. */
+  private final List<Runnable> afterwards = new ArrayList<>();
+
+  private sealed interface Waiting {
+    record ForCommand(CompletableFuture<ProposalResult> outcome) implements Waiting {}
+
+    record ForReply(CompletableFuture<Reply> reply) implements Waiting {}
+  }
+
+  private record InLog(long term, CompletableFuture<ProposalResult> outcome) {}
+
+  /** A request with its id and its future answer. */
+  public record Numbered<E extends Event, T>(long id, E event, CompletableFuture<T> answer) {}
+
+  public Numbered<Event.Propose, ProposalResult> command(
+      Entry.Kind kind, byte[] payload, boolean essential) {
+    long id = nextRequest.getAndIncrement();
+    var outcome = new CompletableFuture<ProposalResult>();
+    requests.put(id, new Waiting.ForCommand(outcome));
+    return new Numbered<>(id, new Event.Propose(id, kind, payload, essential), outcome);
+  }
+
+  public Numbered<Event, Reply> request(LongFunction<Event> event) {
+    long id = nextRequest.getAndIncrement();
+    var reply = new CompletableFuture<Reply>();
+    requests.put(id, new Waiting.ForReply(reply));
+    return new Numbered<>(id, event.apply(id), reply);
+  }
+
+  /**
+   * Handles a reply of the core. Must be called before the applier gets the entries of the same
+   * turn.
+   */
+  public void answer(Reply reply) {
+    Waiting waiting = requests.remove(reply.requestId());
+    if (waiting == null) {
+      return;
+    }
+    switch (waiting) {
+      case Waiting.ForReply(CompletableFuture<Reply> future) -> future.complete(reply);
+      case Waiting.ForCommand(CompletableFuture<ProposalResult> outcome) -> {
+        switch (reply) {
+          case Reply.Proposed(long _, long index, long term) -> inLog(index, term, outcome);
+          case Reply.Refused(long _, Refusal refusal) ->
+              outcome.complete(new ProposalResult.Refused(refusal));
+          case Reply.ReadReady _, Reply.MembershipDone _, Reply.TransferDone _ ->
+              throw new IllegalStateException("unexpected result of a command: " + reply);
+        }
+      }
+    }
+  }
+
+  private void inLog(long index, long term, CompletableFuture<ProposalResult> outcome) {
+    InLog before = commands.put(index, new InLog(term, outcome));
+    if (before != null) {
+      // This node leads again and writes its own entry where the earlier one was cut off.
+      before.outcome().complete(new ProposalResult.Superseded(index));
+    }
+  }
+
+  /** Answers the commands of the executed entries. Only one thread at a time may call this. */
+  public void executed(List<ApplyResult> results) {
+    answersOne = results.size() == 1;
+    answering = Thread.currentThread();
+    results.forEach(this::executed);
+    answering = null;
+    afterwards.forEach(Runnable::run);
+    afterwards.clear();
+  }
+
+  /**
+   * Runs the action when all commands that were executed together have been answered.
+   *
+   * @return false when the calling thread is not the one that answers them: nothing is run then
+   */
+  boolean afterAnswers(Runnable action) {
+    return Thread.currentThread() == answering && afterwards.add(action);
+  }
+
+  /** Whether the calling thread answers a command that was executed alone. */
+  boolean answersOne() {
+    return Thread.currentThread() == answering && answersOne;
+  }
+
+  private void executed(ApplyResult result) {
+    InLog waiting = commands.remove(result.index());
+    if (waiting != null) {
+      waiting
+          .outcome()
+          .complete(
+              waiting.term() == result.term()
+                  ? new ProposalResult.Applied(result.index(), result.reply())
+                  : new ProposalResult.Superseded(result.index()));
+    }
+  }
+
+  /**
+   * Reports an unknown outcome for commands that a snapshot covers, since it holds no results for
+   * them.
+   */
+  public void skipped(long toIndex) {
+    commands
+        .entrySet()
+        .removeIf(
+            entry -> {
+              boolean gone = entry.getKey() <= toIndex;
+              if (gone) {
+                entry
+                    .getValue()
+                    .outcome()
+                    .complete(
+                        new ProposalResult.Unknown(
+                            "this member fell behind and received a snapshot instead of the entry"));
+              }
+              return gone;
+            });
+  }
+
+  /** Removes a request that the mailbox did not accept. */
+  public void withdraw(Numbered<?, ?> numbered) {
+    requests.remove(numbered.id());
+  }
+
+  public int size() {
+    return requests.size() + commands.size();
+  }
+
+  /**
+   * Ends all requests when the node stops: commands get an unknown outcome, others are cancelled.
+   */
+  public void abandon(String reason) {
+    Map<Long, Waiting> left = new HashMap<>(requests);
+    requests.clear();
+    left.forEach(
+        (id, waiting) -> {
+          switch (waiting) {
+            case Waiting.ForCommand(CompletableFuture<ProposalResult> outcome) ->
+                outcome.complete(new ProposalResult.Unknown(reason));
+            case Waiting.ForReply(CompletableFuture<Reply> reply) -> reply.cancel(false);
+          }
+        });
+    commands.values().forEach(c -> c.outcome().complete(new ProposalResult.Unknown(reason)));
+    commands.clear();
+  }
+}

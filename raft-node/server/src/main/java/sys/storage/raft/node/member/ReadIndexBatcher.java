@@ -1,0 +1,67 @@
+package sys.storage.raft.node.member;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Batches linearizable reads into rounds of leadership confirmation. A read that arrives during a
+ * round waits for the next one, because the running round may have begun before a write that the
+ * read must see. Thread-safe.
+ *
+ * @param <T> the result of a round, which says whether the state may be read
+ */
+public final class ReadIndexBatcher<T> {
+
+  private final Supplier<CompletableFuture<T>> round;
+  private boolean running;
+  private Optional<CompletableFuture<T>> next = Optional.empty();
+
+  /**
+   * @param round starts a round, and returns a future that completes when the state may be read
+   */
+  public ReadIndexBatcher(Supplier<CompletableFuture<T>> round) {
+    this.round = round;
+  }
+
+  /** Takes part in the next round that begins. */
+  public CompletableFuture<T> join() {
+    var readable = new CompletableFuture<T>();
+    synchronized (this) {
+      if (running) {
+        if (next.isEmpty()) {
+          next = Optional.of(readable);
+        }
+        return next.get().copy();
+      }
+      running = true;
+    }
+    begin(readable);
+    return readable;
+  }
+
+  private void begin(CompletableFuture<T> readable) {
+    var unused =
+        round
+            .get()
+            .whenComplete(
+                (reply, failure) -> {
+                  beginNext();
+                  if (failure == null) {
+                    readable.complete(reply);
+                  } else {
+                    readable.completeExceptionally(failure);
+                  }
+                });
+  }
+
+  private void beginNext() {
+    Optional<CompletableFuture<T>> waiting;
+    synchronized (this) {
+      waiting = next;
+      next = Optional.empty();
+      running = waiting.isPresent();
+    }
+    waiting.ifPresent(this::begin);
+  }
+}

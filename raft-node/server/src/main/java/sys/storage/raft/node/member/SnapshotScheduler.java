@@ -1,0 +1,229 @@
+package sys.storage.raft.node.member;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.core.Event;
+import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
+import sys.storage.raft.node.snapshot.ThrottledOutput;
+import sys.storage.raft.node.snapshot.TransferThrottle;
+import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.storage.NodeStorage;
+
+/**
+ * Saves snapshots periodically, or earlier when the log has grown or the volume is low on space.
+ * Between snapshots, it monitors the free space.
+ */
+final class SnapshotScheduler implements Work {
+
+  private static final Logger log = LoggerFactory.getLogger(SnapshotScheduler.class);
+
+  /** The time between checks under write load, on low space, or after a failed snapshot. */
+  private static final long LOOK_INTERVAL_NANOS = 100_000_000;
+
+  /**
+   * The time between checks when idle. Checks continue because other programs may fill the volume.
+   */
+  private static final long IDLE_INTERVAL_NANOS = 1_000_000_000;
+
+  /** The member counts as idle if it writes less than this between two checks. */
+  private static final long LITTLE_BYTES = 64 << 10;
+
+  private static final long SHORTEST_REST_NANOS = 1_000_000_000;
+
+  /**
+   * A rate limit ends after this time, or when the log has grown by this much. While a snapshot is
+   * written, neither the log nor the history of keys is compacted, and free space is not measured.
+   */
+  private static final long LONGEST_PACED_NANOS = 60_000_000_000L;
+
+  private static final long MOST_PACED_LOG_BYTES = 32 << 20;
+
+  private record Order(CompletableFuture<SnapshotMetadata> result, int mebibytesPerSecond) {}
+
+  private final Lane lane;
+  private final Lanes clock;
+  private final NodeStorage storage;
+  private final StateMachine state;
+  private final DiskSpaceMonitor volume;
+  private final MemoryMonitor memory;
+  private final Mailbox mailbox;
+  private final StateHashes hashes;
+  private final MemberOptions options;
+
+  /** Requests for a snapshot that has not been started yet. */
+  private List<Order> orders = new ArrayList<>();
+
+  private boolean stopped;
+
+  private List<Order> served = List.of();
+  private Optional<StateMachine.Capture> capture = Optional.empty();
+  private long lookedNanos;
+  private long lookedBytes;
+  private long intervalNanos = LOOK_INTERVAL_NANOS;
+  private long begunNanos;
+  private long endedNanos;
+  private boolean failed;
+
+  SnapshotScheduler(
+      Lane lane,
+      Lanes clock,
+      NodeStorage storage,
+      StateMachine state,
+      DiskSpaceMonitor volume,
+      MemoryMonitor memory,
+      Mailbox mailbox,
+      StateHashes hashes,
+      MemberOptions options) {
+    this.lane = lane;
+    this.clock = clock;
+    this.storage = storage;
+    this.state = state;
+    this.volume = volume;
+    this.memory = memory;
+    this.mailbox = mailbox;
+    this.hashes = hashes;
+    this.options = options;
+    this.lookedNanos = clock.nanos();
+    this.begunNanos = lookedNanos;
+    this.endedNanos = lookedNanos;
+  }
+
+  /**
+   * Saves what is applied now, unless the newest snapshot has it all.
+   *
+   * @param mebibytesPerSecond or {@link TransferThrottle#UNLIMITED}; ignored once the snapshot is
+   *     urgent
+   * @return the newest snapshot afterwards; fails with an {@link IOException} when it could not be
+   *     written
+   */
+  CompletableFuture<SnapshotMetadata> order(int mebibytesPerSecond) {
+    var order = new Order(new CompletableFuture<>(), mebibytesPerSecond);
+    synchronized (this) {
+      if (stopped) {
+        return CompletableFuture.failedFuture(goingDown());
+      }
+      orders.add(order);
+    }
+    lane.wake();
+    return order.result;
+  }
+
+  /** Begins no more work. */
+  synchronized void stop() {
+    stopped = true;
+    orders.forEach(order -> order.result.completeExceptionally(goingDown()));
+    orders.clear();
+  }
+
+  private static IOException goingDown() {
+    return new IOException("the member is shutting down");
+  }
+
+  @Override
+  public synchronized long restNanos() {
+    if (stopped) {
+      return UNTIL_WOKEN;
+    }
+    return orders.isEmpty() ? lookedNanos + intervalNanos - clock.nanos() : 0;
+  }
+
+  @Override
+  public boolean take() {
+    synchronized (this) {
+      served = orders;
+      orders = new ArrayList<>();
+    }
+    lookedNanos = clock.nanos();
+    memory.look();
+    volume.look(failed);
+    long written = Math.abs(volume.unsavedBytes() - lookedBytes);
+    boolean quiet = written < LITTLE_BYTES && !failed && !volume.isShortOfRoom();
+    intervalNanos = quiet ? IDLE_INTERVAL_NANOS : LOOK_INTERVAL_NANOS;
+    lookedBytes = volume.unsavedBytes();
+    if ((isDue() || !served.isEmpty()) && state.appliedIndex() > storage.newestSnapshot().index()) {
+      begunNanos = lookedNanos;
+      capture = Optional.of(state.capture());
+    }
+    return capture.isPresent() || !served.isEmpty();
+  }
+
+  /**
+   * Whether to take a snapshot now. On a full volume, snapshots are retried repeatedly, because
+   * only a snapshot shows how much space deletions have freed.
+   */
+  private boolean isDue() {
+    long now = lookedNanos;
+    boolean time = now - begunNanos > options.snapshotInterval().toNanos();
+    boolean size = volume.isLogLong() || volume.unsavedBytes() > options.snapshotLogBytes();
+    boolean rested = now - endedNanos > Math.max(SHORTEST_REST_NANOS, endedNanos - begunNanos);
+    return time || (size && !failed) || ((size || volume.isShortOfRoom()) && rested);
+  }
+
+  @Override
+  public void carryOut() {
+    try {
+      if (capture.isPresent()) {
+        save(capture.get());
+      }
+      SnapshotMetadata newest = storage.newestSnapshot();
+      served.forEach(order -> order.result.complete(newest));
+    } catch (IOException e) {
+      // The log still holds everything: the next attempt may find space again.
+      if (!failed) {
+        log.error("cannot write a snapshot, will retry: {}", e.toString());
+      }
+      failed = true;
+      served.forEach(order -> order.result.completeExceptionally(e));
+    }
+    served = List.of();
+  }
+
+  private void save(StateMachine.Capture captured) throws IOException {
+    capture = Optional.empty();
+    try (captured) {
+      captured.hash().ifPresent(hashes::keepOfSnapshot);
+      SnapshotMetadata saved = storage.save(captured.metadata(), paced(captured));
+      failed = false;
+      mailbox.post(new Event.SnapshotSaved(saved));
+      log.info(
+          "snapshot at index {} saved: {} bytes in {} ms",
+          saved.index(),
+          saved.sizeBytes(),
+          (clock.nanos() - begunNanos) / 1_000_000);
+    } finally {
+      endedNanos = clock.nanos();
+    }
+  }
+
+  /** Limits the rate only for a single request, and only while the volume has space to spare. */
+  private SnapshotBodyWriter paced(SnapshotBodyWriter content) {
+    int rate =
+        served.size() == 1 ? served.getFirst().mebibytesPerSecond : TransferThrottle.UNLIMITED;
+    if (rate == TransferThrottle.UNLIMITED || volume.isLogLong() || volume.isShortOfRoom()) {
+      return content;
+    }
+    long logLimit = storage.logBytes() + MOST_PACED_LOG_BYTES;
+    return body ->
+        content.writeTo(
+            new DataOutputStream(
+                new ThrottledOutput(body, new TransferThrottle(rate), () -> isUrgent(logLimit))));
+  }
+
+  private boolean isUrgent(long logLimit) {
+    return isAwaited()
+        || clock.nanos() - begunNanos > LONGEST_PACED_NANOS
+        || storage.logBytes() > logLimit;
+  }
+
+  /** Whether a shutdown or another request waits for the current snapshot to end. */
+  private synchronized boolean isAwaited() {
+    return stopped || !orders.isEmpty();
+  }
+}

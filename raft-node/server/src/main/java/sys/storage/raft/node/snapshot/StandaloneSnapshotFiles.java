@@ -1,0 +1,62 @@
+package sys.storage.raft.node.snapshot;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.util.UUID;
+import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.disk.Disk;
+import sys.storage.raft.node.disk.LocalDisk;
+
+/** Snapshots in files of their own, outside of the directory of any member. */
+public final class StandaloneSnapshotFiles {
+
+  private static final int PART_BYTES = 1 << 20;
+
+  private StandaloneSnapshotFiles() {}
+
+  /** Truncates a saved file to the snapshot, removing the trailer. */
+  public static void cut(Path file, long bytes) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.truncate(bytes);
+    }
+  }
+
+  /**
+   * Opens a file that is a snapshot and nothing else.
+   *
+   * @throws IOException when it is damaged
+   */
+  public static SnapshotInput open(Path file) throws IOException {
+    Disk disk = new LocalDisk();
+    UUID clusterId = SnapshotFile.clusterId(disk, file);
+    return switch (SnapshotFile.check(disk, file, clusterId)) {
+      case SnapshotFile.Checked.Whole _ -> SnapshotFile.open(disk, file, clusterId);
+      case SnapshotFile.Checked.Damaged(String finding) ->
+          throw new IOException("%s is not a valid snapshot: %s".formatted(file, finding));
+    };
+  }
+
+  /**
+   * Writes a new file with a snapshot and the trailer that {@link EtcdctlSnapshotFormat} describes.
+   */
+  public static void save(
+      Path file, UUID clusterId, SnapshotMetadata metadata, SnapshotBodyWriter content)
+      throws IOException {
+    SnapshotFile.write(new LocalDisk(), file, clusterId, metadata, content);
+    Files.write(file, EtcdctlSnapshotFormat.filling(Files.size(file)), StandardOpenOption.APPEND);
+    MessageDigest hash = EtcdctlSnapshotFormat.newHash();
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] part = in.readNBytes(PART_BYTES);
+      while (part.length > 0) {
+        hash.update(part);
+        part = in.readNBytes(PART_BYTES);
+      }
+    }
+    Files.write(file, hash.digest(), StandardOpenOption.APPEND);
+  }
+}

@@ -1,0 +1,36 @@
+package sys.storage.raft.node.standby;
+
+import java.io.IOException;
+import java.util.UUID;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
+/** What a {@link StandbyReplicator} needs from the member on which it runs. */
+public interface LocalClusterAccess {
+
+  UUID id();
+
+  KeyValueState state();
+
+  /**
+   * Proposes a command, and waits until this member has executed it.
+   *
+   * @throws IOException when the command was refused, or its outcome is unknown
+   */
+  void execute(StandbyCommand command) throws IOException, InterruptedException;
+
+  /** Whether every member of the cluster supports a feature level. */
+  boolean supports(int featureLevel) throws InterruptedException;
+
+  /** How much memory a member may use for the data. */
+  long memoryLimitBytes();
+
+  /** The monotonic clock. */
+  long nanos();
+
+  /** The time since 1970. */
+  long wallNanos();
+
+  /** A random UUID. */
+  UUID newId();
+}

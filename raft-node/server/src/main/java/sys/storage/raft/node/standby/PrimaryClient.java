@@ -1,0 +1,43 @@
+package sys.storage.raft.node.standby;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.UUID;
+import sys.storage.raft.node.state.lineage.StandbyCommand.HandOver;
+
+/** The calls that a standby makes to its primary. Each blocks, and may be repeated. */
+public interface PrimaryClient {
+
+  /** See {@link LogSource#read}. */
+  PrimaryLogPage read(UUID epoch, long after) throws IOException, InterruptedException;
+
+  /** Asks a member of the primary to take a snapshot, and starts receiving it. */
+  Snapshot snapshot() throws IOException, InterruptedException;
+
+  /**
+   * Asks the primary to end its epoch.
+   *
+   * @return whether the cluster at the endpoints accepts no more writes to this store
+   */
+  boolean handOver(HandOver request) throws IOException, InterruptedException;
+
+  /**
+   * A snapshot that is being received.
+   *
+   * @param index the index of the snapshot's last entry in the primary's log
+   * @param logTimeMillis the primary's log time at that entry
+   * @param memoryBytes how much memory the primary uses for the data
+   * @param body a stream of {@code bodyBytes} bytes; reading the last byte fails if the snapshot is
+   *     damaged
+   */
+  record Snapshot(
+      long index, long logTimeMillis, long memoryBytes, long bodyBytes, InputStream body)
+      implements Closeable {
+
+    @Override
+    public void close() throws IOException {
+      body.close();
+    }
+  }
+}

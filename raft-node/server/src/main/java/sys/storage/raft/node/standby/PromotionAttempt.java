@@ -1,0 +1,77 @@
+package sys.storage.raft.node.standby;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import sys.storage.raft.node.state.lineage.EpochHistory;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
+/** One attempt of a standby's leader to complete a promotion. Not thread-safe. */
+final class PromotionAttempt {
+
+  /** The standby takes over without the primary's consent after this long without progress. */
+  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The standby catches up for this long before it stops the primary's writes. */
+  private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final LocalClusterAccess cluster;
+  private final long roleVersion;
+  private final long begunNanos;
+  private long progressNanos;
+
+  /**
+   * The epoch that the primary has agreed to end. The primary may start another epoch during the
+   * promotion, and must then be asked again.
+   */
+  private Optional<UUID> endedEpoch = Optional.empty();
+
+  PromotionAttempt(LocalClusterAccess cluster, long roleVersion) {
+    this.cluster = cluster;
+    this.roleVersion = roleVersion;
+    this.begunNanos = cluster.nanos();
+    this.progressNanos = begunNanos;
+  }
+
+  boolean isOf(Lineage lineage) {
+    return lineage.standing().version() == roleVersion;
+  }
+
+  /** Whether the standby has the primary's last write, or has waited long enough. */
+  boolean isDue(Lineage lineage) {
+    return lineage.successor().equals(Optional.of(cluster.id()))
+        || cluster.nanos() - progressNanos > PATIENCE_NANOS;
+  }
+
+  void complete(boolean hasAccess) throws IOException, InterruptedException {
+    cluster.execute(
+        new StandbyCommand.TakeOver(
+            roleVersion, cluster.id(), cluster.newId(), cluster.wallNanos(), hasAccess));
+  }
+
+  void loadedPart() {
+    progressNanos = cluster.nanos();
+  }
+
+  /**
+   * Asks the primary to hand over, once the standby is close behind it.
+   *
+   * @param advanced whether the last page had entries
+   * @param caughtUp whether the last page reached the end of the primary's log
+   */
+  void copied(PrimaryClient primary, EpochHistory epochs, boolean advanced, boolean caughtUp)
+      throws IOException, InterruptedException {
+    if (endedEpoch.equals(Optional.of(epochs.id()))) {
+      // The log of an ended epoch may still grow, but only a backlog is a reason to wait.
+      progressNanos = advanced && !caughtUp ? cluster.nanos() : progressNanos;
+    } else if (caughtUp || cluster.nanos() - begunNanos > CATCH_UP_NANOS) {
+      var request = new StandbyCommand.HandOver(cluster.id(), epochs.origin(), epochs.number() + 1);
+      if (primary.handOver(request)) {
+        endedEpoch = Optional.of(epochs.id());
+        progressNanos = cluster.nanos();
+      }
+    }
+  }
+}

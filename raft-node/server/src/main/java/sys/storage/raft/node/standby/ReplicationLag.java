@@ -1,0 +1,63 @@
+package sys.storage.raft.node.standby;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+
+/**
+ * Measures how far a standby is behind, with the standby's own clock. Each confirmed answer says
+ * which index the primary had reached when the standby asked. Once the standby has copied that
+ * index, it has every write from before the question. Thread-safe.
+ */
+final class ReplicationLag {
+
+  private static final int MAX_SAMPLES = 1_000;
+
+  private final Deque<Sample> waiting = new ArrayDeque<>();
+  private long currentAtMillis;
+  private long primaryRevision;
+
+  private record Sample(UUID epoch, long index, long askedMillis) {}
+
+  synchronized void answered(PrimaryLogPage page, long askedMillis) {
+    primaryRevision = page.revision();
+    if (page.confirmed()) {
+      if (waiting.size() == MAX_SAMPLES) {
+        waiting.removeLast();
+      }
+      waiting.addLast(new Sample(page.epochs().id(), page.hash().appliedIndex(), askedMillis));
+    }
+  }
+
+  /**
+   * Returns the latest time at which the primary had no entry after the index, if that is known.
+   */
+  synchronized OptionalLong currentAt(UUID epoch, long index) {
+    return waiting.stream()
+        .filter(sample -> sample.epoch.equals(epoch) && sample.index <= index)
+        .mapToLong(Sample::askedMillis)
+        .max();
+  }
+
+  synchronized void copied(UUID epoch, long index) {
+    currentAtMillis = currentAt(epoch, index).orElse(currentAtMillis);
+    waiting.removeIf(sample -> !sample.epoch.equals(epoch) || sample.index <= index);
+  }
+
+  /**
+   * Returns the standby's delay, or empty if the delay is unknown.
+   *
+   * @param recordedMillis when the standby was last current, as recorded in the log by previous
+   *     leaders; 0 if nothing is recorded
+   */
+  synchronized Optional<Long> millis(long recordedMillis, long nowMillis) {
+    long since = Math.max(currentAtMillis, recordedMillis);
+    return since == 0 ? Optional.empty() : Optional.of(Math.max(0, nowMillis - since));
+  }
+
+  synchronized long revisions(long ownRevision) {
+    return Math.max(0, primaryRevision - ownRevision);
+  }
+}

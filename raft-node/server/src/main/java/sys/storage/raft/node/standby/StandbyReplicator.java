@@ -1,0 +1,216 @@
+package sys.storage.raft.node.standby;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.lineage.ClusterRole;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
+/**
+ * The work of a standby's leader: it copies the primary's log, loads a snapshot where the log does
+ * not continue, and completes a promotion. The copier only proposes commands. The state machine
+ * checks each one, so a copier on a deposed leader does no harm.
+ *
+ * <p>One thread takes the steps. Any thread may read the status.
+ */
+public final class StandbyReplicator implements AutoCloseable {
+
+  /** Collects writes into larger pages, which cost both clusters less. */
+  private static final Duration BUSY = Duration.ofMillis(50);
+
+  private static final Duration IDLE = Duration.ofMillis(200);
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  /** Each attempt to load makes the primary write a snapshot. */
+  private static final Duration RETRY_LOAD = Duration.ofSeconds(5);
+
+  private static final Duration RETRY_TOO_LARGE = Duration.ofMinutes(1);
+
+  private final LocalClusterAccess cluster;
+  private final KeyValueState state;
+  private final ReplicationLag delay = new ReplicationLag();
+  private Optional<PrimarySnapshotLoader> load = Optional.empty();
+  private Optional<PromotionAttempt> takeover = Optional.empty();
+  private long nextLoadNanos;
+  private boolean differs;
+  private volatile Report report = new Report(Copying.DISCONNECTED, "connecting to the primary");
+
+  private record Report(String state, String message) {}
+
+  public StandbyReplicator(LocalClusterAccess cluster) {
+    this.cluster = cluster;
+    this.state = cluster.state();
+    this.nextLoadNanos = cluster.nanos();
+  }
+
+  public Copying status() {
+    Report last = report;
+    long recorded = state.lineage().position().map(ReplicationPosition::currentAtMillis).orElse(0L);
+    return new Copying(
+        last.state,
+        last.message,
+        delay.millis(recorded, wallMillis()),
+        delay.revisions(state.revision()));
+  }
+
+  private long wallMillis() {
+    return NANOSECONDS.toMillis(cluster.wallNanos());
+  }
+
+  /**
+   * Makes one call to the primary, and proposes what follows from the answer.
+   *
+   * @param primary empty if this member has no access to the primary
+   * @return how long to wait before the next step
+   */
+  public Duration step(Optional<PrimaryClient> primary) throws InterruptedException {
+    Lineage lineage = state.lineage();
+    takeover =
+        lineage.role() == ClusterRole.PROMOTING
+            ? takeover
+                .filter(it -> it.isOf(lineage))
+                .or(() -> Optional.of(new PromotionAttempt(cluster, lineage.standing().version())))
+            : Optional.empty();
+    try {
+      if (takeover.isPresent() && (primary.isEmpty() || takeover.get().isDue(lineage))) {
+        close();
+        takeover.get().complete(primary.isPresent());
+        return Duration.ZERO;
+      }
+      if (primary.isEmpty()) {
+        return waitAs(Copying.DISCONNECTED, "the leader has no endpoints of the primary yet");
+      }
+      return load.isPresent() ? advance(load.get()) : ask(primary.get(), lineage);
+    } catch (IOException e) {
+      close();
+      return waitAs(Copying.DISCONNECTED, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private Duration waitAs(String condition, String message) {
+    report = new Report(condition, message);
+    return takeover.isPresent() ? IDLE : RETRY;
+  }
+
+  private Duration ask(PrimaryClient primary, Lineage lineage)
+      throws IOException, InterruptedException {
+    long after =
+        lineage.position().map(ReplicationPosition::index).orElse(ReplicationPosition.UNKNOWN);
+    long askedMillis = wallMillis();
+    PrimaryLogPage page = primary.read(lineage.epochs().id(), after);
+    if (page.kind() == PrimaryLogPage.Kind.NO_SOURCE) {
+      return refuse(
+          page,
+          "the cluster at the endpoints is itself a standby: promote it, or check the endpoints");
+    }
+    if (page.featureLevel() > state.featureLevel() && !cluster.supports(page.featureLevel())) {
+      return waitAs(
+          Copying.REFUSED,
+          "the primary uses feature level %d: upgrade this cluster to the primary's release"
+              .formatted(page.featureLevel()));
+    }
+    delay.answered(page, askedMillis);
+    if (page.kind() == PrimaryLogPage.Kind.ENTRIES && !differs) {
+      return copy(primary, page, after);
+    }
+    if (lineage.successor().isPresent() && page.epochs().continues(lineage.epochs())) {
+      cluster.execute(new StandbyCommand.EnterEpoch(page.epochs()));
+      return Duration.ZERO;
+    }
+    Optional<String> refusal =
+        lineage.epochs().refusalOf(page.epochs(), state.revision(), page.revision());
+    return refusal.isPresent() ? refuse(page, refusal.get()) : beginLoad(primary);
+  }
+
+  private Duration refuse(PrimaryLogPage page, String why)
+      throws IOException, InterruptedException {
+    Lineage lineage = state.lineage();
+    if (takeover.isPresent()
+        && page.confirmed()
+        && lineage.ownsEpoch()
+        && lineage.successor().isEmpty()) {
+      // The cluster has copied nothing since it was the primary, so there is nothing to wait for.
+      takeover.get().complete(true);
+    }
+    return waitAs(Copying.REFUSED, why);
+  }
+
+  private Duration copy(PrimaryClient primary, PrimaryLogPage page, long after)
+      throws IOException, InterruptedException {
+    UUID epoch = page.epochs().id();
+    boolean advanced = !page.entries().isEmpty();
+    long last = advanced ? page.entries().getLast().index() : after;
+    if (advanced) {
+      cluster.execute(
+          new StandbyCommand.Copy(epoch, delay.currentAt(epoch, last).orElse(0), page.entries()));
+    }
+    long hash = state.hash().hash();
+    Lineage lineage = state.lineage();
+    if (!lineage.epochs().id().equals(epoch)
+        || lineage.position().filter(reached -> reached.index() == last).isEmpty()) {
+      return BUSY; // An earlier leader's command was executed in between.
+    }
+    delay.copied(epoch, last);
+    if (last == page.hash().appliedIndex() && hash != page.hash().hash()) {
+      differs = true;
+      return waitAs(Copying.LOADING, "the data differs from the primary's, and is loaded again");
+    }
+    boolean caughtUp = last >= page.hash().appliedIndex();
+    report =
+        page.confirmed() || advanced
+            ? new Report(Copying.FOLLOWING, "copying the log of epoch " + page.epochs().number())
+            : new Report(Copying.DISCONNECTED, "the primary's member answers, but has no leader");
+    if (takeover.isPresent()) {
+      takeover.get().copied(primary, lineage.epochs(), advanced, caughtUp);
+      return advanced ? Duration.ZERO : BUSY;
+    }
+    if (!caughtUp) {
+      return Duration.ZERO;
+    }
+    return advanced ? BUSY : IDLE;
+  }
+
+  private Duration beginLoad(PrimaryClient primary) throws IOException, InterruptedException {
+    if (cluster.nanos() - nextLoadNanos < 0) {
+      return IDLE;
+    }
+    nextLoadNanos = cluster.nanos() + RETRY_LOAD.toNanos();
+    report = new Report(Copying.LOADING, "waiting for a snapshot of the primary");
+    PrimaryClient.Snapshot snapshot = primary.snapshot();
+    load = Optional.of(new PrimarySnapshotLoader(cluster, snapshot));
+    if (snapshot.memoryBytes() > cluster.memoryLimitBytes()) {
+      close();
+      nextLoadNanos = cluster.nanos() + RETRY_TOO_LARGE.toNanos();
+      return waitAs(
+          Copying.REFUSED,
+          ("the primary's data takes %d MiB, but a member of this cluster has room for %d MiB:"
+                  + " raise the memory limit")
+              .formatted(snapshot.memoryBytes() >> 20, cluster.memoryLimitBytes() >> 20));
+    }
+    return Duration.ZERO;
+  }
+
+  private Duration advance(PrimarySnapshotLoader loading) throws IOException, InterruptedException {
+    if (!loading.advance()) {
+      close();
+      differs = false;
+    }
+    report = new Report(Copying.LOADING, loading.progress());
+    takeover.ifPresent(PromotionAttempt::loadedPart);
+    return Duration.ZERO;
+  }
+
+  /** Abandons the snapshot that is being loaded, if any. */
+  @Override
+  public void close() {
+    load.ifPresent(PrimarySnapshotLoader::close);
+    load = Optional.empty();
+  }
+}

@@ -1,0 +1,79 @@
+package sys.storage.raft.node.transport;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Detects two processes that claim to be the same member, because they have copies of one data
+ * directory. The process that connected first wins for as long as it keeps sending. Thread-safe.
+ */
+final class DuplicateMemberDetector {
+
+  /**
+   * A restarted member is admitted after its old process has been silent for this long. That
+   * matters if the old connection was never closed, for example because the machine died.
+   * Heartbeats and their responses are far more frequent.
+   */
+  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** The open connections. One process can have several. */
+  private final Set<Caller> callers = ConcurrentHashMap.newKeySet();
+
+  /** A connection from a process that claims to be a member. */
+  static final class Caller {
+
+    private final String member;
+    private final String process;
+    private final String address;
+    private final long promisedNanos;
+    private volatile long heardNanos = System.nanoTime();
+
+    /**
+     * Describes a new connection.
+     *
+     * @param process empty if the process runs an earlier release
+     * @param promisedNanos see {@link HandshakeHeaders#PROMISED}; 0 for an earlier release
+     */
+    Caller(String member, String process, String address, long promisedNanos) {
+      this.member = member;
+      this.process = process;
+      this.address = address;
+      this.promisedNanos = promisedNanos;
+    }
+
+    long promisedNanos() {
+      return promisedNanos;
+    }
+
+    void heard() {
+      heardNanos = System.nanoTime();
+    }
+
+    private boolean isThere() {
+      return System.nanoTime() - heardNanos < SILENCE_NANOS;
+    }
+  }
+
+  /** Returns why the process must be refused, or empty if it may connect. */
+  Optional<String> objection(String member, String process) {
+    return callers.stream()
+        .filter(first -> first.member.equals(member) && first.isThere())
+        .filter(first -> !process.isEmpty() && !first.process.isEmpty())
+        .filter(first -> !first.process.equals(process))
+        .findFirst()
+        .map(
+            first ->
+                "another process runs as %s, at %s: the two have copies of one data directory. Stop the one that should not be the member"
+                    .formatted(member, first.address));
+  }
+
+  void connected(Caller caller) {
+    callers.add(caller);
+  }
+
+  void disconnected(Caller caller) {
+    callers.remove(caller);
+  }
+}

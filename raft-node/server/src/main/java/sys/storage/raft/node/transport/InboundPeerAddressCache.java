@@ -1,0 +1,38 @@
+package sys.storage.raft.node.transport;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import sys.storage.raft.core.configuration.MemberId;
+
+/**
+ * The addresses from which members have connected to this node. A restarted member has a new
+ * address, which DNS may take half a minute to show. The member's own connections reveal it
+ * immediately. Thread-safe.
+ */
+final class InboundPeerAddressCache {
+
+  private final Map<String, String> byMember = new ConcurrentHashMap<>();
+
+  /**
+   * Records the address from which a member has connected.
+   *
+   * @param member the member as given in {@link HandshakeHeaders#FROM}
+   * @param address an IP address
+   */
+  void saw(String member, String address) {
+    byMember.put(member, address);
+  }
+
+  Optional<String> of(MemberId member) {
+    return Optional.ofNullable(byMember.get(member.toString()));
+  }
+
+  /**
+   * Forgets the member's address after a connection to it has failed. This can happen behind NAT,
+   * where a member connects from an address at which it does not listen.
+   */
+  void forget(MemberId member) {
+    byMember.remove(member.toString());
+  }
+}

@@ -1,0 +1,123 @@
+package sys.storage.raft.node.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class LeaseExpiryTrackerTest {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final long INTERVAL = SECOND / 4;
+  private static final long TERM = 3;
+
+  private final LeaseExpiryTracker deadlines = new LeaseExpiryTracker(INTERVAL);
+  private final SortedMap<Long, Long> granted = new TreeMap<>();
+  private long now = Long.MAX_VALUE - SECOND; // It overflows in the middle.
+
+  /** Looks as often as the leader does. */
+  private void pass(long nanos) {
+    for (long end = now + nanos; now - end < 0; now += INTERVAL) {
+      assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+    }
+  }
+
+  @Test
+  void aLeaseEndsWhenItsTimeIsOver() {
+    granted.put(7L, 5L);
+    pass(5 * SECOND);
+    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(deadlines.renew(7, 5, TERM, now)).as("its end is on its way").isFalse();
+
+    granted.clear();
+    assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+  }
+
+  @Test
+  void aRenewalGivesTheWholeTime() {
+    granted.put(7L, 5L);
+    pass(4 * SECOND);
+    assertThat(deadlines.renew(7, 5, TERM, now)).isTrue();
+    assertThat(deadlines.secondsLeft(7, now)).hasValue(5);
+    pass(5 * SECOND);
+    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+  }
+
+  @Test
+  void aNewTermGivesTheWholeTime() {
+    granted.put(7L, 5L);
+    pass(4 * SECOND);
+    assertThat(deadlines.look(granted, TERM + 1, now)).isEmpty();
+    assertThat(deadlines.secondsLeft(7, now)).hasValue(5);
+  }
+
+  /** What clients sent meanwhile has not been read yet. */
+  @Test
+  void timeInWhichTheProcessStoodStillDoesNotCount() {
+    granted.put(7L, 5L);
+    pass(2 * SECOND);
+    now += 60 * SECOND;
+    pass(2 * SECOND);
+    assertThat(deadlines.secondsLeft(7, now).orElseThrow()).isPositive();
+  }
+
+  /** A client may give a lease back and take it again between two looks. */
+  @Test
+  void aLeaseThatIsGrantedAgainHasNothingOfTheTimeOfTheOneBefore() {
+    granted.put(7L, 5L);
+    pass(4 * SECOND);
+    deadlines.grants(7);
+    deadlines.granted(7, OptionalLong.of(5), now);
+    pass(5 * SECOND);
+    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+
+    deadlines.grants(7);
+    deadlines.granted(7, OptionalLong.of(5), now);
+    assertThat(deadlines.isOver(7)).isFalse();
+    assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+  }
+
+  /** So etcd lists them. Many may be granted between two looks. */
+  @Test
+  void leasesAreSortedByTheirEnds() {
+    for (long id : List.of(9L, 3L, 5L)) {
+      deadlines.granted(id, OptionalLong.of(500), now++);
+    }
+    deadlines.granted(7, OptionalLong.of(20), now);
+    assertThat(deadlines.sorted(List.of(1L, 3L, 5L, 7L, 9L))).containsExactly(7L, 9L, 3L, 5L, 1L);
+  }
+
+  /** The state may have the new lease before its grant is answered. */
+  @Test
+  void noLeaseRunsOutWhileOneOfItsIdIsBeingGranted() {
+    granted.put(7L, 5L);
+    pass(5 * SECOND);
+    deadlines.grants(7);
+    assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+
+    deadlines.granted(7, OptionalLong.empty(), now);
+    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+  }
+
+  /** A new leader sees at first what was executed, which may be less than what was committed. */
+  @Test
+  void anotherLifetimeIsThatOfAnotherLease() {
+    granted.put(7L, 5L);
+    pass(4 * SECOND);
+    granted.put(7L, 20L);
+    pass(20 * SECOND);
+    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+  }
+
+  @Test
+  void whatWasOverInAnEarlierTermCanBeRenewed() {
+    granted.put(7L, 5L);
+    pass(5 * SECOND);
+    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(deadlines.renew(7, 5, TERM + 2, now)).isTrue();
+    assertThat(deadlines.look(granted, TERM + 2, now)).isEmpty();
+  }
+}

@@ -1,0 +1,68 @@
+package sys.storage.raft.node.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import sys.storage.raft.core.Event;
+import sys.storage.raft.core.Reply;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.ApplyResult;
+
+class PendingRequestsTest {
+
+  private final PendingRequests pending = new PendingRequests();
+  private final List<String> told = new ArrayList<>();
+
+  private void propose(long index) {
+    PendingRequests.Numbered<Event.Propose, ProposalResult> command =
+        pending.command(Entry.Kind.COMMAND, new byte[0], false);
+    pending.answer(new Reply.Proposed(command.id(), index, 1));
+    var unused =
+        command
+            .answer()
+            .thenAccept(
+                _ -> {
+                  told.add("answer " + index);
+                  assertThat(pending.afterAnswers(() -> told.add("after " + index))).isTrue();
+                });
+  }
+
+  /** A stream that sent the first answer alone would get the next write alone. */
+  @Test
+  void whatFollowsTheAnswersOfABatchWaitsForTheLastOfThem() {
+    propose(1);
+    propose(2);
+    pending.executed(
+        List.of(new ApplyResult(1, 1, new byte[0]), new ApplyResult(2, 1, new byte[0])));
+    assertThat(told).containsExactly("answer 1", "answer 2", "after 1", "after 2");
+  }
+
+  @Test
+  void whoIsNotAnsweredByABatchIsToldSo() {
+    assertThat(pending.afterAnswers(() -> told.add("never"))).isFalse();
+    assertThat(told).isEmpty();
+  }
+
+  @Test
+  void whoIsAnsweredKnowsWhetherOthersWaitForTheSameThread() {
+    proposeAndAsk(1);
+    pending.executed(List.of(new ApplyResult(1, 1, new byte[0])));
+    proposeAndAsk(2);
+    proposeAndAsk(3);
+    pending.executed(
+        List.of(new ApplyResult(2, 1, new byte[0]), new ApplyResult(3, 1, new byte[0])));
+
+    assertThat(told).containsExactly("1 true", "2 false", "3 false");
+    assertThat(pending.answersOne()).isFalse();
+  }
+
+  private void proposeAndAsk(long index) {
+    PendingRequests.Numbered<Event.Propose, ProposalResult> command =
+        pending.command(Entry.Kind.COMMAND, new byte[0], false);
+    pending.answer(new Reply.Proposed(command.id(), index, 1));
+    var unused =
+        command.answer().thenAccept(_ -> told.add("%d %s".formatted(index, pending.answersOne())));
+  }
+}

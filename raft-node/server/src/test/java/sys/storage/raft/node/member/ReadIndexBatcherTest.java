@@ -1,0 +1,60 @@
+package sys.storage.raft.node.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import sys.storage.raft.core.Reply;
+
+class ReadIndexBatcherTest {
+
+  private final List<CompletableFuture<Reply>> begun = new ArrayList<>();
+  private final ReadIndexBatcher<Reply> rounds =
+      new ReadIndexBatcher<>(
+          () -> {
+            begun.add(new CompletableFuture<>());
+            return begun.getLast();
+          });
+
+  @Test
+  void readsThatComeDuringARoundShareTheNextOne() {
+    CompletableFuture<Reply> first = rounds.join();
+    CompletableFuture<Reply> second = rounds.join();
+    CompletableFuture<Reply> third = rounds.join();
+    assertThat(begun).hasSize(1);
+
+    begun.getFirst().complete(new Reply.ReadReady(1, 7));
+    assertThat(first).isCompletedWithValue(new Reply.ReadReady(1, 7));
+    assertThat(second).as("a read that came after the round had begun").isNotDone();
+    assertThat(begun).hasSize(2);
+
+    begun.getLast().complete(new Reply.ReadReady(2, 9));
+    assertThat(second).isCompletedWithValue(new Reply.ReadReady(2, 9));
+    assertThat(third).isCompletedWithValue(new Reply.ReadReady(2, 9));
+    assertThat(begun).as("no round without a read").hasSize(2);
+  }
+
+  @Test
+  void aRoundThatFailsFailsItsReadsAndNoOthers() {
+    CompletableFuture<Reply> first = rounds.join();
+    CompletableFuture<Reply> second = rounds.join();
+    begun.getFirst().completeExceptionally(new IllegalStateException("no leader"));
+    assertThat(first).isCompletedExceptionally();
+    begun.getLast().complete(new Reply.ReadReady(2, 9));
+    assertThat(second).isCompletedWithValue(new Reply.ReadReady(2, 9));
+  }
+
+  @Test
+  void aReadThatIsGivenUpLeavesTheOthersAlone() {
+    CompletableFuture<Reply> first = rounds.join();
+    CompletableFuture<Reply> second = rounds.join();
+    CompletableFuture<Reply> third = rounds.join();
+    second.cancel(false);
+    begun.getFirst().complete(new Reply.ReadReady(1, 7));
+    begun.getLast().complete(new Reply.ReadReady(2, 9));
+    assertThat(first).isCompleted();
+    assertThat(third).isCompletedWithValue(new Reply.ReadReady(2, 9));
+  }
+}
