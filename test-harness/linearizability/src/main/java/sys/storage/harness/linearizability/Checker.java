@@ -39,7 +39,8 @@ public final class Checker<S, I, O> {
   }
 
   public Checker(Model<S, I, O> model, CheckerOptions options) {
-    this.model = options.partitioned() ? model : new Unpartitioned<>(model);
+    this.model =
+        options.partitioned() || model.stateIsOnePartition() ? model : new Unpartitioned<>(model);
     this.options = options;
   }
 

@@ -32,7 +32,7 @@ final class CheckArguments {
         --svg OUT        write a drawing of only the last violation, for use in a document
         --millis N       time limit for each file. Default: 60000
         --workers N      number of partitions checked in parallel. Default: the number of CPUs
-        --unpartitioned  check all keys together as one partition
+        --unpartitioned  check all keys as one partition (no effect on list)
         --quiet          print only the verdicts, without the explanation of a violation
       Prints FILE linearizable|violation|unknown, and explains violations on the standard error. Exit codes: 0: all files are
       linearizable; 1: a violation; 2: a result is unknown, or a file is unreadable or contains no operations

@@ -115,7 +115,7 @@ final class JepsenEvents {
   }
 
   private static Input input(Event event, String key, boolean independent) {
-    Object value = independent ? pair(event.value()).orElseThrow().value() : event.value();
+    Object value = independent ? keyed(event).value() : event.value();
     return switch (event.f()) {
       case ":read" -> new Input.Get(key);
       case ":write" ->
@@ -142,9 +142,7 @@ final class JepsenEvents {
 
   private static Output output(Event event, boolean independent) {
     return switch (event.f()) {
-      case ":read" ->
-          new Output.Value(
-              text(independent ? pair(event.value()).orElseThrow().value() : event.value()));
+      case ":read" -> new Output.Value(text(independent ? keyed(event).value() : event.value()));
       case ":cas" -> new Output.Applied(true);
       default -> new Output.Done();
     };
@@ -192,8 +190,11 @@ final class JepsenEvents {
   }
 
   private static String key(Event event) {
+    return keyed(event).key().toString();
+  }
+
+  private static Edn.Tuple keyed(Event event) {
     return pair(event.value())
-        .map(pair -> pair.key().toString())
         .orElseThrow(
             () ->
                 new IllegalArgumentException(

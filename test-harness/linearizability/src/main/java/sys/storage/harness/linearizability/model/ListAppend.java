@@ -37,6 +37,11 @@ public record ListAppend() implements Model<List<String>, ListAppend.Input, List
   }
 
   @Override
+  public boolean stateIsOnePartition() {
+    return true;
+  }
+
+  @Override
   public Step<List<String>> step(List<String> state, Input input, Optional<Output> output) {
     return switch (input) {
       case Input.Read _ ->

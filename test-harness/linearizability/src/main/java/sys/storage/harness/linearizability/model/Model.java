@@ -37,6 +37,14 @@ public interface Model<S, I, O> {
   }
 
   /**
+   * Returns whether a state describes only one partition, such as the value of one key. The checker
+   * partitions the histories of such a model even if the options disable partitioning.
+   */
+  default boolean stateIsOnePartition() {
+    return false;
+  }
+
+  /**
    * Returns this model, specialized for a history that contains only these inputs. The result can
    * give stronger guarantees. For example, a value that is only appended to never gets shorter.
    */

@@ -76,6 +76,22 @@ class DataTypesTest {
   }
 
   @Test
+  void theListsOfTwoKeysStaySeparateWithoutPartitions() throws IOException {
+    String text =
+        """
+        {"time":1,"client":1,"op":1,"type":"invoke","key":"k","f":"append","value":"a"}
+        {"time":2,"client":1,"op":1,"type":"ok","key":"k","f":"append"}
+        {"time":3,"client":1,"op":2,"type":"invoke","key":"l","f":"read"}
+        {"time":4,"client":1,"op":2,"type":"ok","key":"l","f":"read","values":[]}
+        """;
+    Path file = Files.writeString(directory.resolve("history.jsonl"), text);
+
+    assertThat(run("--model", "list", "--unpartitioned", file.toString())).isZero();
+    Files.writeString(file, text.replace("[]", "[\"a\"]"));
+    assertThat(run("--model", "list", "--unpartitioned", file.toString())).isEqualTo(1);
+  }
+
+  @Test
   void whatBelongsToAnotherTypeIsRefused() throws IOException {
     Path queue =
         Files.writeString(directory.resolve("queue.jsonl"), lines("enqueue[\"value\":\"a\"]", ""));

@@ -197,4 +197,16 @@ class JepsenTest {
         .isInstanceOf(FormatException.class)
         .hasMessageStartingWith("line 2: ");
   }
+
+  @Test
+  void anAnswerWithoutACallAndWithoutAKeyIsRefused() {
+    String file =
+        """
+        {:process 0, :type :invoke, :f :read, :value [7 nil]}
+        {:process 1, :type :ok, :f :read, :value 1}
+        """;
+    assertThatThrownBy(() -> JepsenEdn.registers(file, FailedCas.NO_EFFECT))
+        .isInstanceOf(FormatException.class)
+        .hasMessageStartingWith("line 2: ");
+  }
 }
