@@ -32,6 +32,12 @@ record HostTemplatePeerAddresses(
   }
 
   private URI address(String scheme, MemberId member, int port) {
-    return URI.create(scheme + "://" + hostTemplate.replace(NAME, member.name()) + ":" + port);
+    String host = bracketed(hostTemplate.replace(NAME, member.name()));
+    return URI.create(scheme + "://" + host + ":" + port);
+  }
+
+  /** Returns the host as it appears in a URI, where an IPv6 address needs brackets. */
+  static String bracketed(String host) {
+    return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
   }
 }

@@ -299,8 +299,8 @@ final class NodeSettings {
   private static void requireHost(String flag, String host) {
     boolean valid;
     try {
-      String bracketed = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
-      valid = new URI("http://" + bracketed + ":1").getHost() != null;
+      valid =
+          new URI("http://" + HostTemplatePeerAddresses.bracketed(host) + ":1").getHost() != null;
     } catch (URISyntaxException e) {
       valid = false;
     }

@@ -1,0 +1,25 @@
+package sys.storage.raft.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sys.storage.raft.core.configuration.MemberId;
+
+class HostTemplatePeerAddressesTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "{name}.peers, ws://7.peers:2",
+    "127.0.0.{name}, ws://127.0.0.7:2",
+    "fd00::{name}, ws://[fd00::7]:2",
+    "[fd00::{name}], ws://[fd00::7]:2"
+  })
+  void everyAcceptedTemplateGivesAValidAddress(String template, String address) {
+    var member = new MemberId("7", new UUID(1, 2));
+
+    assertThat(new HostTemplatePeerAddresses(template, 1, 2, 3, 4).peer(member))
+        .hasToString(address);
+  }
+}
