@@ -31,7 +31,7 @@ final class FaultyNodes {
                 now.stream()
                     .filter(member -> member.name().equals(name))
                     .findFirst()
-                    .map(this::node)
+                    .map(this::of)
                     .orElseThrow(
                         () ->
                             new FaultFailed(
@@ -41,7 +41,7 @@ final class FaultyNodes {
   }
 
   List<FaultyNode> all() {
-    return members.observe().stream().map(this::node).toList();
+    return members.observe().stream().map(this::of).toList();
   }
 
   /** Returns the cluster ID, as reported by any member that belongs to the cluster. */
@@ -53,7 +53,12 @@ final class FaultyNodes {
         .orElseThrow(() -> new FaultFailed("no member belongs to a cluster yet"));
   }
 
-  private FaultyNode node(MemberView view) {
+  /** Returns all members, including those that do not answer. */
+  List<MemberView> observe() {
+    return members.observe();
+  }
+
+  FaultyNode of(MemberView view) {
     NodeStatus status =
         status(view)
             .orElseThrow(() -> new FaultFailed("%s does not answer".formatted(view.describe())));

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import sys.storage.harness.patience.Patience;
+import sys.storage.harness.scenarios.cluster.MemberView;
 import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.FaultReport;
@@ -247,13 +248,16 @@ public final class Network {
 
   /**
    * Removes all faults from all members. Faster than {@link #heal}, because it does not verify the
-   * links. Fails without removing anything if a member does not report its status.
+   * links. If a member does not answer, the call still removes the faults of the others, and then
+   * fails.
    */
   public int endAll() {
     int ended = 0;
     var failures = new ArrayList<String>();
-    for (FaultyNode node : nodes.all()) {
+    List<MemberView> members = nodes.observe();
+    for (MemberView member : members) {
       try {
+        FaultyNode node = nodes.of(member);
         ended += node.report().rules().size();
         node.removeAll();
       } catch (FaultFailed e) {
@@ -261,6 +265,9 @@ public final class Network {
       }
     }
     if (!failures.isEmpty()) {
+      if (failures.size() < members.size()) {
+        failures.add("the other members have no faults left");
+      }
       throw new FaultFailed(String.join("; ", failures));
     }
     return ended;

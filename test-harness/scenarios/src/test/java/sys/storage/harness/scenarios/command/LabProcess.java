@@ -144,6 +144,14 @@ final class LabProcess {
     }
   }
 
+  /** Returns the process of a pod, which has the pod's name as the value of a variable. */
+  static long ofPod(Path home, String pod) {
+    return mentioning(home).stream()
+        .filter(pid -> mentions(PROC.resolve(pid.toString()), "environ", "=" + pod + "\0"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no process belongs to the pod " + pod));
+  }
+
   /** Whether one of them runs a program. */
   static boolean anyRuns(List<Long> processes, String mainClass) {
     return processes.stream()
