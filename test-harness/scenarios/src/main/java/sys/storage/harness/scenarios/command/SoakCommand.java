@@ -32,7 +32,8 @@ import sys.storage.harness.scenarios.terminal.Terminal;
           + " linearizability.",
       "Succeeds if the history is linearizable, all members have the same data, and watches"
           + " delivered every change as etcd guarantees. The run must also complete enough"
-          + " operations and, if it lasts five minutes, inject every kind of fault."
+          + " operations and, if it lasts five minutes, inject every kind of fault. A run that"
+          + " falls short at the end of its duration continues for up to 15 minutes."
     })
 final class SoakCommand implements Callable<Integer> {
 

@@ -103,7 +103,7 @@ public final class Soak {
                 history,
                 events,
                 terminal);
-        disturb(cluster, members, events, watch);
+        disturb(cluster, members, history, events, watch);
         elections = watch.elections();
         recover(cluster, members, history, watch);
         loaded = Optional.of(new Window(startNanos, history.nowNanos()));
@@ -134,10 +134,11 @@ public final class Soak {
         failures);
   }
 
-  /** Runs faults and scaling in separate threads, until the time is up or either one fails. */
-  private void disturb(Cluster cluster, Members members, Events events, Watch watch) {
-    long endNanos = System.nanoTime() + options.duration().toNanos();
-    BooleanSupplier wanted = () -> System.nanoTime() < endNanos && failures.isEmpty();
+  /** Runs faults and scaling in separate threads, until the run is complete or either one fails. */
+  private void disturb(
+      Cluster cluster, Members members, HistoryRecorder history, Events events, Watch watch) {
+    var length = new RunLength(options, history, events);
+    BooleanSupplier wanted = () -> failures.isEmpty() && length.continues();
     var lock = new ReentrantLock(true);
     var deck = new Deck(options.seed());
     var faults = new Faults(laboratory, cluster, members, lock);

@@ -2,13 +2,15 @@ package sys.storage.harness.scenarios.soak;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
 import sys.storage.harness.scenarios.load.LoadOptions;
 import sys.storage.harness.scenarios.load.Mix;
 
 /**
  * The options of a soak run.
  *
- * @param duration how long the load and the faults run
+ * @param duration the minimum time for which the load and the faults run
  * @param seed the seed for the faults and the scaling steps
  * @param clients the number of clients, 1 to 256
  * @param directory where the history and the report of a violation are written
@@ -26,6 +28,9 @@ public record SoakOptions(Duration duration, long seed, int clients, Path direct
   /** A short run is not a measurement, so it only has to show that there was some load. */
   private static final long FEWEST_OPERATIONS = 1_000;
 
+  /** Without a limit, a cluster that has stopped serving clients would keep the run going. */
+  private static final Duration LONGEST_EXTENSION = Duration.ofMinutes(15);
+
   /**
    * Returns the load. It uses few keys, so that clients contend. Each key is replaced early enough
    * that its history stays easy to check.
@@ -40,7 +45,27 @@ public record SoakOptions(Duration duration, long seed, int clients, Path direct
     return full() ? FULL_OPERATIONS : FEWEST_OPERATIONS;
   }
 
-  boolean full() {
+  /** Returns the kinds of fault that the run still has to inject in order to pass. */
+  Set<FaultKind> missingFaults(Set<FaultKind> injected) {
+    Set<FaultKind> missing =
+        full() ? EnumSet.allOf(FaultKind.class) : EnumSet.noneOf(FaultKind.class);
+    missing.removeAll(injected);
+    return missing;
+  }
+
+  /**
+   * Returns whether the load and the faults should continue. A slow or busy machine needs more than
+   * the duration for the operations and faults that a run requires.
+   */
+  boolean continues(Duration elapsed, long answered, Set<FaultKind> injected) {
+    if (elapsed.compareTo(duration) < 0) {
+      return true;
+    }
+    boolean enough = answered >= leastOperations() && missingFaults(injected).isEmpty();
+    return !enough && elapsed.compareTo(duration.plus(LONGEST_EXTENSION)) < 0;
+  }
+
+  private boolean full() {
     return duration.compareTo(FULL) >= 0;
   }
 

@@ -1,7 +1,6 @@
 package sys.storage.harness.scenarios.soak;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,9 +60,8 @@ public record SoakResult(
     if (scalings < LEAST_SCALINGS) {
       all.add("%d scaling steps completed, the run needs %d".formatted(scalings, LEAST_SCALINGS));
     }
-    Set<FaultKind> missing = EnumSet.allOf(FaultKind.class);
-    missing.removeAll(faults.keySet());
-    if (options.full() && !missing.isEmpty()) {
+    Set<FaultKind> missing = options.missingFaults(faults.keySet());
+    if (!missing.isEmpty()) {
       all.add("these faults were never injected: " + missing);
     }
     return all;
