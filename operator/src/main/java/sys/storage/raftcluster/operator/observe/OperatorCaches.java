@@ -3,7 +3,7 @@ package sys.storage.raftcluster.operator.observe;
 /** Everything that the operator remembers between passes. Losing it only causes extra work. */
 public record OperatorCaches(
     DriftRepairLimiter repairs,
-    ComparisonCache comparisons,
+    DesiredStateDiffCache comparisons,
     AdminSecretCache secrets,
     TlsSecretCache certificates,
     PrimaryAccessTracker primaries) {
@@ -11,7 +11,7 @@ public record OperatorCaches(
   public OperatorCaches() {
     this(
         new DriftRepairLimiter(),
-        new ComparisonCache(),
+        new DesiredStateDiffCache(),
         new AdminSecretCache(),
         new TlsSecretCache(),
         new PrimaryAccessTracker());

@@ -208,7 +208,7 @@ class KubernetesObjectsTest {
         List.of(),
         new OperatorCaches(
             repairs,
-            new ComparisonCache(),
+            new DesiredStateDiffCache(),
             new AdminSecretCache(),
             new TlsSecretCache(),
             new PrimaryAccessTracker()),

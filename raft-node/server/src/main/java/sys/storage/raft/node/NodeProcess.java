@@ -50,8 +50,8 @@ import sys.storage.raft.node.telemetry.Telemetry;
 import sys.storage.raft.node.telemetry.UnsafeModeWarningLogger;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.TlsFilesException;
+import sys.storage.raft.node.transport.CopiedMemberGuard;
 import sys.storage.raft.node.transport.PeerAddresses;
-import sys.storage.raft.node.transport.PeerLocationCheck;
 import sys.storage.raft.node.transport.PeerTransport;
 
 /** Creates, connects and owns all components of a member's process. */
@@ -163,7 +163,7 @@ final class NodeProcess implements AutoCloseable {
         new PeerTransport(
             addresses,
             node.self(),
-            PeerLocationCheck.of(node),
+            CopiedMemberGuard.of(node),
             options.core().electionTimeoutNanos(),
             tls,
             node::clusterId,

@@ -22,10 +22,10 @@ import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
 import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.Condition;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
@@ -88,7 +88,7 @@ final class RandomLog {
               Kind.AUTH_ENABLE,
               AuthEnableRequest.newBuilder().setTokenKey(ByteString.copyFromUtf8("t")).build());
       default ->
-          CallerCommand.encode(
+          CommandWithCaller.encode(
               new Caller(random.nextInt(5) == 0 ? "eve" : "root", 2), command(revision));
     };
   }

@@ -31,7 +31,7 @@ import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CallerCommand;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.command.Key;
@@ -264,7 +264,7 @@ final class RequestAuth {
       return command;
     }
     try {
-      return CallerCommand.encode(caller(ctx), command);
+      return CommandWithCaller.encode(caller(ctx), command);
     } catch (EtcdFailure refused) {
       throw problem(ctx, refused);
     }

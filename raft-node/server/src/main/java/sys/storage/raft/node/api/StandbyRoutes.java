@@ -20,9 +20,9 @@ import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.TransferThrottle;
+import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.HandOverResponse;
-import sys.storage.raft.node.standby.LogSource;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.SnapshotStream;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -94,7 +94,7 @@ final class StandbyRoutes {
       }
     }
     DataOutputStream out = begin(ctx);
-    LogSource.read(cluster.state(), this::entries, epoch, after, confirmed).writeTo(out);
+    CommittedLogReader.read(cluster.state(), this::entries, epoch, after, confirmed).writeTo(out);
     out.flush();
   }
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CallerCommand;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 
@@ -82,7 +82,7 @@ final class StreamAuthenticator {
 
   /** Adds the user to a command if authentication is enabled. */
   byte[] named(byte[] command) throws EtcdFailure {
-    return state.rights().areChecked() ? CallerCommand.encode(caller(), command) : command;
+    return state.rights().areChecked() ? CommandWithCaller.encode(caller(), command) : command;
   }
 
   /** Returns why the user may not read a key, or empty if the read is allowed. */

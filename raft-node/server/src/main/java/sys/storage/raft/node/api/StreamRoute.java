@@ -86,7 +86,7 @@ final class StreamRoute {
           if (request.hasSubProtocol(StreamCodec.WITH_READS)) {
             response.setAcceptedSubProtocol(StreamCodec.WITH_READS);
           }
-          return new StreamSocket(
+          return new StreamWebSocketListener(
               session ->
                   new StreamConnection(node, state, addresses, memory, user, metrics, session),
               frames,

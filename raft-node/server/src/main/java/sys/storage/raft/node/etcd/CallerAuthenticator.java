@@ -13,7 +13,7 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CallerCommand;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.tls.CertificateUserNameExtractor;
@@ -122,7 +122,7 @@ final class CallerAuthenticator implements ServerInterceptor {
    * the caller's permissions.
    */
   byte[] named(Caller caller, byte[] command) {
-    return state.rights().areChecked() ? CallerCommand.encode(caller, command) : command;
+    return state.rights().areChecked() ? CommandWithCaller.encode(caller, command) : command;
   }
 
   /** Issues a token for a user who has just authenticated. */

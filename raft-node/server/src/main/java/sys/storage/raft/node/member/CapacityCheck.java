@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import sys.storage.raft.node.member.RetryableRefusal.Why;
-import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
@@ -78,7 +78,7 @@ final class CapacityCheck {
       return StandbyCodec.writesValues(encoded);
     }
     try {
-      ByteBuffer command = CallerCommand.decode(ByteBuffer.wrap(encoded)).command();
+      ByteBuffer command = CommandWithCaller.decode(ByteBuffer.wrap(encoded)).command();
       if (EtcdCommand.isOne(command)) {
         return EtcdCommand.writesValues(command);
       }

@@ -41,7 +41,7 @@ public final class RaftMember implements AutoCloseable {
   private final Lane execution;
   private final Lane snapshotLane;
   private final Mailbox mailbox;
-  private final RequestQueue requests;
+  private final RequestSubmitter requests;
   private final Admission admission;
   private final PendingRequests pending = new PendingRequests();
   private final StateHashes hashes = new StateHashes();
@@ -115,7 +115,7 @@ public final class RaftMember implements AutoCloseable {
     execution = lanes.execution();
     snapshotLane = lanes.snapshots();
     mailbox = new Mailbox(loop, options.queuedRequests(), options.queuedMessages());
-    requests = new RequestQueue(self.name(), pending, mailbox);
+    requests = new RequestSubmitter(self.name(), pending, mailbox);
     admission = dependencies.admission();
     applier =
         new Applier(

@@ -14,9 +14,9 @@ import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
-import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
@@ -85,7 +85,7 @@ final class LogEntrySummarizer {
 
   private static KeyScopedEntrySummary command(Entry entry) {
     try {
-      ByteBuffer command = CallerCommand.decode(entry.payload()).command();
+      ByteBuffer command = CommandWithCaller.decode(entry.payload()).command();
       return EtcdCommand.isOne(command)
           ? etcd(entry, EtcdCommand.decode(command))
           : plain(entry, CommandCodec.decode(command));

@@ -9,7 +9,7 @@ import sys.storage.raft.node.state.lineage.StandbyCommand.HandOver;
 /** The calls that a standby makes to its primary. Each blocks, and may be repeated. */
 public interface PrimaryClient {
 
-  /** See {@link LogSource#read}. */
+  /** See {@link CommittedLogReader#read}. */
   PrimaryLogPage read(UUID epoch, long after) throws IOException, InterruptedException;
 
   /** Asks a member of the primary to take a snapshot, and starts receiving it. */

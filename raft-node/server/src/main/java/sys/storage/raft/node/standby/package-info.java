@@ -1,8 +1,8 @@
 /**
  * Replication between clusters. The leader of a standby cluster reads the primary's committed log,
  * and proposes it to its own log. {@link sys.storage.raft.node.standby.StandbyReplicator} is the
- * standby's side and {@link sys.storage.raft.node.standby.LogSource} the primary's; the simulator
- * runs both.
+ * standby's side and {@link sys.storage.raft.node.standby.CommittedLogReader} the primary's; the
+ * simulator runs both.
  */
 @NullMarked
 package sys.storage.raft.node.standby;

@@ -7,10 +7,10 @@ import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
 import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
@@ -30,13 +30,13 @@ final class DeduplicatingExecutor {
 
   /** Executes a command, and returns the encoded outcome. A retry gets the stored outcome. */
   byte[] execute(ByteBuffer payload, long clockMillis, Keyspace keyspace) {
-    CallerCommand call;
+    CommandWithCaller call;
     Command command;
     try {
       call =
           level() >= KeyValueState.LEVEL_OF_USERS
-              ? CallerCommand.decode(payload)
-              : new CallerCommand(Caller.ANONYMOUS, payload);
+              ? CommandWithCaller.decode(payload)
+              : new CommandWithCaller(Caller.ANONYMOUS, payload);
       if (level() >= KeyValueState.LEVEL_OF_ETCD && EtcdCommand.isOne(call.command())) {
         return EtcdExecutor.execute(call.command(), call.caller(), keyspace, level());
       }

@@ -81,14 +81,14 @@ final class EtcdExecutor {
       }
       case DeleteRangeRequest deletion -> {
         EtcdChecks.check(deletion);
-        new EtcdSizeLimit(keyspace, featureLevel).add(deletion);
+        new EtcdCommandDataBudget(keyspace, featureLevel).add(deletion);
         yield delete(deletion);
       }
       case TxnRequest txn -> {
         EtcdChecks.check(txn);
         List<Boolean> path = new ArrayList<>();
         choose(txn, path);
-        checkPath(txn, path.iterator(), new EtcdSizeLimit(keyspace, featureLevel));
+        checkPath(txn, path.iterator(), new EtcdCommandDataBudget(keyspace, featureLevel));
         yield txn(txn, path.iterator()).toBuilder().setHeader(header()).build();
       }
       case CompactionRequest compaction -> compact(compaction);
@@ -181,7 +181,7 @@ final class EtcdExecutor {
   }
 
   /** Checks the operations of the chosen branches. */
-  private void checkPath(TxnRequest txn, Iterator<Boolean> path, EtcdSizeLimit size)
+  private void checkPath(TxnRequest txn, Iterator<Boolean> path, EtcdCommandDataBudget size)
       throws EtcdFailure {
     for (RequestOp operation : branch(txn, path.next())) {
       switch (operation.getRequestCase()) {
@@ -210,7 +210,7 @@ final class EtcdExecutor {
     }
   }
 
-  private void checkRange(RangeRequest range, EtcdSizeLimit size) throws EtcdFailure {
+  private void checkRange(RangeRequest range, EtcdCommandDataBudget size) throws EtcdFailure {
     long revision = range.getRevision() - EtcdRangeReader.FIRST_REVISION;
     if (range.getRevision() > 0 && revision > keyspace.revision()) {
       throw new EtcdFailure(Reason.FUTURE_REVISION);
@@ -346,7 +346,7 @@ final class EtcdExecutor {
     int bytes = 0;
     for (Key key : keyspace.leases().keysOf(id, KEYS_PER_REVOCATION)) {
       bytes += keyspace.get(key).map(KeyValue::bytes).orElse(0);
-      if (bytes > EtcdSizeLimit.MAX_BYTES) {
+      if (bytes > EtcdCommandDataBudget.MAX_BYTES) {
         break;
       }
       delete(key);

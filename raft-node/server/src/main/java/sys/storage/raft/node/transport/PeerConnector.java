@@ -42,7 +42,7 @@ final class PeerConnector implements AutoCloseable {
   private final PeerAddresses addresses;
   private final InboundPeerAddressCache seen;
   private final MemberId self;
-  private final PeerLocationCheck locationCheck;
+  private final CopiedMemberGuard locationCheck;
   private final long promisedNanos;
   private final String process = UUID.randomUUID().toString();
   private final Optional<NodeTls> tls;
@@ -59,7 +59,7 @@ final class PeerConnector implements AutoCloseable {
       PeerAddresses addresses,
       InboundPeerAddressCache seen,
       MemberId self,
-      PeerLocationCheck locationCheck,
+      CopiedMemberGuard locationCheck,
       long promisedNanos,
       Optional<NodeTls> tls) {
     this.seen = seen;

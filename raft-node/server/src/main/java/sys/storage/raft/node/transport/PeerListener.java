@@ -47,7 +47,7 @@ final class PeerListener {
   private static final String FORWARDING = "visitor";
 
   private final MemberId self;
-  private final PeerLocationCheck locationCheck;
+  private final CopiedMemberGuard locationCheck;
   private final DuplicateMemberDetector duplicates = new DuplicateMemberDetector();
   private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
   private final PeerAddresses addresses;
@@ -59,7 +59,7 @@ final class PeerListener {
 
   PeerListener(
       MemberId self,
-      PeerLocationCheck locationCheck,
+      CopiedMemberGuard locationCheck,
       PeerAddresses addresses,
       InboundPeerAddressCache seen,
       Supplier<Optional<UUID>> clusterId,

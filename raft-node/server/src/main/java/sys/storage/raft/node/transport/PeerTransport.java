@@ -47,7 +47,7 @@ public final class PeerTransport implements AutoCloseable {
   public PeerTransport(
       PeerAddresses addresses,
       MemberId self,
-      PeerLocationCheck locationCheck,
+      CopiedMemberGuard locationCheck,
       long promisedNanos,
       Optional<NodeTls> tls,
       Supplier<Optional<UUID>> clusterId,

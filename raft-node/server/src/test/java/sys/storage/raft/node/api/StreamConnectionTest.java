@@ -102,7 +102,7 @@ class StreamConnectionTest {
       throws Exception {
     try (RaftNode node = blankNode(directory)) {
       var socket =
-          new StreamSocket(
+          new StreamWebSocketListener(
               _ -> connection(node),
               new RequestMemoryBudget(MEMORY_BYTES),
               new StreamMetrics(new SimpleMeterRegistry()));

@@ -24,9 +24,9 @@ import sys.storage.raft.etcd.api.PutResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -49,7 +49,8 @@ class UsersInStateTest {
   private static String execute(
       KeyValueState state, Caller caller, Kind kind, MessageLite request) {
     byte[] command = EtcdCommand.encode(kind, request);
-    byte[] payload = state.rights().areChecked() ? CallerCommand.encode(caller, command) : command;
+    byte[] payload =
+        state.rights().areChecked() ? CommandWithCaller.encode(caller, command) : command;
     var entry = Entry.create(state.appliedIndex() + 1, 1, 1, Entry.Kind.COMMAND, payload);
     byte[] reply = state.apply(List.of(entry)).getFirst().reply();
     try {
@@ -112,7 +113,7 @@ class UsersInStateTest {
     var session = Optional.of(new Command.ClientSequence(new UUID(1, 2), sequence));
     var command =
         new Command(session, List.of(), List.of(StateDriver.put("secret", "x" + sequence)));
-    byte[] payload = CallerCommand.encode(caller, CommandCodec.encode(command));
+    byte[] payload = CommandWithCaller.encode(caller, CommandCodec.encode(command));
     var entry = Entry.create(state.appliedIndex() + 1, 1, 1, Entry.Kind.COMMAND, payload);
     return OutcomeCodec.decode(state.apply(List.of(entry)).getFirst().reply());
   }

@@ -44,7 +44,7 @@ class PeerLinksTest {
     return new PeerTransport(
         new PeerPorts(this::port),
         member,
-        new PeerLocationCheck(Optional.empty(), () -> true),
+        new CopiedMemberGuard(Optional.empty(), () -> true),
         electionTimeoutNanos,
         Optional.empty(),
         () -> Optional.of(CLUSTER),

@@ -76,7 +76,7 @@ class PeerTlsTest {
         new PeerTransport(
             new PeerPorts(this::port),
             id,
-            new PeerLocationCheck(Optional.empty(), () -> true),
+            new CopiedMemberGuard(Optional.empty(), () -> true),
             300_000_000,
             Optional.of(tls),
             () -> Optional.of(CLUSTER),

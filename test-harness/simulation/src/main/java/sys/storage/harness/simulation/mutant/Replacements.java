@@ -31,7 +31,7 @@ import sys.storage.raft.core.quorum.Quorum;
 import sys.storage.raft.core.replication.Progress;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.standby.LogSource;
+import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.state.lineage.ClusterRoleState;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -208,7 +208,7 @@ public final class Replacements {
   // Standby clusters.
 
   public static Optional<List<Entry>> readToTheEnd(
-      LogSource.Log log, long first, long last, int maxBytes) {
+      CommittedLogReader.Log log, long first, long last, int maxBytes) {
     return log.read(first, Long.MAX_VALUE, maxBytes);
   }
 

@@ -21,7 +21,8 @@ final class StandbyMutants {
             "a standby is sent entries that are not committed",
             "The primary's next leader may replace them (rule 26).",
             killedBy("StandbysHaveCommittedStates"),
-            server("standby.LogSource", new CallReplaced("entries", "read", "readToTheEnd"))),
+            server(
+                "standby.CommittedLogReader", new CallReplaced("entries", "read", "readToTheEnd"))),
         mutant(
             "a standby executes the writes that its primary refused",
             "A write can reach the log after the primary has become read-only (rule 26).",

@@ -4,8 +4,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.UUID;
 import sys.storage.harness.simulation.state.Replica;
+import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.standby.Fencing;
-import sys.storage.raft.node.standby.LogSource;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.PrimaryLogPage;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -97,7 +97,7 @@ final class Link implements PrimaryClient {
     if (lineage.standing().acceptsWrites() && lineage.standbyTerm() < cluster.term()) {
       member.execute(new StandbyCommand.StandbySeen(world.newId()));
     }
-    return LogSource.read(
+    return CommittedLogReader.read(
         member.state(), (first, last, _) -> member.readLog(first, last), epoch, after, confirmed);
   }
 

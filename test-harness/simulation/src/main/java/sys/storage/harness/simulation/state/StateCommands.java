@@ -18,10 +18,10 @@ import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Caller;
-import sys.storage.raft.node.state.command.CallerCommand;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
 import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.Key;
@@ -100,7 +100,7 @@ final class StateCommands {
           default -> new Asked(CommandCodec.encode(once(revision)), user);
         };
     Caller caller = state.rights().accounts().caller(user);
-    return new Asked(CallerCommand.encode(caller, asked.command()), asked.user());
+    return new Asked(CommandWithCaller.encode(caller, asked.command()), asked.user());
   }
 
   private ByteString key() {

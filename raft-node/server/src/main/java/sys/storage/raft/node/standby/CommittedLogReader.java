@@ -10,12 +10,12 @@ import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
 
 /** Reads a member's committed log for a standby. The member keeps no entries for standbys. */
-public final class LogSource {
+public final class CommittedLogReader {
 
   /** Small, because a standby executes a page as one entry, and its reads wait meanwhile. */
   private static final int PAGE_BYTES = 1 << 20;
 
-  private LogSource() {}
+  private CommittedLogReader() {}
 
   /** A member's log, which may end with entries that are not committed. */
   public interface Log {

@@ -17,7 +17,7 @@ import sys.storage.raft.node.member.RaftNode;
  * mistaken for it. The leader counts the copy's acknowledgements. The original then returns without
  * entries that the leader believes it has.
  */
-public final class PeerLocationCheck {
+public final class CopiedMemberGuard {
 
   /** From this feature level on, every member runs a release that reports its place. */
   private static final int LEVEL = 5;
@@ -31,13 +31,13 @@ public final class PeerLocationCheck {
    * @param here this member's place; empty if unknown
    * @param allNameTheirs whether every member is known to run a release that reports its place
    */
-  PeerLocationCheck(Optional<String> here, BooleanSupplier allNameTheirs) {
+  CopiedMemberGuard(Optional<String> here, BooleanSupplier allNameTheirs) {
     this.here = here;
     this.allNameTheirs = allNameTheirs;
   }
 
-  public static PeerLocationCheck of(RaftNode node) {
-    return new PeerLocationCheck(node.place(), new Level(node));
+  public static CopiedMemberGuard of(RaftNode node) {
+    return new CopiedMemberGuard(node.place(), new Level(node));
   }
 
   /** The value of {@link HandshakeHeaders#PLACE}. */

@@ -21,7 +21,7 @@ import sys.storage.raft.node.state.command.KeyValue;
  * <p>Every member builds the command's response on its heap. A response that does not fit would
  * stop all members, and stop them again when they replay the log.
  */
-final class EtcdSizeLimit {
+final class EtcdCommandDataBudget {
 
   /** The feature level from which all reads count. */
   static final int LEVEL = 8;
@@ -43,7 +43,7 @@ final class EtcdSizeLimit {
   private final RangeSet<Key> deleted = TreeRangeSet.create();
   private long left = MAX_BYTES;
 
-  EtcdSizeLimit(Keyspace keyspace, int featureLevel) {
+  EtcdCommandDataBudget(Keyspace keyspace, int featureLevel) {
     this.keyspace = keyspace;
     this.countsAllReads = featureLevel >= LEVEL;
   }

@@ -13,7 +13,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  * operator repeats the same comparison every two seconds. The comparison is the most expensive part
  * of a pass.
  */
-public final class ComparisonCache {
+public final class DesiredStateDiffCache {
 
   private final Map<Key, Result> last = new ConcurrentHashMap<>();
 

@@ -28,7 +28,7 @@ import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 /** Two copies of one disk have one identity: members tell them apart by where they run. */
-class PeerLocationCheckTest {
+class CopiedMemberGuardTest {
 
   static {
     LogSetup.configure("error", "text");
@@ -63,7 +63,7 @@ class PeerLocationCheckTest {
         new PeerTransport(
             new PeerPorts(this::port),
             id,
-            new PeerLocationCheck(
+            new CopiedMemberGuard(
                 Optional.of(place).filter(known -> !known.isEmpty()), allNameTheirs::get),
             300_000_000,
             Optional.empty(),
@@ -136,7 +136,7 @@ class PeerLocationCheckTest {
             new PeerPorts(this::port),
             new InboundPeerAddressCache(),
             a.id(),
-            new PeerLocationCheck(Optional.of("default"), allNameTheirs::get),
+            new CopiedMemberGuard(Optional.of("default"), allNameTheirs::get),
             300_000_000,
             Optional.empty());
     connector.start();
@@ -198,7 +198,7 @@ class PeerLocationCheckTest {
             new PeerPorts(this::port),
             new InboundPeerAddressCache(),
             B,
-            new PeerLocationCheck(Optional.of("staging"), allNameTheirs::get),
+            new CopiedMemberGuard(Optional.of("staging"), allNameTheirs::get),
             300_000_000,
             Optional.empty());
     connector.start();

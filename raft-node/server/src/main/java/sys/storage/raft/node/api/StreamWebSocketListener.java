@@ -21,9 +21,9 @@ import sys.storage.raft.node.telemetry.StreamMetrics;
  * {@link StreamConnection} has accepted all requests of the previous frame. The class is public
  * because Jetty calls it by reflection.
  */
-public final class StreamSocket implements Session.Listener {
+public final class StreamWebSocketListener implements Session.Listener {
 
-  private static final Logger log = LoggerFactory.getLogger(StreamSocket.class);
+  private static final Logger log = LoggerFactory.getLogger(StreamWebSocketListener.class);
 
   private static final int MALFORMED = 1007;
   private static final int WRONG_TYPE = 1003;
@@ -43,7 +43,7 @@ public final class StreamSocket implements Session.Listener {
   /**
    * @param memory the budget for frames that are being decoded
    */
-  StreamSocket(
+  StreamWebSocketListener(
       Function<Session, StreamConnection> opener,
       RequestMemoryBudget memory,
       StreamMetrics metrics) {

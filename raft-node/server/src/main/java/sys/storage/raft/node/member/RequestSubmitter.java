@@ -10,13 +10,13 @@ import sys.storage.raft.core.log.Entry;
  * Puts requests into the mailbox, and returns their future answers. An answer fails with a {@link
  * NodeBusyException} if the mailbox did not accept the request. Thread-safe.
  */
-final class RequestQueue {
+final class RequestSubmitter {
 
   private final String member;
   private final PendingRequests pending;
   private final Mailbox mailbox;
 
-  RequestQueue(String member, PendingRequests pending, Mailbox mailbox) {
+  RequestSubmitter(String member, PendingRequests pending, Mailbox mailbox) {
     this.member = member;
     this.pending = pending;
     this.mailbox = mailbox;

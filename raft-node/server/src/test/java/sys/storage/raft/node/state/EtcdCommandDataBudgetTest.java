@@ -23,7 +23,7 @@ import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.command.Operation;
 
-class EtcdSizeLimitTest {
+class EtcdCommandDataBudgetTest {
 
   private static final byte[] TOO_LARGE = EtcdCommand.reply(Reason.TOO_MUCH_AT_ONCE);
   private static final String LARGE = "v".repeat(1_000_000);
@@ -85,11 +85,11 @@ class EtcdSizeLimitTest {
 
   /** The new level refuses the transaction. A log of the previous level keeps its effect. */
   private void assertRefusedFromTheLevelOn(List<RequestOp> operations) {
-    activate(EtcdSizeLimit.LEVEL - 1);
+    activate(EtcdCommandDataBudget.LEVEL - 1);
     assertThat(reply(operations).length).isGreaterThan(TOO_LARGE.length);
     driver.apply(StateDriver.delete("new"));
     fill();
-    activate(EtcdSizeLimit.LEVEL);
+    activate(EtcdCommandDataBudget.LEVEL);
     long revision = driver.state.revision();
     assertThat(reply(operations).length).isEqualTo(TOO_LARGE.length);
     assertThat(reply(operations)).isEqualTo(TOO_LARGE);
@@ -140,15 +140,15 @@ class EtcdSizeLimitTest {
   void aLimitAppliesToARangeInKeyOrder() {
     List<RequestOp> first =
         List.of(read(range("b", "c").setLimit(1).setSortOrder(SortOrder.ASCEND)));
-    activate(EtcdSizeLimit.LEVEL - 1);
+    activate(EtcdCommandDataBudget.LEVEL - 1);
     assertThat(reply(first)).isEqualTo(TOO_LARGE);
-    activate(EtcdSizeLimit.LEVEL);
+    activate(EtcdCommandDataBudget.LEVEL);
     assertThat(reply(first).length).isBetween(LARGE.length(), LARGE.length() + 100);
   }
 
   @Test
   void noRandomTransactionHasAResponseBeyondTheLimit() {
-    activate(EtcdSizeLimit.LEVEL);
+    activate(EtcdCommandDataBudget.LEVEL);
     var random = new Random(1);
     List<String> keys = List.of("\0", "a", "a5", "b", "b1", "b5", "c", "new");
     int refused = 0;
@@ -167,9 +167,11 @@ class EtcdSizeLimitTest {
         operations.add(read(range(from, to).setLimit(random.nextInt(12))));
       }
       byte[] reply = reply(operations);
-      assertThat(reply.length).as("round " + round).isLessThan(EtcdSizeLimit.MAX_BYTES + 100_000);
+      assertThat(reply.length)
+          .as("round " + round)
+          .isLessThan(EtcdCommandDataBudget.MAX_BYTES + 100_000);
       refused += reply.length == TOO_LARGE.length ? 1 : 0;
-      large += reply.length > EtcdSizeLimit.MAX_BYTES / 2 ? 1 : 0;
+      large += reply.length > EtcdCommandDataBudget.MAX_BYTES / 2 ? 1 : 0;
     }
     assertThat(refused).isPositive();
     assertThat(large).isPositive();

@@ -10,7 +10,7 @@ import java.util.Arrays;
  *
  * @param command shares its bytes with the buffer that it was decoded from
  */
-public record CallerCommand(Caller caller, ByteBuffer command) {
+public record CommandWithCaller(Caller caller, ByteBuffer command) {
 
   private static final int VERSION = 3;
   private static final int EXPECTED_BYTES = 32;
@@ -33,14 +33,14 @@ public record CallerCommand(Caller caller, ByteBuffer command) {
    *
    * @throws IllegalArgumentException if the data is truncated
    */
-  public static CallerCommand decode(ByteBuffer encoded) {
+  public static CommandWithCaller decode(ByteBuffer encoded) {
     if (!encoded.hasRemaining() || encoded.get(encoded.position()) != VERSION) {
-      return new CallerCommand(Caller.ANONYMOUS, encoded);
+      return new CommandWithCaller(Caller.ANONYMOUS, encoded);
     }
     ByteBuffer rest = encoded.slice();
     var in = new ByteReader(rest);
     var unused = in.octet();
     long since = in.number();
-    return new CallerCommand(new Caller(in.text(), since), rest.slice());
+    return new CommandWithCaller(new Caller(in.text(), since), rest.slice());
   }
 }
