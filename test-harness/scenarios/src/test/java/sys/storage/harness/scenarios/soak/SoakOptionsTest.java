@@ -17,7 +17,7 @@ class SoakOptionsTest {
   @Test
   void aRunLastsItsDurationEvenIfItHasDoneEnough() {
     assertThat(FULL.continues(Duration.ofSeconds(299), 200_000, ALL)).isTrue();
-    assertThat(FULL.continues(Duration.ofSeconds(300), 100_000, ALL)).isFalse();
+    assertThat(FULL.continues(Duration.ofMinutes(5), 100_000, ALL)).isFalse();
   }
 
   @Test
