@@ -76,7 +76,10 @@ final class CommandAuthorizer {
     }
   }
 
-  /** Checks both branches, or the outcome could reveal data that the caller may not read. */
+  /**
+   * Checks both branches, because otherwise the outcome could reveal data that the caller is not
+   * permitted to read.
+   */
   private void check(TxnRequest txn) throws EtcdFailure {
     for (Compare compare : txn.getCompareList()) {
       rights.require(Use.READ, caller, compare.getKey(), compare.getRangeEnd());

@@ -42,16 +42,17 @@ final class DeduplicatingExecutor {
       }
       command = CommandCodec.decode(call.command());
     } catch (IllegalArgumentException malformed) {
-      // Every member rejects the command alike. The proposer should have validated it.
+      // The proposer should have caught this error. Rejecting the command here is safe, because
+      // every member rejects it in the same way.
       return rejected(keyspace, Reason.MALFORMED, String.valueOf(malformed.getMessage()));
     }
     Optional<ClientSequence> session = command.session();
     if (session.isEmpty()) {
       return OutcomeCodec.encode(execute(command, call.caller(), keyspace));
     }
-    // Permissions are checked before the session (rule 23). Only a permitted user may see a stored
-    // reply. A denial must not be stored, or a retry would fail even after the permission is
-    // granted.
+    // Permissions are checked before the session (rule 23 in docs/protocol.md), for two reasons.
+    // Only a user with permission may see a stored reply. Also, a denial must not be stored,
+    // because a retry would then fail even after the permission is granted.
     Optional<Outcome> refusal =
         level() >= ReplicatedSettings.LEVEL
             ? CommandAuthorizer.refusal(command, call.caller(), keyspace)
@@ -108,9 +109,9 @@ final class DeduplicatingExecutor {
   }
 
   /**
-   * Returns the outcome to store for retries, without the value that failed a condition. Such
-   * values could make the session table as large as the store, and the table is held in memory and
-   * written in one piece.
+   * Returns the outcome to store for retries. If a condition failed, the value of its key is left
+   * out, because such values could make the session table as large as the store. The table must
+   * stay small, since it is held in memory and written to a snapshot in one piece.
    */
   private static Outcome withoutValues(Outcome outcome) {
     return outcome

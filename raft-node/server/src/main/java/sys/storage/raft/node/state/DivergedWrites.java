@@ -7,8 +7,8 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * The writes that a cluster has and its new primary lacks. Valid only during {@link
- * StandbyStorage#keep}.
+ * The writes that this cluster executed, but that its new primary does not have. An instance is
+ * valid only during the call to {@link StandbyStorage#keep}.
  */
 public final class DivergedWrites {
 
@@ -40,7 +40,10 @@ public final class DivergedWrites {
     return Math.max(afterRevision, keyspace.oldestForAll());
   }
 
-  /** Passes on the compacted writes in key order, and then the others in revision order. */
+  /**
+   * Passes the writes to the sink: first the compacted ones in key order, and then the others in
+   * revision order.
+   */
   public void forEach(Sink sink) throws IOException {
     if (compactedRevision() > afterRevision) {
       forEachCompacted(sink);

@@ -83,18 +83,24 @@ final class EntryExecutor implements AutoCloseable {
     return lineage.position().map(ReplicationPosition::clockMillis).orElse(clockAt(entry));
   }
 
-  /** A standby takes its rules from the primary's log, or the two would compact differently. */
+  /**
+   * Applies the settings of a feature level entry in this cluster's own log, provided that the
+   * cluster accepts writes. A standby uses the settings from the primary's log instead, because
+   * otherwise the two clusters would compact their histories differently.
+   */
   private void apply(ReplicatedSettings rules, Entry entry) {
     boolean newCluster = rules.usedRevisions() > 0;
     if (lineage.standing().acceptsWrites()) {
-      // A standby may have other writes in place of the uncommitted ones (rule 29).
+      // The uncommitted entries do not count as shared with the previous epoch, because a standby
+      // may have different writes at their revisions (rule 29 in docs/protocol.md).
       long revision = Math.max(0, data.keyspace().revision() - rules.uncommitted());
       data.apply(rules);
       if (newCluster && !lineage.epochs().isEmpty()) {
         branch(new UUID(rules.usedRevisions(), entry.index()), revision, entry);
       }
     } else if (newCluster) {
-      // A recovered log may differ from the one that was copied, so a snapshot has to follow.
+      // This cluster was restored or recovered, so its log may differ from what it had copied from
+      // the primary. Marking the position as unknown makes it load the primary's snapshot.
       var lost =
           new ReplicationPosition(
               ReplicationPosition.UNKNOWN, ClusterRoleState.primary(0), copiedClockAt(entry), 0);
@@ -103,8 +109,9 @@ final class EntryExecutor implements AutoCloseable {
   }
 
   /**
-   * Starts the epoch of a cluster that was restored or recovered from a primary. The epoch number
-   * does not increase, so that a standby which was promoted meanwhile can still fence this cluster.
+   * Starts a new epoch for a cluster that was restored or recovered from a primary's data. The
+   * epoch number does not increase, so that a standby which was promoted meanwhile can still fence
+   * this cluster.
    */
   private void branch(UUID id, long revision, Entry entry) {
     EpochHistory epochs = lineage.epochs();
@@ -150,7 +157,9 @@ final class EntryExecutor implements AutoCloseable {
     if (!lossless) {
       data.skipRevisions(takeOver.wallNanos());
     }
-    // Another successor has the next number, and only a higher one can fence it (rule 28).
+    // If the primary has handed over to another standby, that standby uses the next epoch number.
+    // This cluster then skips that number, because it needs a higher one to fence the other standby
+    // (rule 28 in docs/protocol.md).
     long number =
         lineage.epochs().number() + (!lossless && lineage.successor().isPresent() ? 2 : 1);
     long version = lineage.standing().version() + 1;

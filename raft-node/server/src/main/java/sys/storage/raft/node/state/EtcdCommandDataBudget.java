@@ -16,20 +16,31 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * Adds up what the operations of one etcd command will read or delete, before any of them runs.
+ * Adds up the bytes that the operations of one etcd command will read or delete, before any of them
+ * runs, and refuses the command if the total exceeds {@link #MAX_BYTES}.
  *
- * <p>Every member builds the command's response on its heap. A response that does not fit would
- * stop all members, and stop them again when they replay the log.
+ * <p>The limit is needed because every member builds the command's response on its heap. A response
+ * that does not fit would crash all members, and crash them again when they replay the log.
  */
 final class EtcdCommandDataBudget {
 
-  /** The feature level from which all reads count. */
+  /**
+   * From this feature level on, all reads count toward the limit, including reads of the command's
+   * own writes and of the previous value in a put.
+   */
   static final int LEVEL = 8;
 
-  /** A command also blocks all other commands, and the history keeps the values that it deletes. */
+  /**
+   * The most bytes that one command may read or delete. Besides protecting the heap, this limits
+   * how long the command blocks all other commands, and how much deleted data it adds to the
+   * history.
+   */
   static final int MAX_BYTES = 16 << 20;
 
-  /** The minimum size of a returned key. The objects for a tiny key are larger than its bytes. */
+  /**
+   * Each returned key counts as at least this many bytes, because the Java objects for a tiny key
+   * take more memory than the key itself.
+   */
   private static final int MIN_RETURNED_BYTES = 64;
 
   private static final long ALL = Long.MAX_VALUE;
@@ -137,8 +148,9 @@ final class EtcdCommandDataBudget {
   }
 
   /**
-   * Counts as the levels below {@link #LEVEL} do: whole slices of the state before the command.
-   * Entries of those levels must keep their effect, so this method must not change.
+   * Counts bytes for the feature levels below {@link #LEVEL}, which count whole slices of the state
+   * as it was before the command. This method must not change, because log entries from those
+   * levels must have the same effect when they are replayed.
    */
   private void addSlices(KeyRange range, long at, long limit) throws EtcdFailure {
     long items = 0;

@@ -97,7 +97,8 @@ final class EtcdExecutor {
       default -> {
         Accounts accounts = AccountChanges.apply(request, keyspace.rights().accounts());
         keyspace.setRights(new PermissionChecker(accounts));
-        // All auth responses consist only of a header, in the same field, so one type serves all.
+        // This type can stand in for the response to any auth change, because each of those
+        // responses consists only of a header with the same protobuf field number.
         yield AuthEnableResponse.newBuilder().setHeader(header()).build();
       }
     };

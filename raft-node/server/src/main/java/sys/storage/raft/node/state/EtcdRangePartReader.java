@@ -9,8 +9,9 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /**
- * Reads a range for the etcd API in parts, all at one revision, without retaining any part. Merged,
- * the parts equal the response of {@link EtcdRangeReader} to the same request. Not thread-safe.
+ * Reads a range for the etcd API in parts, all at one revision, without retaining any part.
+ * Together, the parts equal the response that {@link EtcdRangeReader} gives to the same request.
+ * Not thread-safe.
  *
  * <p>The read fails if the revision is compacted before the last part has been read.
  */

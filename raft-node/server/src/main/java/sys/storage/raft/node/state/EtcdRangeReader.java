@@ -21,7 +21,10 @@ import sys.storage.raft.node.state.command.KeyValue;
 /** Answers range requests of the etcd API. */
 public final class EtcdRangeReader {
 
-  /** etcd counts its empty store as revision 1. */
+  /**
+   * The offset from internal revisions to etcd's. An empty store is at revision 0 internally, but
+   * at revision 1 in etcd.
+   */
   public static final long FIRST_REVISION = 1;
 
   /**
@@ -59,9 +62,9 @@ public final class EtcdRangeReader {
    * Reads a range while the state keeps changing. The range is read in slices, so that no write is
    * blocked for long.
    *
-   * @param enough the size in bytes at which the response to a request with a limit is cut short.
-   *     The first key is always returned. Ignored if the request has a filter, or a sort order
-   *     other than ascending keys
+   * @param enough a size limit in bytes for the response, which applies only if the request limits
+   *     the number of keys. The first key is always returned, whatever its size. Ignored if the
+   *     request has a filter, or a sort order other than ascending keys
    * @param bytes called with the size of each key-value pair that is collected for the response;
    *     may throw to abort the read
    */
@@ -176,7 +179,10 @@ public final class EtcdRangeReader {
     return response.build();
   }
 
-  /** Another sort order, or a filter, needs the whole range before the limit can be applied. */
+  /**
+   * Whether the whole range must be loaded before the limit can be applied. That is the case if the
+   * request has a filter, or a sort order other than ascending keys.
+   */
   static boolean loadsWholeRange(RangeRequest request) {
     return !comesInOrder(request) || isFiltered(request);
   }

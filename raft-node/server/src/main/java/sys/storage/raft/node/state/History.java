@@ -34,7 +34,7 @@ final class History implements AutoCloseable {
     return ring.memoryBytes();
   }
 
-  /** The changes up to and including this revision have been discarded. */
+  /** Returns the newest revision whose changes have been discarded. */
   long forgotten() {
     return forgotten;
   }

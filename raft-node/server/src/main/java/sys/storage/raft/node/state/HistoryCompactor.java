@@ -8,7 +8,7 @@ package sys.storage.raft.node.state;
  */
 final class HistoryCompactor {
 
-  /** The most revisions that one change discards, so that no change takes long. */
+  /** The most revisions that one call of {@link #compact} discards, so that no write is slow. */
   private static final int FORGOTTEN_PER_CHANGE = 64;
 
   private final History history;
@@ -30,7 +30,7 @@ final class HistoryCompactor {
    */
   record Reach(long oldest, long oldestForAll, HistoryLimits limits, boolean agreed) {
 
-    /** Returns the reach of a member whose log has not set the history limits yet. */
+    /** Returns the compaction state of a member whose log has not set the history limits yet. */
     static Reach from(long oldest, HistoryLimits limits) {
       return new Reach(oldest, oldest, limits, false);
     }
@@ -83,7 +83,7 @@ final class HistoryCompactor {
     compact(within);
   }
 
-  /** Makes a revision, which must exist, the oldest that can be read. */
+  /** Compacts the history before a revision, which must exist. That revision stays readable. */
   void compact(long revision) {
     oldest = Math.max(oldest, revision);
     // Even if members kept different amounts of history, each can read from this revision on.
@@ -121,7 +121,8 @@ final class HistoryCompactor {
   /** Adopts the history limits from a log entry, as every member does at that entry. */
   void setLimits(HistoryLimits named, long newest) {
     if (!agreed) {
-      // Until now each member had its own limits, and may have kept only the newest revision.
+      // Until now each member used its own limits, so the newest revision is the only one that
+      // every member is certain to have.
       oldestForAll = newest;
       agreed = true;
     }

@@ -20,7 +20,10 @@ import java.util.OptionalInt;
  */
 final class KeyIndex implements AutoCloseable {
 
-  /** The rebuild threshold. A fresh tree takes less than twice the size of its keys and numbers. */
+  /**
+   * The tree is rebuilt when its memory exceeds this multiple of {@link #liveBytes}. For
+   * comparison, a freshly built tree takes less than twice that size.
+   */
   private static final int MOST_MEMORY_PER_KEY_BYTE = 3;
 
   /** Added to the rebuild threshold, so that a small tree is never rebuilt. */

@@ -15,7 +15,7 @@ import sys.storage.raft.node.state.command.Value;
  * lease (8), value.
  *
  * @param modRevision the revision of the last change
- * @param lastChange the position of the last change in the history, which may already have
+ * @param lastChange the position of the last change in the history. The history may already have
  *     discarded that change
  * @param live the newest version; empty for a tombstone
  */

@@ -64,7 +64,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   private SnapshotMetadata applied = SnapshotMetadata.NONE;
 
-  /** This and the following fields are read without the lock, so they never wait for a restore. */
+  /** This and the following fields are read without the lock, so a restore cannot block a read. */
   private volatile long revision;
 
   private volatile int featureLevel;
@@ -308,7 +308,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    *
    * @param prefix selects the keys; empty for all keys
    * @param fromRevision the first revision to include
-   * @param maxBytes the batch ends with the revision that reaches this size, at the latest
+   * @param maxBytes a soft size limit: once it is reached, the batch ends after the current
+   *     revision
    */
   public ChangesResult changes(Optional<Key> prefix, long fromRevision, int maxBytes) {
     KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
@@ -381,7 +382,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     void close();
   }
 
-  /** Frees the memory. Nothing may be called afterwards. */
+  /** Frees the memory. No method may be called afterwards. */
   @Override
   public void close() {
     lock.writeLock().lock();

@@ -19,7 +19,10 @@ import sys.storage.raft.node.state.command.Value;
  */
 final class Keyspace implements AutoCloseable {
 
-  /** The records or changes to examine in one slice, so that no slice holds the lock for long. */
+  /**
+   * The most records or changes to examine in one slice. A slice is the part of a long read that is
+   * done without releasing the lock, so it must be short.
+   */
   private static final int SLICE_RECORDS = 512;
 
   private static final int SLICE_BYTES = 256 << 10;
@@ -66,10 +69,11 @@ final class Keyspace implements AutoCloseable {
   }
 
   /**
-   * Applies the rules of a feature level entry.
+   * Applies the settings of a feature level entry.
    *
    * @return this keyspace, or a new one if revisions were skipped. In that case, this keyspace must
-   *     no longer be used. An open capture detects from the new object that its history is gone
+   *     no longer be used. A new object is returned so that an open {@link StateCapture} can detect
+   *     that the history it needs has been discarded
    */
   Keyspace goingOnBy(ReplicatedSettings rules) {
     if (rules.level() < ReplicatedSettings.LEVEL) {
@@ -304,7 +308,8 @@ final class Keyspace implements AutoCloseable {
    * Returns a batch of the events in a range.
    *
    * @param from the first revision, which must be at least {@link HistoryCompactor#firstWatched}
-   * @param maxBytes the batch ends with the revision that reaches this size, at the latest
+   * @param maxBytes a soft size limit: once it is reached, the batch ends after the current
+   *     revision
    * @param withBefore whether the events include the previous version of the key
    */
   ChangesResult.Events changes(KeyRange range, long from, int maxBytes, boolean withBefore) {

@@ -4,8 +4,9 @@ package sys.storage.raft.node.state;
 public final class MemoryLimit {
 
   /**
-   * The divisor for the share of the state's memory that is reserved for purposes other than new
-   * data: the history of deletions, and blocks and keys that are being moved.
+   * The state's memory is divided by this number to give a reserve that new data may not fill. The
+   * reserve is for the history of deletions, and for blocks and keys that are being moved during
+   * defragmentation.
    */
   private static final int HEADROOM_PART = 8;
 

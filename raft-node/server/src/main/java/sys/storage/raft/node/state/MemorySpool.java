@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** A spool on the heap. */
+/** A {@link StandbyStorage.Spool} that keeps its bytes on the heap. */
 final class MemorySpool implements StandbyStorage.Spool {
 
   private final List<byte[]> parts = new ArrayList<>();

@@ -22,7 +22,10 @@ import java.util.List;
  */
 final class OffHeapBlockStore implements AutoCloseable {
 
-  /** One byte of gaps is tolerated per this many live bytes. Fewer gaps cost more moves. */
+  /**
+   * One byte of gaps is tolerated per this many live bytes. A higher value would waste less memory,
+   * but blocks would have to be moved more often.
+   */
   private static final int LIVE_PER_GAP = 8;
 
   /**

@@ -12,9 +12,9 @@ import sys.storage.raft.node.state.lineage.StandbyCommand.LoadEnd;
 import sys.storage.raft.node.state.lineage.StandbyCommand.LoadPart;
 
 /**
- * The parts of the primary's snapshot that a standby has received so far. They are part of the
- * replicated state, so the standby keeps its old data until the snapshot is complete. Not
- * thread-safe.
+ * The parts of the primary's snapshot that a standby has received so far. They belong to the
+ * replicated state, but are stored separately from the standby's old data, which the standby keeps
+ * until the snapshot is complete. Not thread-safe.
  */
 final class PartialPrimarySnapshot implements AutoCloseable {
 
@@ -39,7 +39,10 @@ final class PartialPrimarySnapshot implements AutoCloseable {
     return parts;
   }
 
-  /** Adds the next part, or the first part of another attempt. Ignores any other part. */
+  /**
+   * Adds a part if it is the next one of the current attempt to load a snapshot, or the first one
+   * of a new attempt. Ignores any other part.
+   */
   void add(LoadPart part) throws IOException {
     if (part.offset() == 0 && parts.filter(it -> it.load.equals(part.load())).isEmpty()) {
       begin(part.load());

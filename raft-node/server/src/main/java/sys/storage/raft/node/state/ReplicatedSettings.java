@@ -15,9 +15,11 @@ import java.nio.ByteBuffer;
  *
  * @param level the feature level, from 1
  * @param history the history limits
- * @param usedRevisions another cluster may have used the revisions up to this one for other data.
- *     The state skips those revisions, and compacts its history. 0 if there is no such cluster
- * @param uncommitted how many of the preceding entries that other cluster may never have committed
+ * @param usedRevisions if this cluster is created from another cluster's data, the highest revision
+ *     that the other cluster may have used; otherwise 0. The state skips the revisions up to this
+ *     one, and compacts its history
+ * @param uncommitted the number of entries directly before this one that the other cluster may
+ *     never have committed
  */
 public record ReplicatedSettings(
     int level, HistoryLimits history, long usedRevisions, long uncommitted) {
@@ -25,7 +27,10 @@ public record ReplicatedSettings(
   /** From this feature level on, the log sets the history limits. */
   public static final int LEVEL = 5;
 
-  /** From this feature level on, the revisions of a new cluster do not run ahead of the clock. */
+  /**
+   * From this feature level on, a new cluster skips revisions only up to the current time in
+   * microseconds, provided that its clock is plausible. See {@link #lastSkipped}.
+   */
   private static final int LEVEL_OF_CLOCK = 6;
 
   /** September 2020 in microseconds. A clock that shows an earlier time was never set. */
@@ -37,18 +42,18 @@ public record ReplicatedSettings(
   private static final int BYTES = 1 + 3 * Long.BYTES;
   private static final int NANOS_PER_REVISION = 1_000;
 
-  /** Creates rules for a log whose preceding entries are all committed. */
+  /** Creates settings for a log whose preceding entries are all committed. */
   public ReplicatedSettings(int level, HistoryLimits history, long usedRevisions) {
     this(level, history, usedRevisions, 0);
   }
 
-  /** Creates rules for an existing cluster, which skips no revisions. */
+  /** Creates settings for an existing cluster, which skips no revisions. */
   public ReplicatedSettings(int level, HistoryLimits history) {
     this(level, history, 0);
   }
 
   /**
-   * Returns the initial rules of a cluster that is created from another cluster's data.
+   * Returns the initial settings of a cluster that is created from another cluster's data.
    *
    * <p>The revisions that the other cluster used are unknown: its last writes may be on lost disks,
    * or may be newer than the backup. However, as long as a cluster uses fewer than a million
@@ -62,7 +67,10 @@ public record ReplicatedSettings(
         KeyValueState.HIGHEST_FEATURE_LEVEL, history, usedRevisionsAt(wallNanos));
   }
 
-  /** Returns these rules for a log that ends with entries which may be uncommitted. */
+  /**
+   * Returns a copy of these settings for a log whose last {@code entries} entries may be
+   * uncommitted.
+   */
   public ReplicatedSettings after(long entries) {
     return new ReplicatedSettings(level, history, usedRevisions, entries);
   }
@@ -74,10 +82,12 @@ public record ReplicatedSettings(
   /**
    * Returns the last revision that a new cluster skips.
    *
-   * <p>A fixed gap is only for a wrong clock. With a gap that reaches beyond the clock, two
-   * restores of one backup would begin at the same revision.
+   * <p>Normally this is the current time in microseconds. From {@link #LEVEL_OF_CLOCK} on, the
+   * fixed {@link #LEAST_GAP} is used only if the clock is wrong. The reason is that the data's
+   * revision plus the gap can exceed the current time, and two restores of the same backup would
+   * then begin at the same revision.
    *
-   * @param revision of the data that the cluster is created from
+   * @param revision the newest revision of the data that the cluster is created from
    */
   long lastSkipped(long revision) {
     boolean clockIsPlausible = usedRevisions > Math.max(revision, EARLIEST_CLOCK);

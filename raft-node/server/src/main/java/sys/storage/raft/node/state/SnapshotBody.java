@@ -18,7 +18,8 @@ import sys.storage.raft.node.state.lineage.Lineage;
  * Writes and reads the body of a snapshot.
  *
  * <p>The head, with sizes in bytes: version (4), revision (8), oldest revision (8), sessions
- * (length (4) and data), how much history all members keep (4 times 8), the {@link Lineage}.
+ * (length (4) and data), four numbers that describe how much history all members keep (8 each), the
+ * {@link Lineage}.
  *
  * <p>Parts follow, each starting with its kind (1): users and roles if there are any, leases, the
  * changes of the history in order, the keys in order, an end marker. The {@link
@@ -26,7 +27,7 @@ import sys.storage.raft.node.state.lineage.Lineage;
  *
  * <p>Each older version lacks what the later ones add. Version 2 adds leases. Version 3 adds users.
  * Version 4 adds how much history is kept, and the changes of the oldest revision. Version 5 adds
- * the lineage and the arriving snapshot.
+ * the lineage and the partial snapshot of the primary.
  */
 final class SnapshotBody {
 
@@ -46,8 +47,9 @@ final class SnapshotBody {
   private static final int ACCOUNTS = 4;
 
   /**
-   * The session table normally takes at most about 50 MB. At feature level 1, it may also hold
-   * large values that were found by conditions.
+   * The size limit for the encoded session table. The table normally takes at most about 50 MB. The
+   * limit is much higher because, at feature level 1, the stored replies to failed conditions may
+   * contain large values.
    */
   private static final int MAX_SESSION_BYTES = 1 << 30;
 
@@ -111,7 +113,8 @@ final class SnapshotBody {
     }
 
     /**
-     * Writes the users and roles, if any. There are none below the feature level that adds them.
+     * Writes the users and roles, if any. No version check is needed, because none can exist below
+     * the feature level that introduces them.
      */
     void accounts(Accounts accounts) throws IOException {
       if (!accounts.equals(Accounts.NONE)) {
@@ -120,7 +123,10 @@ final class SnapshotBody {
       }
     }
 
-    /** Writes the leases. There are none below the feature level that adds them. */
+    /**
+     * Writes the leases. No version check is needed, because none can exist below the feature level
+     * that introduces them.
+     */
     void leases(SortedMap<Long, Long> leases) throws IOException {
       for (Map.Entry<Long, Long> lease : leases.entrySet()) {
         out.writeByte(LEASE);
@@ -285,7 +291,10 @@ final class SnapshotBody {
       return records;
     }
 
-    /** A separate method, because the JIT compiles a hot method much sooner than a long loop. */
+    /**
+     * Reads one key. This is a separate method because the JIT compiles a frequently called method
+     * much sooner than the body of a long-running loop.
+     */
     private void readKey(DataInputStream in) throws IOException {
       KeyValue keyValue = readVersion(Key.of(readBytes(in, Key.MAX_BYTES)), in);
       var written =
@@ -311,7 +320,9 @@ final class SnapshotBody {
     private void readChange(DataInputStream in) throws IOException {
       long at = in.readLong();
       if (history.end() == 0 && at > firstChanged) {
-        history.pass(firstChanged); // A new cluster started at this revision; see Rules.
+        // The first revision has no changes, because a new cluster skipped to it. See
+        // ReplicatedSettings.
+        history.pass(firstChanged);
       }
       boolean deletion = in.readBoolean();
       Key key = Key.of(readBytes(in, Key.MAX_BYTES));

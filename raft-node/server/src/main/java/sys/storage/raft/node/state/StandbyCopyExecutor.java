@@ -132,7 +132,10 @@ final class StandbyCopyExecutor {
     }
   }
 
-  /** Acknowledged writes are never discarded without a record (rule 29). */
+  /**
+   * Saves the writes that this cluster has and the primary's snapshot lacks, because acknowledged
+   * writes must never be discarded without a record (rule 29 in docs/protocol.md).
+   */
   private Lineage keepDiverged(Lineage lineage, EpochHistory source) throws IOException {
     long revision = data.keyspace().revision();
     long common = lineage.epochs().lastCommonRevision(source, revision);

@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Consumer;
 
-/** Where a standby's state machine keeps data that need not fit into its memory. */
+/** Where a standby's state machine keeps data that may be too large for its memory. */
 public interface StandbyStorage {
 
-  /** Creates an empty spool. Spools need not survive the process. */
+  /** Creates an empty spool. A spool does not have to survive a restart of the process. */
   Spool newSpool() throws IOException;
 
   /**
    * Stores writes that the state machine is about to discard. They are durable when this returns. A
-   * member that executes its log again stores the same writes again.
+   * member that replays its log calls this method again with the same writes.
    */
   void keep(DivergedWrites writes) throws IOException;
 
@@ -23,7 +23,7 @@ public interface StandbyStorage {
 
     long size();
 
-    /** Reads the first bytes. Reading may fail once the spool is closed. */
+    /** Reads the first {@code bytes} bytes. Reading may fail once the spool is closed. */
     InputStream read(long bytes);
 
     @Override

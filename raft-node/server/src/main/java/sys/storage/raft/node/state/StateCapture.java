@@ -14,9 +14,10 @@ import sys.storage.raft.node.state.lineage.Lineage;
  * A point-in-time view of the state, which is written to a snapshot while the state machine keeps
  * applying entries.
  *
- * <p>Creating a capture copies no keys or values. The capture pins the history instead, and reads
- * its revision like any other past revision. It reads in slices, each of which holds the lock for
- * about a millisecond.
+ * <p>Creating a capture copies no keys or values. Instead, the capture pins the history so that
+ * compaction cannot discard it, and later reads the keys as of the captured revision, like any
+ * other read of a past revision. It reads in slices, each of which holds the lock for about a
+ * millisecond.
  *
  * <p>Any thread may use a capture, but only one at a time. It must be closed, even after a failure.
  */

@@ -18,7 +18,8 @@ public interface StateMachine {
    * Executes committed entries.
    *
    * @param entries consecutive, from {@code appliedIndex() + 1}
-   * @param maxReplyBytes execution may stop after the entry whose reply exceeds this total
+   * @param maxReplyBytes a soft limit on the total size of the replies: once it is exceeded, the
+   *     remaining entries may be left unexecuted
    * @return one result for each executed entry, in order; at least one
    */
   List<ApplyResult> apply(List<Entry> entries, long maxReplyBytes);
@@ -50,7 +51,10 @@ public interface StateMachine {
   /** The off-heap memory that the state uses. Never blocks. */
   long memoryBytes();
 
-  /** A hash of the state, with its log index. Members that agree have the same hash at an index. */
+  /**
+   * A hash of the state, with its log index. Members have the same hash at the same index, unless
+   * their states have diverged.
+   */
   StateHash hash();
 
   /** A point-in-time view of the state, which is written while the state machine keeps running. */

@@ -35,7 +35,7 @@ final class StoredData implements AutoCloseable {
   /**
    * Executes a client's command.
    *
-   * @param clockMillis the time by which client sessions expire
+   * @param clockMillis the current time on the clock that is used to expire client sessions
    */
   byte[] execute(Entry entry, long clockMillis) {
     return sessions.execute(entry.payload(), clockMillis, keyspace);
@@ -46,7 +46,7 @@ final class StoredData implements AutoCloseable {
     keyspace = keyspace.goingOnBy(rules);
   }
 
-  /** Skips the revisions that another cluster may have used (rule 22). */
+  /** Skips the revisions that another cluster may have used (rule 22 in docs/protocol.md). */
   void skipRevisions(long wallNanos) {
     HistoryLimits limits = keyspace.compactor().reach().limits();
     apply(

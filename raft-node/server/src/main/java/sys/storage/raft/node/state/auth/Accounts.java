@@ -26,7 +26,7 @@ import sys.storage.raft.node.state.command.Caller;
  * @param tokenKey the key with which members sign tokens; replaced whenever authentication is
  *     enabled
  * @param users the users by name
- * @param roles the permissions of each role, sorted by key, by role name
+ * @param roles maps each role's name to its permissions, which are sorted by key
  */
 public record Accounts(
     boolean enabled,
@@ -35,7 +35,10 @@ public record Accounts(
     SortedMap<String, User> users,
     SortedMap<String, List<Permission>> roles) {
 
-  /** The name of the user that enabling authentication requires, and of the administrator role. */
+  /**
+   * The name of the administrator role, and also of the user that must exist before authentication
+   * can be enabled.
+   */
   public static final String ROOT = "root";
 
   /**
@@ -53,7 +56,9 @@ public record Accounts(
     roles = Collections.unmodifiableSortedMap(roles);
   }
 
-  /** Returns the caller for a user who has just authenticated. An unknown user has no rights. */
+  /**
+   * Returns the caller for a user who has just authenticated. An unknown user has no permissions.
+   */
   public Caller caller(String user) {
     User found = users.get(user);
     return new Caller(user, found == null ? 0 : found.since());

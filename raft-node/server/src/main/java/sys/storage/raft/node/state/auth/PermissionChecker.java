@@ -17,7 +17,10 @@ import sys.storage.raft.node.state.command.EtcdFailure.Reason;
  */
 public final class PermissionChecker {
 
-  /** The rights when there are no accounts: authentication is disabled, so all is permitted. */
+  /**
+   * The checker for a cluster without accounts. It permits everything, because authentication is
+   * disabled.
+   */
   public static final PermissionChecker OF_ALL = new PermissionChecker(Accounts.NONE);
 
   /** How a command uses a key. */

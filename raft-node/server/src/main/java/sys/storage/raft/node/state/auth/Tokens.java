@@ -26,7 +26,10 @@ import sys.storage.raft.node.state.command.Caller;
  */
 public final class Tokens {
 
-  /** Longer than the clock skew between members, but short because a client may leak its token. */
+  /**
+   * How long a token stays valid without being used. This must exceed the clock skew between
+   * members, but is kept short because a client may leak its token.
+   */
   static final Duration LIFETIME = Duration.ofHours(1);
 
   private static final String HASH = "HmacSHA256";
@@ -35,8 +38,9 @@ public final class Tokens {
   private static final int MAX_IN_USE = 10_000;
 
   /**
-   * A token younger than this is not cached, because its signed expiry time suffices. This keeps
-   * out the tokens that members create for each call that they forward.
+   * A token younger than this is not cached, because its signed expiry time suffices. Caching such
+   * tokens would fill the cache with single-use ones, since a member creates a new token for each
+   * call that it forwards.
    */
   private static final Duration FRESH = Duration.ofMinutes(1);
 

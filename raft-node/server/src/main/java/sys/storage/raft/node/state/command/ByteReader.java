@@ -29,7 +29,10 @@ final class ByteReader {
     return in.getLong();
   }
 
-  /** Reads a count or length. It cannot exceed the remaining bytes, as each item takes a byte. */
+  /**
+   * Reads a count or length. A value greater than the number of remaining bytes is rejected,
+   * because each counted item takes at least one byte.
+   */
   int count() {
     int value = 0;
     for (int i = 0; i < MAX_COUNT_BYTES; i++) {

@@ -4,8 +4,8 @@ package sys.storage.raft.node.state.command;
  * The user on whose behalf a command is executed.
  *
  * @param user the user's name; empty if the client presented no credentials
- * @param since the revision of the accounts at which the user's password was set, as of the time of
- *     authentication
+ * @param since the revision of the accounts at which the user's password was set. It is recorded
+ *     when the user authenticates, so that a later password change invalidates this caller
  */
 public record Caller(String user, long since) {
 

@@ -17,7 +17,7 @@ import java.util.UUID;
 public record Command(
     Optional<ClientSequence> session, List<Condition> conditions, List<Operation> operations) {
 
-  /** The maximum number of conditions in one command, and also that of operations. */
+  /** One command may have at most this many conditions, and at most this many operations. */
   public static final int MAX_PARTS = 10_000;
 
   /**

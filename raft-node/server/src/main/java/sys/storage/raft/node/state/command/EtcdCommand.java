@@ -151,7 +151,9 @@ public final class EtcdCommand {
       throw new EtcdFailure(Reason.of(reply[1]));
     }
     try {
-      // All responses have the header in the same field, and protobuf merges a duplicate field.
+      // Appending a second header adds the member's fields to the first, because protobuf merges
+      // duplicate fields. PutResponse works for any response type, because the header has the same
+      // field number in all of them.
       ByteString header = PutResponse.newBuilder().setHeader(member).build().toByteString();
       return parser.parseFrom(
           UnsafeByteOperations.unsafeWrap(reply, 1, reply.length - 1).concat(header));

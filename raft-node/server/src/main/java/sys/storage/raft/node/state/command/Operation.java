@@ -11,8 +11,8 @@ public sealed interface Operation {
   record Delete(Key key) implements Operation {}
 
   /**
-   * Reads the revisions of a key within the transaction. The result has no value, because the
-   * values of a thousand keys might not fit on the heap of any member.
+   * Reads a key's revisions and version within the transaction. The result omits the key's value,
+   * because the values of a thousand keys might not fit on the heap of any member.
    */
   record Get(Key key) implements Operation {}
 

@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A cluster's role, and the commands that change it within one epoch. A standby also tracks the
- * standing of its primary, because it must skip the writes that the primary refused.
+ * A cluster's role, and the commands that change it within one epoch. A standby also tracks this
+ * state for its primary, because it must skip the writes that the primary refused.
  *
  * @param version increases with each change of the role, so that a delayed command has no effect
- * @param successor the id of the cluster that has taken over. The epoch has ended, and only that
- *     cluster may continue with the next revision
+ * @param successor the id of the cluster that has taken over, if any. If present, the epoch has
+ *     ended, and only that cluster may continue with the next revision
  */
 public record ClusterRoleState(ClusterRole role, long version, Optional<UUID> successor) {
 
-  /** The standing of a primary at the start of its epoch. */
+  /** The role state of a primary at the start of its epoch. */
   public static ClusterRoleState primary(long version) {
     return new ClusterRoleState(ClusterRole.PRIMARY, version, Optional.empty());
   }
@@ -30,12 +30,12 @@ public record ClusterRoleState(ClusterRole role, long version, Optional<UUID> su
     return successor.isPresent();
   }
 
-  /** The standing of a cluster that no longer owns an epoch. */
+  /** Returns this state without its successor, for a cluster that no longer owns an epoch. */
   public ClusterRoleState withoutEpoch() {
     return new ClusterRoleState(role, version, Optional.empty());
   }
 
-  /** Executes a request of the operator. */
+  /** Returns the state after a role change that the operator requested. */
   public ClusterRoleState after(StandbyCommand.RoleChange change) {
     if (change.roleVersion() != version) {
       return this;
@@ -48,7 +48,11 @@ public record ClusterRoleState(ClusterRole role, long version, Optional<UUID> su
     };
   }
 
-  /** Ends the owner's epoch, unless the command is late or is meant for another store. */
+  /**
+   * Ends the epoch that this cluster owns, and fences the cluster if it still accepts writes. Has
+   * no effect if the command is outdated, or comes from a cluster whose data has a different
+   * {@linkplain EpochHistory#origin origin}.
+   */
   public ClusterRoleState after(StandbyCommand.HandOver handOver, EpochHistory epochs) {
     if (hasEnded() || !handOver.ends(epochs)) {
       return this;
@@ -57,7 +61,10 @@ public record ClusterRoleState(ClusterRole role, long version, Optional<UUID> su
     return new ClusterRoleState(stopped.role, stopped.version, Optional.of(handOver.successor()));
   }
 
-  /** Lets an owner accept writes again, if no successor has ended its epoch meanwhile. */
+  /**
+   * Lets the cluster that owns the current epoch accept writes again, provided that no successor
+   * has ended the epoch meanwhile.
+   */
   public ClusterRoleState after(StandbyCommand.TakeOver takeOver) {
     return awaits(takeOver) && !hasEnded() ? become(ClusterRole.PRIMARY) : this;
   }

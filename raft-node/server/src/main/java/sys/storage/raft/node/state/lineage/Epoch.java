@@ -6,7 +6,8 @@ import java.io.IOException;
 import java.util.UUID;
 
 /**
- * A period in which the writes go into the log of one cluster, the epoch's owner.
+ * A period during which all writes go into the log of one cluster. That cluster is called the
+ * epoch's owner.
  *
  * @param number increases with each promotion
  * @param id distinguishes the epochs of two standbys that were promoted independently
@@ -14,7 +15,8 @@ import java.util.UUID;
  * @param revisionBefore the last revision that the epoch took over from the previous one
  * @param startIndex the index in the owner's log of the entry that started the epoch
  * @param roleVersion the owner's {@link ClusterRoleState#version} at that entry
- * @param startClockMillis the clock by which client sessions expire, at that entry
+ * @param startClockMillis the time at that entry on the session clock, which is the clock that is
+ *     used to expire client sessions
  * @param clockOffsetMillis added to the owner's log time, so that the session clock continues from
  *     the previous epoch
  */

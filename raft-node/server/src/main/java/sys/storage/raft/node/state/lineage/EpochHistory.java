@@ -11,8 +11,10 @@ import java.util.UUID;
 /**
  * The epochs that a cluster's data has passed through, like the timeline history of PostgreSQL.
  *
- * @param origin the id of the first epoch. Clusters with the same origin have copies of one store
- * @param latest oldest first; empty until a standby has contacted the cluster
+ * @param origin the id of the first epoch. Clusters with the same origin hold data that descends
+ *     from the same original cluster
+ * @param latest the most recent epochs, oldest first; empty until a standby has contacted the
+ *     cluster
  */
 public record EpochHistory(UUID origin, List<Epoch> latest) {
 
@@ -59,9 +61,10 @@ public record EpochHistory(UUID origin, List<Epoch> latest) {
   }
 
   /**
-   * Explains why a cluster with these epochs must not replace its data with a snapshot of another.
+   * Explains why a cluster with these epochs must not replace its data with a snapshot of another
+   * cluster.
    *
-   * @param revision of this cluster
+   * @param revision this cluster's current revision
    * @return empty if the cluster may load the snapshot
    */
   public Optional<String> refusalOf(EpochHistory source, long revision, long sourceRevision) {
@@ -89,7 +92,7 @@ public record EpochHistory(UUID origin, List<Epoch> latest) {
   /**
    * Finds the last revision that this cluster has in common with another.
    *
-   * @param revision of this cluster
+   * @param revision this cluster's current revision
    * @return 0 if the two share none of their latest epochs
    */
   public long lastCommonRevision(EpochHistory other, long revision) {

@@ -12,7 +12,8 @@ import sys.storage.raft.client.admin.StandbyStatus.Promotion;
  * Where a cluster's data comes from, and whether the cluster may change it. Part of the replicated
  * state.
  *
- * @param position empty if this cluster owns the current epoch
+ * @param position how far this cluster has copied the primary's log; empty if this cluster owns the
+ *     current epoch
  * @param standbyTerm the latest term in which a standby contacted this cluster; 0 if none has done
  *     so in this epoch
  */

@@ -8,15 +8,17 @@ import java.io.IOException;
  * How far a standby has copied the log of the epoch's owner.
  *
  * @param index the last copied entry, or {@link #UNKNOWN}
- * @param owner the owner's standing at that entry
- * @param clockMillis the session clock at that entry
+ * @param owner the owner's role state at that entry
+ * @param clockMillis the time at that entry on the clock that is used to expire client sessions
  * @param currentAtMillis the standby has every write from before this time, in milliseconds since
  *     1970; 0 if no such time is known
  */
 public record ReplicationPosition(
     long index, ClusterRoleState owner, long clockMillis, long currentAtMillis) {
 
-  /** The index of a cluster that can continue only from a snapshot. */
+  /**
+   * The value of {@link #index} when the standby must load a snapshot before it can copy entries.
+   */
   public static final long UNKNOWN = -1;
 
   void writeTo(DataOutput out) throws IOException {

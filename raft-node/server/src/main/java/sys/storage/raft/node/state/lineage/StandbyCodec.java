@@ -24,7 +24,7 @@ import sys.storage.raft.node.state.lineage.StandbyCommand.TakeOver;
 
 /**
  * The binary form of a {@link StandbyCommand}: the version byte 4, a byte for the kind, and the
- * record's fields in order. Versions 1 to 3 are the commands of clients.
+ * record's fields in order. The version bytes 1 to 3 identify client commands.
  */
 public final class StandbyCodec {
 
@@ -41,7 +41,10 @@ public final class StandbyCodec {
   private static final int LOAD_PART = 9;
   private static final int LOAD_END = 10;
 
-  /** More than any entry, so that a damaged length cannot exhaust the heap. */
+  /**
+   * The limit for a decoded length, so that a corrupt length cannot exhaust the heap. It is larger
+   * than any valid entry.
+   */
   private static final int MAX_BLOCK_BYTES = 16 << 20;
 
   /** Marks the read-only reply. No other reply starts with this byte. */

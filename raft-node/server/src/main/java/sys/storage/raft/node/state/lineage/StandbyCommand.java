@@ -5,12 +5,13 @@ import java.util.UUID;
 import sys.storage.raft.core.log.Entry;
 
 /**
- * A command that a cluster proposes as a standby, or for its standbys. Each command states its
- * precondition, and has no effect once that no longer holds.
+ * A command for replication between clusters, which a standby or a primary proposes to its own log.
+ * Each command carries a precondition, and has no effect if the precondition no longer holds when
+ * the command is executed.
  */
 public sealed interface StandbyCommand {
 
-  /** A request of the operator. */
+  /** A role change that the operator requested. */
   sealed interface RoleChange extends StandbyCommand {
     /** The {@link ClusterRoleState#version} that the operator saw. */
     long roleVersion();
@@ -19,7 +20,7 @@ public sealed interface StandbyCommand {
   /** A command that brings the primary's data to a standby. */
   sealed interface Copying extends StandbyCommand {}
 
-  /** Stops accepting writes, and starts copying. */
+  /** Makes the cluster a standby: it stops accepting writes, and copies a primary's log. */
   record Follow(long roleVersion) implements RoleChange {}
 
   /** Starts a promotion, which {@link TakeOver} completes. */
@@ -30,8 +31,9 @@ public sealed interface StandbyCommand {
    *
    * @param cluster the id of this cluster
    * @param epoch a new id for the epoch
-   * @param wallNanos since 1970; see rule 22 for the revisions that are skipped
-   * @param hasAccess whether the leader knows how to reach a primary
+   * @param wallNanos the current time in nanoseconds since 1970. It determines which revisions are
+   *     skipped if the primary has not handed over to this cluster (rule 22 in docs/protocol.md)
+   * @param hasAccess whether the leader has been given the settings for connecting to a primary
    */
   record TakeOver(long roleVersion, UUID cluster, UUID epoch, long wallNanos, boolean hasAccess)
       implements StandbyCommand {}
@@ -41,11 +43,11 @@ public sealed interface StandbyCommand {
    *
    * @param successor the id of the standby's cluster
    * @param origin see {@link EpochHistory#origin}
-   * @param number of the epoch that the standby starts
+   * @param number the number of the epoch that the standby starts
    */
   record HandOver(UUID successor, UUID origin, long number) implements StandbyCommand {
 
-    /** Whether this command ends the current one of the given epochs. */
+    /** Whether this command ends the current epoch of the given epoch history. */
     public boolean ends(EpochHistory epochs) {
       return !epochs.isEmpty() && origin.equals(epochs.origin()) && number > epochs.number();
     }
@@ -73,7 +75,7 @@ public sealed interface StandbyCommand {
     }
   }
 
-  /** Continues with the log of the cluster that has taken over without loss. */
+  /** Switches a standby to the log of a new primary that took over without losing any write. */
   record EnterEpoch(EpochHistory epochs) implements Copying {}
 
   /**

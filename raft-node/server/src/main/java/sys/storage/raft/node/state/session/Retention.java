@@ -5,9 +5,10 @@ package sys.storage.raft.node.state.session;
  * execute different commands.
  *
  * @param maxSessions the maximum number of client sessions
- * @param guaranteedMillis the log time after a client's last command during which its session
- *     cannot be evicted. New clients are refused if the table is full of such sessions
- * @param expiryMillis the log time after a client's last command at which its session expires
+ * @param guaranteedMillis how long a session is protected from eviction after the client's last
+ *     command, measured in log time (the clock that log entries carry). New clients are refused if
+ *     the table is full of such sessions
+ * @param expiryMillis how long after the client's last command a session expires, in log time
  * @param maxReplyBytes the memory for the stored replies of all clients. Above this limit, the
  *     clients that have been idle longest lose their replies. Their commands are still never
  *     executed twice
@@ -24,9 +25,10 @@ public record Retention(
       new Retention(1_000, 0, 10 * 60_000, Long.MAX_VALUE);
 
   /**
-   * The limits from feature level 2 on: as many clients as fit into about 60 MB. The guarantee of
-   * two minutes is many times a client's deadline. It is also short enough that filling the table
-   * within that time takes 2,000 new clients per second.
+   * The limits from feature level 2 on: as many clients as fit into about 60 MB. A session is
+   * protected from eviction for two minutes, which is many times longer than a client's deadline.
+   * That period is also short enough that the table refuses new clients only if about 2,000 of them
+   * arrive per second.
    */
   public static final Retention OF_TWO_MINUTES =
       new Retention(250_000, 2 * 60_000, 24 * 60 * 60_000, 32 << 20);

@@ -13,14 +13,15 @@ import java.util.UUID;
  * Ensures that each command of a client is executed at most once, however often it is sent. A retry
  * gets the reply of the first execution (Raft dissertation, section 6.3).
  *
- * <p>Every member calls the table in log order and with log time, so the tables of all members are
- * equal. The table is part of a snapshot. A client numbers its commands 1, 2, 3 and so on. It may
- * have several commands in flight, which can arrive in any order.
+ * <p>The tables of all members are equal, because every member calls its table in log order, and
+ * passes the time recorded in the log entry (log time) instead of its own clock. The table is part
+ * of a snapshot. A client numbers its commands 1, 2, 3 and so on. It may have several commands in
+ * flight, which can arrive in any order.
  *
  * <p>A command is safe to retry while the table holds its client's session, which {@link Retention}
- * governs. Members of different releases must evict the same sessions at the same entries. Each
- * retention therefore belongs to a feature level, and a log entry marks where that level takes
- * effect.
+ * governs. Members of different releases must evict the same sessions at the same entries. Each set
+ * of retention limits therefore belongs to a feature level, and a log entry marks where that level
+ * takes effect.
  *
  * <p>Not thread-safe.
  */
@@ -51,7 +52,7 @@ public final class SessionTable {
      * now.
      *
      * @param sessions the number of sessions in the table
-     * @param waitMillis the log time until a session can be evicted
+     * @param waitMillis how long it takes, in log time, until a session can be evicted
      */
     record Full(int sessions, long waitMillis) implements Lookup {}
   }
