@@ -18,7 +18,8 @@ import sys.storage.raft.node.disk.LocalDisk;
  * process uses the directory at a time.
  *
  * <p>The first start writes {@code metadata.json} with the member's name and a new incarnation. The
- * file has no cluster id while the directory is blank.
+ * directory is called blank until it is assigned to a cluster, which adds the cluster id to that
+ * file.
  */
 public final class DataDirectory implements Closeable {
 
@@ -118,8 +119,8 @@ public final class DataDirectory implements Closeable {
   }
 
   /**
-   * Returns the place that the data belongs to if this directory is a copy from another place.
-   * Otherwise returns empty.
+   * Returns the {@linkplain MemberLocation location} that the data belongs to, if this directory
+   * was copied from there to a different location. Otherwise returns empty.
    */
   public Optional<String> copiedFrom() {
     return metadata.place().filter(_ -> place.isAway(metadata.place()));
@@ -176,9 +177,10 @@ public final class DataDirectory implements Closeable {
   }
 
   /**
-   * Durably assigns the directory to the new cluster. The directory is bound to the place where the
-   * decision was made. A decision that was copied along with the data therefore cannot turn the
-   * copy into an original.
+   * Durably assigns the directory to the new cluster. The directory is bound to the {@linkplain
+   * MemberLocation location} where the decision was made, not to the one where it is carried out.
+   * So if a directory with a pending decision is copied elsewhere, it is still recognized as a
+   * copy.
    */
   public void moveTo(NewClusterDecision decision) throws IOException {
     belongTo(decision.newClusterId(), decision.place().or(metadata::place));

@@ -7,8 +7,9 @@ import java.util.UUID;
  * The identity of a data directory.
  *
  * @param incarnation generated when the directory was first used
- * @param clusterId empty while the directory is blank
- * @param place the place that the directory belongs to; empty if that is not known yet
+ * @param clusterId empty until the directory is assigned to a cluster
+ * @param place the {@linkplain MemberLocation location} that the directory belongs to; empty if
+ *     that is not known yet
  * @param promisedNanos the longest election timeout of this member that a leader may still rely on;
  *     0 if none is recorded yet, or an earlier release wrote the file
  */

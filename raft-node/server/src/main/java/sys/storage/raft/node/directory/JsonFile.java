@@ -21,9 +21,9 @@ import sys.storage.raft.node.disk.DiskFile;
  * its new content. If the file did not exist before, it may still be missing.
  *
  * <p>The object also has a format version and a checksum. Without the checksum, a flipped bit in
- * the field name {@code clusterId} would make the member look blank. The member would keep its
- * incarnation, so the leader would still replicate to it. The member would then create a new log,
- * and forget its votes and the entries that it had acknowledged.
+ * the field name {@code clusterId} would make the member look as if it had never joined a cluster.
+ * The member would keep its incarnation, so the leader would still replicate to it. The member
+ * would then create a new log, and forget its votes and the entries that it had acknowledged.
  */
 final class JsonFile {
 
@@ -109,7 +109,10 @@ final class JsonFile {
     syncDirectory();
   }
 
-  /** Fsyncs the directory. This also makes a rename durable that a killed process left unsynced. */
+  /**
+   * Fsyncs the directory. If an earlier process was killed between a rename and its fsync, this
+   * also makes that rename durable.
+   */
   void syncDirectory() throws IOException {
     disk.syncDirectory(directory);
   }

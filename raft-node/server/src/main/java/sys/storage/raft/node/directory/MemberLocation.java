@@ -3,13 +3,14 @@ package sys.storage.raft.node.directory;
 import java.util.Optional;
 
 /**
- * Where a member runs: the namespace of its pod. A data directory records the place where it was
- * written, so that a copy restored elsewhere can be distinguished from the original.
+ * Where a member runs: the namespace of its pod, also called its place. A data directory records
+ * the location where it was written, so that a copy that is restored in another namespace can be
+ * distinguished from the original.
  *
- * @param name empty if the place is unknown, as on a machine without Kubernetes. No directory
- *     counts as a copy then
- * @param former the place to assume for data of earlier releases, which recorded none. If empty,
- *     {@code name} is assumed
+ * @param name the namespace; empty if it is unknown, as on a machine without Kubernetes. In that
+ *     case, no directory is treated as a copy
+ * @param former the location to assume for a directory that was written by an earlier release,
+ *     which did not record one. If empty, {@code name} is assumed
  */
 public record MemberLocation(Optional<String> name, Optional<String> former) {
 
@@ -21,15 +22,15 @@ public record MemberLocation(Optional<String> name, Optional<String> former) {
   }
 
   /**
-   * Returns the place that a data directory belongs to.
+   * Returns the location that a data directory belongs to.
    *
-   * @param recorded the place in the directory's metadata
+   * @param recorded the location in the directory's metadata
    */
   Optional<String> home(Optional<String> recorded) {
     return recorded.or(() -> name.flatMap(here -> former.or(() -> name)));
   }
 
-  /** Returns whether data that belongs to {@code home} is a copy from another place. */
+  /** Returns whether data that belongs to {@code home} was copied here from elsewhere. */
   boolean isAway(Optional<String> home) {
     return name.isPresent() && home.isPresent() && !home.equals(name);
   }

@@ -44,8 +44,8 @@ final class MetadataFile {
     }
     Optional<String> home = place.home(metadata.place());
     if (metadata.clusterId().isEmpty() && place.isAway(home)) {
-      // This is a copy of a blank directory. The original may have joined a cluster since, so the
-      // copy needs a new incarnation.
+      // This directory was copied from another location before it joined a cluster. The original
+      // may have joined one since then, so the copy needs a new incarnation.
       return begin(memberName, place, incarnations);
     }
     if (!home.equals(metadata.place())) {
@@ -69,7 +69,7 @@ final class MetadataFile {
 
   /**
    * Fails if there is a log or a snapshot. The metadata is made durable before either is written,
-   * so such a directory has lost its metadata.
+   * so a directory that has one of them but no metadata is damaged, not new.
    */
   private void requireNew() throws IOException {
     for (String part : List.of(DataDirectory.LOG, DataDirectory.SNAPSHOTS)) {

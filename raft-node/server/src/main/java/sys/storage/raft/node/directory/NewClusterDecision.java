@@ -10,8 +10,9 @@ import java.util.UUID;
  * @param clusterId the cluster that the member leaves
  * @param newClusterId the cluster that the member creates with its current log and state
  * @param operatorEpoch the epoch of the operator that requested the new cluster
- * @param place where the decision was made, or empty if that is unknown. The new cluster belongs to
- *     this place, even if it is created from a copy
+ * @param place the {@linkplain MemberLocation location} where the decision was made, or empty if
+ *     that is unknown. The new cluster belongs to this location, even if its data was copied from
+ *     another one
  */
 public record NewClusterDecision(
     UUID clusterId, UUID newClusterId, long operatorEpoch, Optional<String> place) {

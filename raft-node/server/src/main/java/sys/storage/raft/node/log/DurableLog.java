@@ -22,7 +22,8 @@ import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.log.LogRecovery.SegmentEnd;
 
 /**
- * A member's log: entries, hard state and the removal mark, in segments of checksummed frames.
+ * A member's log: entries, hard state and the removal mark ({@link #removed}). The log is stored in
+ * segment files, which consist of checksummed frames. Each frame holds one {@link LogChange}.
  *
  * <p>One thread writes and compacts. Any thread may read, and sees only durable data. After a
  * failed write or fsync, the state of the disk is unknown, so every later write fails as well.
@@ -32,7 +33,7 @@ import sys.storage.raft.node.log.LogRecovery.SegmentEnd;
  */
 public final class DurableLog implements LogReader, Closeable {
 
-  /** Several changes become one frame up to this size. */
+  /** Consecutive changes are merged into one frame as long as their entries fit in this size. */
   private static final int MAX_MERGED_BYTES = 1 << 20;
 
   private static final int STAGING_BYTES = 256 << 10;
@@ -148,8 +149,8 @@ public final class DurableLog implements LogReader, Closeable {
    * Writes the changes in order; on return they are durable. Small ones share a frame.
    *
    * @throws IOException when a write or an fsync fails, now or earlier
-   * @throws IllegalArgumentException when entries do not follow what the log holds; nothing of that
-   *     frame is written
+   * @throws IllegalArgumentException when the entries do not continue the log's indexes; the frame
+   *     that contains them is not written
    */
   public void write(List<LogChange> changes) throws IOException {
     for (LogChange change : LogChange.merge(changes, MAX_MERGED_BYTES)) {
@@ -192,7 +193,10 @@ public final class DurableLog implements LogReader, Closeable {
     }
   }
 
-  /** A segment's first frame repeats the hard state and removal mark, so older ones can go. */
+  /**
+   * Adds the current hard state and removal mark to the change. A segment's first frame must repeat
+   * both, so that older segments can be deleted.
+   */
   private LogChange withAllState(LogChange change) {
     return new LogChange(
         change.resetTo(),
@@ -260,7 +264,7 @@ public final class DurableLog implements LogReader, Closeable {
   public void compactTo(long index) throws IOException {
     requireUsable();
     if (position == 0) {
-      return; // the active segment has yet to repeat the hard state
+      return; // The hard state is only in older segments until the active one has a frame.
     }
     int keep = contents.generationAfter(index).orElse(segments.active().generation());
     List<Segment> dropped;
@@ -278,7 +282,7 @@ public final class DurableLog implements LogReader, Closeable {
     for (Segment segment : dropped) {
       segment.close();
       disk.delete(segment.path());
-      // One by one and in order: a crash in between leaves no gap.
+      // Each deletion is made durable before the next, so that a crash cannot leave a gap.
       disk.syncDirectory(directory);
     }
     poisoned = false;
@@ -320,7 +324,9 @@ public final class DurableLog implements LogReader, Closeable {
     }
   }
 
-  /** Index of the oldest entry. Only for the writing thread, like the next three accessors. */
+  /**
+   * Index of the oldest entry. Only the writing thread may call this and the next three accessors.
+   */
   public long firstIndex() {
     return contents.firstIndex();
   }
@@ -339,7 +345,7 @@ public final class DurableLog implements LogReader, Closeable {
     return contents.removed();
   }
 
-  /** Bytes that the segments take on the disk; any thread. */
+  /** The total size of the segments on disk. Any thread may call this. */
   public long bytes() {
     lock.readLock().lock();
     try {
@@ -349,7 +355,7 @@ public final class DurableLog implements LogReader, Closeable {
     }
   }
 
-  /** Bytes on disk of the entries after this index; any thread. */
+  /** The size on disk of the entries after this index. Any thread may call this. */
   public long bytesAfter(long index) {
     lock.readLock().lock();
     try {
@@ -365,7 +371,8 @@ public final class DurableLog implements LogReader, Closeable {
   }
 
   /**
-   * Finds the entries to drop so that the segments fit into {@code bytes}; any thread.
+   * Finds the entries to drop so that the segments fit into {@code bytes}. Any thread may call
+   * this.
    *
    * @param covered the last entry that may be dropped
    * @return the last entry of the segments to delete; 0 if none needs to be or may be deleted
@@ -374,7 +381,7 @@ public final class DurableLog implements LogReader, Closeable {
     lock.readLock().lock();
     try {
       int keep = segments.firstWithin(bytes);
-      // The core keeps one entry, whose term the next one is checked against.
+      // The last entry is never dropped, because the core needs its term to check the next entry.
       long last = Math.min(covered, contents.lastIndex() - 1);
       int needed = contents.generationAfter(last).orElse(keep);
       int first = Math.min(keep, needed);

@@ -14,9 +14,13 @@ import sys.storage.raft.core.log.HardState;
 /**
  * The body of a frame in its binary form.
  *
- * <p>Layout, big endian: flags (1); last index before the frame (8); as the flags say, reset (8),
- * truncation (8), removal (8), hard state: term (8), commit (8), length of the vote's name (2; 0
- * for none), name, incarnation (16); number of entries (4); their sizes (4 each); the entries.
+ * <p>Layout, big endian, with sizes in bytes: flags (1) and the log's last index before the frame
+ * (8). Then, each only if its flag is set: reset index (8), truncation index (8), removal index (8)
+ * and hard state. Last come the number of entries (4), their sizes (4 each) and the entries.
+ *
+ * <p>The hard state is the term (8), the commit index (8) and the length of the name of the member
+ * that was voted for (2; 0 if there is no vote). If there is a vote, that member's name and
+ * incarnation (16) follow.
  */
 final class FrameBody {
 
@@ -81,8 +85,8 @@ final class FrameBody {
   /**
    * Reads the whole body.
    *
-   * @throws RuntimeException when the body is malformed; its checksum is valid, so the writer had a
-   *     bug
+   * @throws RuntimeException when the body is malformed. That means a bug in the writer, because
+   *     the checksum has already been verified
    */
   static LogChange decode(ByteBuffer body) {
     var prelude = Prelude.read(body);
@@ -95,8 +99,9 @@ final class FrameBody {
   }
 
   /**
-   * Copies the entries from..to out of a body, until they sum up to {@code maxBytes}; always the
-   * first.
+   * Copies the entries with indexes {@code from} to {@code to} out of a body, and stops before
+   * their total size would exceed {@code maxBytes}. The first of them is returned even if it is
+   * larger.
    */
   static List<Entry> entries(ByteBuffer body, long from, long to, long maxBytes) {
     Prelude prelude = Prelude.read(body);

@@ -5,10 +5,13 @@ import java.util.Arrays;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
-/** Puts a frame together in memory that is ready to be written in one piece. */
+/** Assembles a frame in a buffer, so that it can be written with a single call. */
 final class FrameEncoder {
 
-  /** Copied in bulk, because a loop over bytes would keep the JIT compilers busy after startup. */
+  /**
+   * The padding is copied from this array in bulk, because a loop that writes single bytes would
+   * keep the JIT compilers busy after startup.
+   */
   private static final byte[] PADDING = padding();
 
   private final UUID identity;
@@ -35,7 +38,7 @@ final class FrameEncoder {
     finish(segment, sequence, target);
   }
 
-  /** The frame that ends a segment, with its limit set. */
+  /** Returns a seal, the frame that ends a segment, in a buffer that is ready to be written. */
   ByteBuffer seal(Segment segment, long sequence) {
     ByteBuffer seal = ByteBuffer.allocate(FrameHeader.SEAL_BYTES).position(FrameHeader.BYTES);
     finish(segment, sequence, seal);
@@ -48,7 +51,7 @@ final class FrameEncoder {
         .put(PADDING, 0, (int) TornWriteDetection.roundUp(frame.position()) - frame.position())
         .flip();
     for (int i = 0; i < FrameHeader.BYTES; i += Long.BYTES) {
-      frame.putLong(i, 0); // Bits left by an earlier frame must not make the sector look dense.
+      frame.putLong(i, 0); // Bits left by an earlier frame must not count as set bits.
     }
     int salt = whiten(frame, bodyLength, sequence);
     var crc = new CRC32C();
@@ -59,7 +62,8 @@ final class FrameEncoder {
   }
 
   /**
-   * Makes every sector dense. Returns the first salt that achieves that, or 0 if none is needed.
+   * Whitens the body so that every sector has enough set bits (see {@link TornWriteDetection}).
+   * Returns the first salt that achieves that, or 0 if the frame needs no whitening.
    */
   private static int whiten(ByteBuffer frame, int bodyLength, long sequence) {
     int salt = 0;

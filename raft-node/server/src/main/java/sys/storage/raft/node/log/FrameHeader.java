@@ -5,16 +5,18 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The checked header at the start of a frame's first sector.
+ * The checksummed header at the start of a frame's first sector.
  *
- * <p>Layout, big endian: magic (4), CRC32C of log identity and the rest (4), generation (4), salt
- * (4), sequence (8), size of the segment (8), body length (4), CRC32C of everything after the
- * header (4).
+ * <p>Layout, big endian: magic (4), CRC32C of the log's identity and the following header fields
+ * (4), generation (4), salt (4), sequence (8), size of the segment (8), body length (4), CRC32C of
+ * everything after the header (4).
  *
- * @param generation of the segment, so that a frame is never taken for one of another segment
- * @param segmentBytes size of the segment's file, so that a file that was cut off is noticed
- * @param salt 0, or how the body is {@linkplain TornWriteDetection#whiten whitened}
- * @param sequence consecutive over all frames of the log
+ * @param generation the number of the segment, so that a frame is never mistaken for a frame of
+ *     another segment
+ * @param segmentBytes size of the segment's file, so that a truncated file is detected
+ * @param salt the salt with which the body was {@linkplain TornWriteDetection#whiten whitened}; 0
+ *     if it was not whitened
+ * @param sequence the frame's number; frames are numbered consecutively across all segments
  * @param bodyLength bytes between header and padding; 0 for a {@linkplain #isSeal seal}
  * @param restCrc CRC32C of body and padding, as they are on the disk
  */
@@ -28,7 +30,7 @@ record FrameHeader(
 
   private static final int MAGIC = 0xD7A5_F10C;
 
-  /** Whole sectors that a frame with such a body takes. */
+  /** The size in bytes of a frame with this body length, rounded up to whole sectors. */
   static long frameBytes(long bodyLength) {
     return TornWriteDetection.roundUp(BYTES + bodyLength);
   }
@@ -37,7 +39,7 @@ record FrameHeader(
     return frameBytes(bodyLength);
   }
 
-  /** Whether the segment ends here, and another one follows. */
+  /** Whether this frame is a seal, which marks that the log continues in the next segment. */
   boolean isSeal() {
     return bodyLength == 0;
   }

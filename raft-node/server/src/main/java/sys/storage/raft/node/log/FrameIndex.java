@@ -3,8 +3,9 @@ package sys.storage.raft.node.log;
 import java.util.Arrays;
 
 /**
- * The locations of the frames that hold live entries, at 16 bytes per frame. Frames are ordered by
- * their first entry. A frame's live entries end where those of the next frame begin.
+ * The locations of the frames that hold live entries, that is, entries that have not been truncated
+ * or compacted. The index uses 16 bytes per frame. Frames are ordered by their first entry. A
+ * frame's live entries end where those of the next frame begin.
  */
 final class FrameIndex {
 
@@ -31,7 +32,7 @@ final class FrameIndex {
     size++;
   }
 
-  /** Forgets frames that hold nothing but entries from {@code index} on. */
+  /** Removes the frames whose first entry is at or after {@code index}. */
   void truncateFrom(long index) {
     while (size > 0 && firstEntries[size - 1] >= index) {
       size--;
@@ -71,7 +72,7 @@ final class FrameIndex {
     return size == 0;
   }
 
-  /** The oldest entry; the index must not be empty. */
+  /** The log index of the oldest entry. There must be at least one frame. */
   long firstEntry() {
     return firstEntries[0];
   }
@@ -94,7 +95,7 @@ final class FrameIndex {
         Integer.toUnsignedLong((int) packed) * TornWriteDetection.BYTES);
   }
 
-  /** The last live entry of the frame, given the last of the log. */
+  /** The last live entry of the frame, given the index of the log's last entry. */
   long lastEntry(int frame, long lastOfLog) {
     return frame + 1 < size ? firstEntries[frame + 1] - 1 : lastOfLog;
   }

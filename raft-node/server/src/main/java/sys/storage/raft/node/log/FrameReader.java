@@ -18,7 +18,7 @@ final class FrameReader {
   /**
    * The body of the frame at a position.
    *
-   * @throws CorruptionException when it is not what was written
+   * @throws CorruptionException when the frame is damaged
    */
   ByteBuffer readBody(Segment segment, long position) throws IOException {
     ByteBuffer start = ByteBuffer.allocate(FrameHeader.BYTES);

@@ -12,10 +12,10 @@ import sys.storage.raft.core.log.HardState;
  * What one frame does to the log, in this order: reset, truncate, append, hard state, removed. All
  * of it becomes durable together.
  *
- * @param resetTo the log becomes empty and goes on after this index
+ * @param resetTo all entries are discarded, and the next entry will follow this index
  * @param truncateFrom entries from this index on are cut off
- * @param entries consecutive
- * @param removed this node is no member since the configuration at this index
+ * @param entries the entries to append, with consecutive indexes
+ * @param removed the index of the configuration that removed this node from the cluster
  */
 public record LogChange(
     OptionalLong resetTo,
@@ -142,7 +142,8 @@ public record LogChange(
     }
 
     /**
-     * Truncates the entries of this merged change first, and the existing log only if none remain.
+     * Drops the collected entries from this index on. If none of them remain, the truncation may
+     * extend into the existing log, so it becomes part of the merged change.
      */
     private void truncate(long from) {
       while (!entries.isEmpty() && entries.getLast().index() >= from) {

@@ -24,7 +24,8 @@ final class LogContents {
   }
 
   /**
-   * @throws IllegalArgumentException when the change's entries do not follow what the log will hold
+   * @throws IllegalArgumentException when the change's entries do not continue the log's indexes,
+   *     once its reset and truncation are taken into account
    */
   void check(LogChange change) {
     long last = change.resetTo().orElse(lastIndex);

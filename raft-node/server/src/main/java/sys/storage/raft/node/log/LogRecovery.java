@@ -75,7 +75,8 @@ final class LogRecovery {
    *     segment is empty
    * @param end the end of the last segment
    * @param endBefore the end of the previous segment, if the last one is empty. The previous
-   *     segment must then be sealed, perhaps again, before the last one is written to
+   *     segment must then be sealed before the last one is written to. An existing seal is
+   *     rewritten, because it may not be durable
    */
   record Recovered(
       LogContents contents,
@@ -92,14 +93,14 @@ final class LogRecovery {
     enum Kind {
       /** Zeros. */
       OPEN,
-      /** What a crash left of a frame. */
+      /** The remains of a frame whose write was interrupted by a crash. */
       TORN,
       SEALED
     }
   }
 
   /**
-   * @throws CorruptionException when the log is not what was written
+   * @throws CorruptionException when the log is damaged
    */
   Recovered run() throws IOException {
     Optional<SegmentEnd> before = Optional.empty();
@@ -134,7 +135,10 @@ final class LogRecovery {
         directory.resolve(Segment.name(generation)), 0, "the segment is missing");
   }
 
-  /** Requires the segment to be empty and the last one, because its predecessor has no seal. */
+  /**
+   * Checks a segment whose predecessor has no seal. That is valid only after an interrupted switch
+   * to a new segment, so this segment must be the last one, and must be empty.
+   */
   private void requireUnwritten(int number, SegmentEnd before) throws IOException {
     Segment segment = segments.get(number);
     boolean last = number == segments.size() - 1;

@@ -23,8 +23,8 @@ public final class LogTail {
   private long position;
 
   /**
-   * @param directory with the segments
-   * @param identity of the log: the member's incarnation
+   * @param directory the directory that contains the segments
+   * @param identity the log's identity, which is the member's incarnation
    */
   public LogTail(Disk disk, Path directory, UUID identity) {
     this.disk = disk;

@@ -24,7 +24,7 @@ record Segment(int generation, Path path, DiskFile file, long bytes) implements 
     return "segment-%010d.log".formatted(generation);
   }
 
-  /** The generation that a file name stands for; empty when it is no segment's. */
+  /** Parses the generation from a file name; empty if the file is not a segment. */
   static Optional<Integer> generationOf(String fileName) {
     Matcher matcher = NAME.matcher(fileName);
     return matcher.matches() ? Optional.of(Integer.parseInt(matcher.group(1))) : Optional.empty();
@@ -37,9 +37,9 @@ record Segment(int generation, Path path, DiskFile file, long bytes) implements 
   }
 
   /**
-   * Makes the frame that recovery has read durable. If the previous process was killed between a
-   * write and its fsync, the last frame exists only in the page cache. The frame is written again,
-   * because a new fsync does not cover pages on which an earlier fsync failed.
+   * Ensures that the last frame that recovery has read is durable. If the previous process was
+   * killed between a write and its fsync, the last frame exists only in the page cache. The frame
+   * is written again, because a new fsync does not cover pages on which an earlier fsync failed.
    */
   void rewrite(long from, long to) throws IOException {
     ByteBuffer frame = ByteBuffer.allocate(Math.toIntExact(to - from));

@@ -40,7 +40,10 @@ final class SegmentPreallocator {
 
   private static final long WAIT_FOR_ROOM_NANOS = 100_000_000;
 
-  /** Limited, because a volume without inodes also has free space and refuses new files. */
+  /**
+   * How often to retry after a "no space" error although the volume reports free space. The retries
+   * are limited, because a volume that has run out of inodes would fail that way forever.
+   */
   private static final int RETRIES_WITH_ROOM = 3;
 
   private static final String NO_SPACE = "No space left on device";
@@ -61,7 +64,10 @@ final class SegmentPreallocator {
     this.background = background;
   }
 
-  /** Deletes what an earlier process left: it may be unfinished, or of another size. */
+  /**
+   * Deletes the spare and the temporary files of an earlier process, because they may be unfinished
+   * or have a different size.
+   */
   void deleteLeftovers() throws IOException {
     for (String name : List.of(SPARE, UNFINISHED_SPARE, UNFINISHED_URGENT)) {
       disk.delete(directory.resolve(name));
@@ -116,7 +122,8 @@ final class SegmentPreallocator {
           throw failure;
         }
         if (disk.usableBytes(directory) >= bytes) {
-          // A snapshot that did not fit may have filled the volume, and been deleted since.
+          // There is enough space now, so retry: a snapshot that did not fit may have filled the
+          // volume temporarily, until it was deleted.
           if (retries == 0 || !String.valueOf(failure.getMessage()).contains(NO_SPACE)) {
             throw failure;
           }
@@ -136,7 +143,7 @@ final class SegmentPreallocator {
     }
   }
 
-  /** Ends the preparation. */
+  /** Aborts the preparation of a spare, and waits until it has stopped. */
   void close() {
     closed = true;
     preparation.ifPresent(running -> running.exceptionally(unfinished -> null).join());

@@ -40,7 +40,7 @@ final class Segments implements Closeable {
     byGeneration.put(segment.generation(), segment);
   }
 
-  /** The newest segment, which is written. */
+  /** The newest segment, to which frames are appended. */
   Segment active() {
     return byGeneration.lastEntry().getValue();
   }
@@ -61,7 +61,7 @@ final class Segments implements Closeable {
     return byGeneration.firstKey();
   }
 
-  /** Takes out the segments that are older than a generation; their files stay. */
+  /** Removes and returns the segments before a generation, but does not delete their files. */
   List<Segment> removeBefore(int generation) {
     NavigableMap<Integer, Segment> older = byGeneration.headMap(generation, false);
     List<Segment> removed = List.copyOf(older.values());
@@ -84,8 +84,8 @@ final class Segments implements Closeable {
   }
 
   /**
-   * The oldest generation from which on the segments fit into {@code bytes}; at most the active
-   * one.
+   * Returns the oldest generation such that its segment and all later ones fit into {@code bytes}.
+   * If even the active segment alone does not fit, returns its generation.
    */
   int firstWithin(long bytes) {
     int first = active().generation();

@@ -5,8 +5,8 @@ import java.util.SplittableRandom;
 
 /**
  * Makes torn writes recognisable. A disk writes a 512-byte sector completely or not at all, and
- * segments are zero-filled before use. A sector that a crash kept from the disk is therefore all
- * zero.
+ * segments are zero-filled before use. A sector that was not written because of a crash is
+ * therefore all zero.
  *
  * <p>A zero sector proves a torn write only if no sector of a complete frame is zero or nearly
  * zero. For example, a value of 600 zero bytes can fill a sector with zeros. If a bit elsewhere in
@@ -18,7 +18,7 @@ final class TornWriteDetection {
 
   static final int BYTES = 512;
 
-  /** A flip of fewer bits cannot make a written sector look like an unwritten one. */
+  /** At least this many bits would have to flip to make a written sector look unwritten. */
   static final int MIN_SET_BITS = 64;
 
   private TornWriteDetection() {}
@@ -57,8 +57,8 @@ final class TornWriteDetection {
   }
 
   /**
-   * Combines the bytes with the stream of this salt and sequence; doing it twice undoes it. Salt 0
-   * does nothing.
+   * XORs the bytes with a pseudo-random stream that is seeded by the salt and the sequence number.
+   * A second call restores the original bytes. Salt 0 leaves them unchanged.
    */
   static void whiten(ByteBuffer bytes, int from, int length, int salt, long sequence) {
     if (salt == 0) {

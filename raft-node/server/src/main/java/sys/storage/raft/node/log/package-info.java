@@ -1,4 +1,4 @@
-/** The durable log: segments, checked frames, recovery. One frame per fsynced batch. */
+/** The durable log: segment files, checksummed frames and recovery. Each fsync covers one frame. */
 @NullMarked
 package sys.storage.raft.node.log;
 

@@ -14,19 +14,25 @@ public interface Admission {
     return Optional.empty();
   }
 
-  /** Why a linearizable read is refused, although the member has its cluster's latest state. */
+  /**
+   * Why a linearizable read is refused even though the member has its cluster's latest state; empty
+   * if the read may be answered.
+   */
   default Optional<RetryableRefusal> readRefusal() {
     return Optional.empty();
   }
 
-  /** Applies {@link #writeRefusal} to an encoded command. A standby's own commands always pass. */
+  /**
+   * Applies {@link #writeRefusal} to an encoded command. The internal commands of standby
+   * replication are never refused.
+   */
   default Optional<NodeBusyException> refusalOf(byte[] command) {
     return StandbyCodec.isOne(command)
         ? Optional.empty()
         : writeRefusal().map(refusal -> new NodeBusyException(refusal.why(), refusal.text()));
   }
 
-  /** Applies {@link #readRefusal} to a read that has been confirmed. */
+  /** Applies {@link #readRefusal} to a read whose read index the leader has confirmed. */
   default ReadResult admit(ReadResult read) {
     Optional<RetryableRefusal> refusal = readRefusal();
     return refusal.isPresent() ? refusal.get() : read;

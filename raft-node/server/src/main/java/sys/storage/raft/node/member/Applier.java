@@ -23,12 +23,16 @@ final class Applier implements Work {
 
   private static final long MOST_UNTOLD_BYTES = 64 << 10;
 
-  /** The most entries that count as a short task: about one round of commands from many clients. */
+  /**
+   * The most entries that count as {@linkplain Work#isShort short} work. This is about one batch of
+   * commands from many concurrent clients.
+   */
   private static final int SHORT_ENTRIES = 64;
 
   /**
-   * Replies are handed over once they reach this size. Small commands can have large replies, and
-   * the replies of all entries that a member replays after a restart might not fit on its heap.
+   * Replies are passed to the waiting requests once their total size reaches this limit. Without a
+   * limit, the replies to all entries that a member replays after a restart might not fit on its
+   * heap, because small commands can have large replies.
    */
   private static final long MAX_REPLY_BYTES = 1 << 20;
 
@@ -68,7 +72,8 @@ final class Applier implements Work {
     this.pending = pending;
     this.mailbox = mailbox;
     this.hashes = hashes;
-    // At most half of the core's limit, so that the core can always hand out more entries.
+    // The core limits the bytes of entries that it has handed out but not yet seen applied.
+    // Progress is reported by half of that limit, so that the core can always hand out more.
     this.mostUntoldBytes = Math.min(MOST_UNTOLD_BYTES, maxApplyBytes / 2);
     this.passedIndex = state.appliedIndex();
   }
@@ -100,7 +105,7 @@ final class Applier implements Work {
     return waiting.restNanos();
   }
 
-  /** False while a member catches up, when it gets thousands of entries at once, or a snapshot. */
+  /** False while the member catches up and gets a snapshot, or thousands of entries at once. */
   @Override
   public boolean isShort() {
     return waiting.sum(Applier::length) <= SHORT_ENTRIES;
@@ -114,7 +119,10 @@ final class Applier implements Work {
     };
   }
 
-  /** One entry of a standby may hold thousands of commands, or load a whole snapshot. */
+  /**
+   * Whether any entry is a standby command. Such an entry is never short work, because it may hold
+   * thousands of the primary's commands, or load a whole snapshot.
+   */
   private static boolean copies(List<Entry> entries) {
     for (Entry entry : entries) {
       if (StandbyCodec.isOne(entry)) {
@@ -144,8 +152,8 @@ final class Applier implements Work {
   }
 
   /**
-   * Reports the applied index. Wakes the loop only if the core might otherwise reach its apply
-   * limit.
+   * Reports the applied index to the core. Wakes the event loop only if the core might otherwise
+   * reach its limit on unapplied bytes and stop handing out entries.
    */
   private void tell(Event.Applied applied) {
     if (untoldBytes > mostUntoldBytes) {

@@ -16,8 +16,9 @@ import sys.storage.raft.node.state.lineage.StandbyCodec;
 
 /**
  * Decides whether the volume and the memory have space for a command. Each resource is measured
- * periodically. Between measurements, commands count against the last measurement. Commands that
- * write no value are always admitted, because deletions free space. Thread-safe.
+ * periodically. In between, the size of each command is subtracted from the space that was last
+ * measured. Commands that write no value are always admitted, because deletions free space.
+ * Thread-safe.
  */
 final class CapacityCheck {
 
@@ -54,7 +55,7 @@ final class CapacityCheck {
     return allowance == null ? Double.NaN : Math.max(0, allowance.bytes.get());
   }
 
-  /** Why no new data is taken, and what to do; empty while there is room. */
+  /** A message that says why new data is refused and what to do; empty while there is space. */
   Optional<String> full() {
     return allowances.values().stream()
         .filter(it -> it.why == Why.FULL && it.bytes.get() <= 0)

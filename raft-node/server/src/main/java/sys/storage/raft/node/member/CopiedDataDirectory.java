@@ -10,10 +10,10 @@ import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
- * Describes a copy of a member's data directory. No member runs on a copy, because it would vote
- * and acknowledge under the same identity as the original.
+ * Describes a member's data directory that was copied from another location (namespace). No member
+ * runs on a copy, because it would vote and acknowledge under the same identity as the original.
  *
- * @param home where the original runs
+ * @param home the location where the original member runs
  * @param status the member's status when the copy was made
  */
 public record CopiedDataDirectory(String home, String here, UUID clusterId, CoreStatus status) {

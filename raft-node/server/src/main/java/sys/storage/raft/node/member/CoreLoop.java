@@ -26,7 +26,10 @@ final class CoreLoop implements Work {
 
   private static final Logger log = LoggerFactory.getLogger(CoreLoop.class);
 
-  /** The minimum time between two published statuses, unless a turn has notices or observers. */
+  /**
+   * The minimum time between two published statuses. It does not apply if a turn produces notices,
+   * or if a caller has asked for a fresh status.
+   */
   private static final long STATUS_INTERVAL_NANOS = 1_000_000;
 
   /** The longest delay before a skipped status update is published. */

@@ -8,7 +8,10 @@ final class DirectMemory {
 
   private static final String OPTION = "MaxDirectMemorySize";
 
-  /** One part in this many is reserved for other uses: connection buffers and mapped segments. */
+  /**
+   * The limit divided by this number is reserved for other uses: connection buffers and mapped
+   * segments.
+   */
   private static final int OTHERS_PART = 16;
 
   private DirectMemory() {}

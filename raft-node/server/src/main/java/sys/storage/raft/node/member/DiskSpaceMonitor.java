@@ -18,7 +18,10 @@ final class DiskSpaceMonitor {
 
   private static final Logger log = LoggerFactory.getLogger(DiskSpaceMonitor.class);
 
-  /** The volume is full below 1/USED_UP of its capacity in free space, and recovers at 1/BACK. */
+  /**
+   * The volume counts as full when the space for new data falls below 1/USED_UP of its capacity,
+   * and stays full until that space has grown to 1/BACK.
+   */
   private static final int USED_UP = 64;
 
   private static final int BACK = 32;
@@ -77,7 +80,8 @@ final class DiskSpaceMonitor {
     boolean usedUp = use.roomBytes() < capacity / (full ? BACK : USED_UP);
     boolean snapshotHelps = !snapshotsFail && use.unsavedBytes() > capacity / USED_UP;
     boolean nowFull = usedUp && (full || !(logShrinks || snapshotHelps));
-    // Each byte is written twice: to the log, and to the next snapshot.
+    // Only half of the remaining space is granted, because each byte is written twice: to the log,
+    // and to the next snapshot.
     boolean refused =
         nowFull
             ? room.measured(CapacityCheck.Resource.VOLUME, 0, Why.FULL, () -> refusal(use))
@@ -120,13 +124,14 @@ final class DiskSpaceMonitor {
   }
 
   /**
-   * Whether writes are refused for lack of space. A snapshot may show that space has been freed.
+   * Whether writes are refused for lack of space. If so, a new snapshot is useful, because only its
+   * size shows how much space deletions have freed.
    */
   boolean isShortOfRoom() {
     return shortOfRoom;
   }
 
-  /** Whether the log has grown by enough of the volume that a snapshot is due. */
+  /** Whether a snapshot is due because the log's growth takes up too much of the volume. */
   boolean isLogLong() {
     return logIsLong;
   }

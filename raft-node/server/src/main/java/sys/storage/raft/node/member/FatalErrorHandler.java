@@ -2,10 +2,10 @@ package sys.storage.raft.node.member;
 
 import java.util.UUID;
 
-/** Ends the process when going on could lose what was acknowledged. Any thread. */
+/** Ends the process when continuing could lose acknowledged writes. Any thread may call it. */
 public interface FatalErrorHandler {
 
-  /** A write or fsync failed, or what was read is damaged. Does not return. */
+  /** A write or fsync failed, or data read from the disk is damaged. Does not return. */
   void storageFailed(Throwable cause);
 
   /**

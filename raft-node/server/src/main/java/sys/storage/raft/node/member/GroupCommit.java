@@ -1,8 +1,8 @@
 package sys.storage.raft.node.member;
 
 /**
- * Decides how long to hold commands back, so that many share one disk write, and one message and
- * response per peer.
+ * Decides how long to delay commands, so that many share one disk write, and one message and
+ * response per peer. A round is the time from proposing a batch of commands until it is committed.
  *
  * <ul>
  *   <li>While earlier commands are being replicated to a quorum, later ones wait for a bounded
@@ -17,16 +17,23 @@ package sys.storage.raft.node.member;
 final class GroupCommit {
 
   /**
-   * The limit on holding commands: a few rounds with a LAN and a fast disk, or half a WAN round.
+   * The longest delay of a command. It equals a few rounds on a LAN with a fast disk, or half a
+   * round on a WAN.
    */
   private static final long LONGEST_HOLD_NANOS = 5_000_000;
 
-  /** The wait for answered clients is at most the duration of the last round divided by this. */
+  /**
+   * The wait for the next commands of clients that were just answered is limited to the duration of
+   * the last round divided by this number.
+   */
   private static final int PATIENCE_PART = 4;
 
   private static final long LONGEST_PATIENCE_NANOS = 500_000;
 
-  /** The minimum number of rounds that skip the wait after clients failed to return in time. */
+  /**
+   * If the clients do not send their next commands in time, the wait is skipped for at least this
+   * many rounds.
+   */
   private static final int LEAST_RESIGNATION = 4;
 
   private static final int MOST_RESIGNATION = 256;
@@ -43,7 +50,7 @@ final class GroupCommit {
 
   private long executableIndex;
 
-  /** How many commands were awaited after the last round; 0 for none. */
+  /** How many commands the loop has been waiting for since the last round; 0 if it is not. */
   private int awaited;
 
   private int resignation = LEAST_RESIGNATION;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * The queue of a lane, which takes all items at once. The queue is unbounded, because the core
- * limits what it hands out. The loop must never block here, because a leader has to notice that its
- * disk hangs. Thread-safe.
+ * The queue of a lane, which takes all items at once. Adding never blocks, because the event loop
+ * must keep running for a leader to notice that its disk hangs. The queue needs no bound, because
+ * the core limits how much work it hands out. Thread-safe.
  */
 final class LaneQueue<T> {
 

@@ -17,7 +17,7 @@ public interface Lanes {
   /** For snapshots, which may take long. */
   Lane snapshots();
 
-  /** Runs what is not urgent, such as preparing a segment of the log ahead of need. */
+  /** Runs tasks that are not urgent, such as preparing a log segment in advance. */
   Executor background();
 
   /** The monotonic clock. */

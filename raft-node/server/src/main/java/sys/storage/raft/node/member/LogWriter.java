@@ -7,7 +7,7 @@ import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.WriteResult;
 
-/** Makes batches durable: all that wait go into one write and one fsync. */
+/** Makes batches durable. All queued batches share one write and one fsync. */
 final class LogWriter implements Work {
 
   private final Lanes clock;

@@ -9,11 +9,12 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Event;
 
 /**
- * The queue of events for the core. The loop takes all events at once, so turns grow with the load.
+ * The queue of events for the core. Each turn of the {@link CoreLoop} takes all queued events, so a
+ * higher load results in larger batches.
  *
  * <p>When the mailbox is full, clients are refused and peers are blocked. Events from the node's
- * own lanes are always accepted, because the core waits for them. Their number is bounded by the
- * work that the core has handed out.
+ * own lanes are always accepted, because the core waits for them. They need no limit, because their
+ * number is bounded by the work that the core has handed out.
  *
  * <p>Commands may be {@linkplain #hold held back}, so that several share one disk write, and one
  * message and response per peer ({@link GroupCommit}).
@@ -51,7 +52,7 @@ final class Mailbox {
   /**
    * What one turn takes.
    *
-   * @param commands how many of the events are commands; they are the last
+   * @param commands how many of the events are commands; the commands are at the end of the list
    */
   record Turn(List<Event> events, int commands, List<Consumer<CoreStatus>> observers) {
     static final Turn EMPTY = new Turn(List.of(), 0, List.of());
@@ -74,8 +75,9 @@ final class Mailbox {
   }
 
   /**
-   * Queues a command. Returns false if the mailbox is full or closed. The first held command wakes
-   * the loop, so that the loop can track the hold's deadline.
+   * Queues a command. Returns false if the mailbox is full or closed. Even while commands are
+   * {@linkplain #hold held back}, the first one wakes the loop, so that the loop can set a timer
+   * for the end of the delay.
    */
   boolean offerCommand(Event.Propose command) {
     boolean wanted;
@@ -102,7 +104,7 @@ final class Mailbox {
     lock.lock();
     try {
       while (!closed && peerEvents >= peerLimit) {
-        loop.wake(); // This thread may have deferred running the loop itself.
+        loop.wake(); // This thread may have postponed its own run of the loop (helpAfter).
         taken.await();
       }
       peerEvents++;
@@ -140,7 +142,10 @@ final class Mailbox {
     }
   }
 
-  /** Calls back on the loop with the status after the next turn, unless closed before. */
+  /**
+   * Registers an observer that the event loop calls with the status after its next turn. The
+   * observer is not called if the mailbox is closed first.
+   */
   void observe(Consumer<CoreStatus> observer) {
     lock.lock();
     try {
@@ -166,7 +171,7 @@ final class Mailbox {
     }
   }
 
-  /** Nanoseconds until something may be taken; at most 0 when it may be now. */
+  /** Nanoseconds until {@link #take} has something to return; at most 0 if it has now. */
   long restNanos(long nowNanos) {
     lock.lock();
     try {
@@ -192,7 +197,7 @@ final class Mailbox {
     return enoughCommands > 0;
   }
 
-  /** Takes everything that may be taken. */
+  /** Takes everything that is queued, except for commands that are still held back. */
   Turn take(long nowNanos) {
     lock.lock();
     try {

@@ -17,13 +17,13 @@ public interface MemberListener {
   /** Called when the member starts, before its first event. */
   default void started(RaftCore core, NodeStorage storage) {}
 
-  /** The core has decided; its effects are not carried out yet. */
+  /** Called after the core has processed the events, before the effects are carried out. */
   void turned(List<Event> events, Effects effects);
 
   /**
-   * Batches are durable; the core does not know it yet.
+   * Called after the batches have become durable, before the core is told.
    *
-   * @param nanos that the write and its fsync took
+   * @param nanos the duration of the write and its fsync
    */
   void written(List<PersistBatch> batches, WriteResult result, long nanos);
 }

@@ -9,13 +9,14 @@ import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 
 /**
- * @param snapshotInterval between snapshots, when something has changed
- * @param snapshotLogBytes a snapshot is taken earlier when so much was written to the log, or less
- *     on a small volume
+ * @param snapshotInterval the time between snapshots, provided that the state has changed
+ * @param snapshotLogBytes a snapshot is taken early once the log has grown by this many bytes. A
+ *     small volume lowers this threshold
  * @param stateBytes memory outside the heap that keys, values and history may take
- * @param queuedRequests requests of clients that may wait for the core; more are turned away
- * @param queuedMessages messages of peers that may wait for the core; more are not read
- * @param stateComparisonInterval between comparisons of the members' states by the leader
+ * @param queuedRequests how many client requests may wait for the core; further ones are refused
+ * @param queuedMessages how many peer messages may wait for the core; at this limit, the member
+ *     stops reading from its peers
+ * @param stateComparisonInterval how often the leader compares the members' states
  */
 public record MemberOptions(
     CoreOptions core,
@@ -64,7 +65,8 @@ public record MemberOptions(
 
   /**
    * Generates the incarnation of a new data directory. In the mode unsafe-identity-reuse, the
-   * incarnation is derived from the name, so a blank disk gets the identity of the lost one.
+   * incarnation is derived from the name, so an empty replacement disk gets the identity of the
+   * lost disk.
    */
   public UUID newIncarnation(String memberName) {
     return safetyMode() == SafetyMode.UNSAFE_IDENTITY_REUSE

@@ -2,7 +2,7 @@ package sys.storage.raft.node.member;
 
 import sys.storage.raft.node.member.RetryableRefusal.Why;
 
-/** The node did not take a request; nothing has changed. The message says why. */
+/** The node did not accept a request, so the request had no effect. The message says why. */
 public final class NodeBusyException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -16,9 +16,9 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.ApplyResult;
 
 /**
- * Tracks unanswered requests. A request waits for the core's reply under its request id. A command
- * in the log waits for its execution under its index and term. If that index is executed with
- * another term, the command was definitely not committed.
+ * Tracks unanswered requests. A request is first stored by its id until the core replies. A command
+ * that was appended to the log is then stored by its index and term until that index is executed.
+ * If the executed entry has another term, the command was definitely not committed.
  */
 public final class PendingRequests {
 
@@ -87,7 +87,7 @@ public final class PendingRequests {
   private void inLog(long index, long term, CompletableFuture<ProposalResult> outcome) {
     InLog before = commands.put(index, new InLog(term, outcome));
     if (before != null) {
-      // This node leads again and writes its own entry where the earlier one was cut off.
+      // This node leads again and reuses the index of an earlier entry that was truncated.
       before.outcome().complete(new ProposalResult.Superseded(index));
     }
   }
@@ -105,7 +105,7 @@ public final class PendingRequests {
   /**
    * Runs the action when all commands that were executed together have been answered.
    *
-   * @return false when the calling thread is not the one that answers them: nothing is run then
+   * @return false, without running the action, if the calling thread is not answering commands
    */
   boolean afterAnswers(Runnable action) {
     return Thread.currentThread() == answering && afterwards.add(action);
@@ -129,8 +129,8 @@ public final class PendingRequests {
   }
 
   /**
-   * Reports an unknown outcome for commands that a snapshot covers, since it holds no results for
-   * them.
+   * Reports an unknown outcome for commands that a snapshot covers, because the snapshot does not
+   * contain their results.
    */
   public void skipped(long toIndex) {
     commands

@@ -16,7 +16,7 @@ public sealed interface ProposalResult {
   /** The core refused the command, so nothing has changed. */
   record Refused(Refusal refusal) implements ProposalResult {}
 
-  /** Another leader's entry was committed in its place: it never took effect and never will. */
+  /** Another leader's entry was committed at its index, so the command never takes effect. */
   record Superseded(long index) implements ProposalResult {}
 
   /** The command may have taken effect. */

@@ -57,7 +57,7 @@ public final class RaftMember implements AutoCloseable {
   /**
    * Restores the state machine from the newest snapshot and begins to work.
    *
-   * @param storage of a formatted directory; closed with this member
+   * @param storage the storage of a formatted directory; closed with this member
    * @throws IOException when snapshot or log cannot be read
    */
   public static RaftMember start(
@@ -151,7 +151,7 @@ public final class RaftMember implements AutoCloseable {
     return state;
   }
 
-  /** Why this member takes no new data, and what to do; empty while there is room. */
+  /** Why this member refuses new data, and what to do; empty while there is space. */
   public Optional<String> full() {
     return room.full();
   }
@@ -179,7 +179,7 @@ public final class RaftMember implements AutoCloseable {
     return hashes;
   }
 
-  /** Blocks while too many messages wait. */
+  /** Queues a peer's message for the core. Blocks while too many messages are queued. */
   public void receive(Message message) throws InterruptedException {
     mailbox.putMessage(new Event.Received(message));
   }
@@ -193,9 +193,7 @@ public final class RaftMember implements AutoCloseable {
     return CommandResult.of(propose(command));
   }
 
-  /**
-   * Replicates and executes a small command of the cluster itself; see {@link #proposeForCluster}.
-   */
+  /** Replicates and executes a small internal command; see {@link #proposeForCluster}. */
   public CompletableFuture<CommandResult> executeForCluster(byte[] command) {
     return CommandResult.of(proposeForCluster(command));
   }
@@ -203,7 +201,7 @@ public final class RaftMember implements AutoCloseable {
   /**
    * Replicates and executes a command.
    *
-   * @return fails with {@link NodeBusyException} when it was not taken
+   * @return fails with {@link NodeBusyException} when the command was not accepted
    */
   public CompletableFuture<ProposalResult> propose(byte[] payload) {
     Optional<NodeBusyException> refusal =
@@ -222,9 +220,9 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Switches all members to new rules. A feature level cannot be deactivated.
+   * Switches all members to new replicated settings. A feature level cannot be deactivated.
    *
-   * @param rules the new rules, whose level every member must support
+   * @param rules the new settings; every member must support their feature level
    * @return as {@link #propose(byte[])}
    */
   public CompletableFuture<ProposalResult> changeRules(ReplicatedSettings rules) {
@@ -240,7 +238,8 @@ public final class RaftMember implements AutoCloseable {
   /**
    * Waits until a linearizable read may be answered from {@link #state}.
    *
-   * @param lease trust the leader's lease in place of a quorum round
+   * @param lease whether to rely on the leader's lease instead of confirming leadership with a
+   *     quorum
    * @return {@link Reply.ReadReady} when that index is applied here, or {@link Reply.Refused}
    */
   public CompletableFuture<Reply> read(boolean lease) {
@@ -259,7 +258,7 @@ public final class RaftMember implements AutoCloseable {
   /**
    * Waits until a follower may answer a linearizable read from {@link #state}.
    *
-   * @param rounds the rounds that ask the leader for the index to wait for
+   * @param rounds batches the requests that ask the leader for the read index
    */
   public CompletableFuture<ReadResult> readable(ReadIndexBatcher<ReadResult> rounds) {
     reads.increment();
@@ -267,8 +266,8 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Sends the commit index to the other members soon. A member that has forwarded a command to this
-   * leader waits until it has executed the command itself.
+   * Sends the commit index to the other members soon, because a member that has forwarded a command
+   * to this leader cannot respond until it has executed the command itself.
    */
   public void tellCommitted() {
     var unused = readRounds.join();
@@ -295,8 +294,8 @@ public final class RaftMember implements AutoCloseable {
   }
 
   /**
-   * Whether the calling thread is answering a command that was executed alone. Follow-up work is
-   * then faster on this thread than on one that has to wake up. That work must be quick.
+   * Whether the calling thread is answering a command that was executed alone. If so, doing the
+   * follow-up work on this thread is faster than waking another. That work must be quick.
    */
   public boolean answersOne() {
     return pending.answersOne();

@@ -27,12 +27,13 @@ import sys.storage.raft.node.storage.SnapshotRestoration;
 /**
  * The lifecycle of a node, which starts with a data directory. Thread-safe.
  *
- * <p>While the directory is blank, the node waits. It becomes a member through {@link #bootstrap},
- * which happens once per cluster, or through the first message from a leader that has added this
- * name and incarnation. A blank node drops every other message, so it never votes.
+ * <p>A node is blank while its directory belongs to no cluster. A blank node waits. It becomes a
+ * member through {@link #bootstrap}, which happens once per cluster, or through the first message
+ * from a leader that has added this name and incarnation. A blank node drops every other message,
+ * so it never votes.
  *
- * <p>A directory that was written in another place is a copy. Its node becomes a member only when a
- * new cluster is created from the copy.
+ * <p>If the directory was copied from another location (namespace), the node stays inactive. It
+ * becomes a member only when a new cluster is created from the copied data.
  */
 public final class RaftNode implements AutoCloseable {
 
@@ -103,12 +104,15 @@ public final class RaftNode implements AutoCloseable {
     return self;
   }
 
-  /** Empty while blank. */
+  /** The id of this node's cluster; empty while the node is blank. */
   public Optional<UUID> clusterId() {
     return directory.clusterId();
   }
 
-  /** The running member; empty while the node is blank or starting, or if its data is a copy. */
+  /**
+   * The running member; empty while the node is blank or starting, or if its directory was copied
+   * from another location.
+   */
   public Optional<RaftMember> member() {
     return member;
   }
@@ -150,8 +154,8 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Gives this node the state of {@link #arrivingBackup}. The process ends: the next start makes it
-   * the only voter of the new cluster.
+   * Restores the backup in {@link #arrivingBackup} and ends the process. The next start makes this
+   * node the only voter of the new cluster.
    *
    * @param clusterId must never have been used before
    * @param seen the node that was found blank, as in {@link #bootstrap}
@@ -184,7 +188,8 @@ public final class RaftNode implements AutoCloseable {
 
   /**
    * Makes a blank node a member of a cluster, although no leader has added it. Does nothing if the
-   * node is not blank. Only in the mode unsafe-early-vote, before a list of voters is imposed.
+   * node is not blank. This is used only in the mode unsafe-early-vote, before a voter list is
+   * imposed on the node.
    *
    * @throws IOException when the directory cannot be written
    */
@@ -224,17 +229,19 @@ public final class RaftNode implements AutoCloseable {
     return directory.newClusterDecision();
   }
 
-  /** What the directory holds, when it is a copy; there is no member then. */
+  /**
+   * Describes the directory if it was copied from another location. No member runs in that case.
+   */
   public Optional<CopiedDataDirectory> copy() {
     return copy;
   }
 
-  /** The place in which this node runs; empty if none is configured. */
+  /** The location (namespace) in which this node runs; empty if none is configured. */
   public Optional<String> place() {
     return directory.place();
   }
 
-  /** Takes a message of a peer; blocks while too many wait. */
+  /** Accepts a message from a peer. Blocks while too many messages are queued. */
   public void receive(Message message) {
     try {
       Optional<RaftMember> receiver = member;

@@ -24,7 +24,7 @@ public final class ReadIndexBatcher<T> {
     this.round = round;
   }
 
-  /** Takes part in the next round that begins. */
+  /** Returns the result of the next round to start, and starts it now if none is running. */
   public CompletableFuture<T> join() {
     var readable = new CompletableFuture<T>();
     synchronized (this) {

@@ -8,7 +8,8 @@ public sealed interface ReadResult permits ReadResult.Ready, RetryableRefusal {
   /**
    * The read may be answered from a state that has executed the log up to an index.
    *
-   * @param index that index; the member has executed it, unless the returning method says otherwise
+   * @param index that index. This member has already executed it, unless the method that returns
+   *     this result documents otherwise
    */
   record Ready(long index) implements ReadResult {}
 

@@ -38,8 +38,9 @@ final class SnapshotScheduler implements Work {
   private static final long SHORTEST_REST_NANOS = 1_000_000_000;
 
   /**
-   * A rate limit ends after this time, or when the log has grown by this much. While a snapshot is
-   * written, neither the log nor the history of keys is compacted, and free space is not measured.
+   * A snapshot's rate limit is lifted after this time, or once the log has grown by {@link
+   * #MOST_PACED_LOG_BYTES}. A snapshot must not take too long, because neither the log nor the
+   * history of keys is compacted while it is written, and free space is not measured.
    */
   private static final long LONGEST_PACED_NANOS = 60_000_000_000L;
 
@@ -96,10 +97,10 @@ final class SnapshotScheduler implements Work {
   }
 
   /**
-   * Saves what is applied now, unless the newest snapshot has it all.
+   * Requests a snapshot of the applied state. None is written if the newest one is up to date.
    *
-   * @param mebibytesPerSecond or {@link TransferThrottle#UNLIMITED}; ignored once the snapshot is
-   *     urgent
+   * @param mebibytesPerSecond the limit on the write rate, or {@link TransferThrottle#UNLIMITED};
+   *     lifted once the snapshot {@linkplain #isUrgent is urgent}
    * @return the newest snapshot afterwards; fails with an {@link IOException} when it could not be
    *     written
    */
@@ -115,7 +116,7 @@ final class SnapshotScheduler implements Work {
     return order.result;
   }
 
-  /** Begins no more work. */
+  /** Stops starting new snapshots, and fails the requests that are still queued. */
   synchronized void stop() {
     stopped = true;
     orders.forEach(order -> order.result.completeExceptionally(goingDown()));
@@ -175,7 +176,7 @@ final class SnapshotScheduler implements Work {
       SnapshotMetadata newest = storage.newestSnapshot();
       served.forEach(order -> order.result.complete(newest));
     } catch (IOException e) {
-      // The log still holds everything: the next attempt may find space again.
+      // Not fatal, because the log still has every entry. A later attempt may find enough space.
       if (!failed) {
         log.error("cannot write a snapshot, will retry: {}", e.toString());
       }
@@ -202,7 +203,10 @@ final class SnapshotScheduler implements Work {
     }
   }
 
-  /** Limits the rate only for a single request, and only while the volume has space to spare. */
+  /**
+   * Applies the requested rate limit, but only if the snapshot serves exactly one request and the
+   * volume has space to spare.
+   */
   private SnapshotBodyWriter paced(SnapshotBodyWriter content) {
     int rate =
         served.size() == 1 ? served.getFirst().mebibytesPerSecond : TransferThrottle.UNLIMITED;

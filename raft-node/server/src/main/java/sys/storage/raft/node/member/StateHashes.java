@@ -12,7 +12,7 @@ import sys.storage.raft.node.state.StateHash;
  */
 public final class StateHashes {
 
-  /** A hash is kept at each multiple of this index. */
+  /** A hash is kept at each log index that is a multiple of this number. */
   static final long INTERVAL = 256;
 
   private static final int KEPT = 256;

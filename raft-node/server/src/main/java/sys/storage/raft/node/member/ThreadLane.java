@@ -13,11 +13,13 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * A lane with its own thread, which sleeps while there is no work.
  *
- * <p>If rounds are short, a thread that submits work to an idle lane runs the work itself
- * ("helps"). Waking another thread would cost more than the work, and a write would pass through a
- * dozen threads. Only the thread that holds the lane runs rounds, and it also picks up work that
- * arrives meanwhile. After a few rounds, the lane's own thread takes over. That thread also handles
- * timers.
+ * <p>If the lane's {@linkplain Work rounds} are short, a thread that submits work to the idle lane
+ * runs the work itself. This is called helping. It avoids waking the lane's thread, which would
+ * cost more than the work; without it, a write would pass through a dozen threads.
+ *
+ * <p>A thread must hold the lane, like a lock, to run rounds. The holder also picks up work that
+ * arrives meanwhile. A helping thread runs only a few rounds, and then the lane's own thread takes
+ * over. The lane's own thread also handles timers.
  *
  * <p>The lane's thread is never interrupted, and an interrupted thread never helps, because an
  * interrupt closes the files that the thread is reading or writing.
@@ -35,9 +37,10 @@ final class ThreadLane implements Lane {
   private static final long LOOK_AGAIN_NANOS = 1_000_000;
 
   /**
-   * The lanes that a helping thread will run after it releases the lane that it holds. The value is
-   * empty on the thread of a lane that accepts help. Such threads wake other lanes instead of
-   * helping them, so that the lanes run in parallel.
+   * The lanes that a helping thread will run after it releases the lane that it holds. On the
+   * thread of a lane that accepts help, the value is empty: such a thread wakes other lanes instead
+   * of helping them, so that the lanes run in parallel. On any other thread that is not helping, it
+   * is null.
    */
   private static final ThreadLocal<Optional<Queue<ThreadLane>>> AFTERWARDS = new ThreadLocal<>();
 
@@ -61,7 +64,8 @@ final class ThreadLane implements Lane {
   private Optional<Work> work = Optional.empty();
 
   /**
-   * @param takesHelp whether rounds are short, and never wait for a disk
+   * @param takesHelp whether other threads may run this lane's rounds. The rounds must then be
+   *     short, and must never wait for a disk
    */
   ThreadLane(String name, FatalErrorHandler fatal, boolean takesHelp) {
     this.name = name;
@@ -82,8 +86,9 @@ final class ThreadLane implements Lane {
   }
 
   /**
-   * A holder sees the flag before or just after it releases the lane. Without a holder, the thread
-   * is woken.
+   * Sets {@link #woken}, and wakes the lane's thread only if no thread holds the lane. A thread
+   * that holds the lane needs no wake-up, because it checks the flag before or just after it
+   * releases the lane.
    */
   @Override
   public void wake() {
@@ -117,7 +122,10 @@ final class ThreadLane implements Lane {
     }
   }
 
-  /** Virtual threads do not help, because one might wait for a carrier while it holds the lane. */
+  /**
+   * Virtual threads do not help, because one could stall the lane by holding it while it waits for
+   * a carrier thread.
+   */
   private static boolean mayHelp(Thread thread) {
     return !thread.isVirtual() && !thread.isInterrupted();
   }
@@ -237,8 +245,8 @@ final class ThreadLane implements Lane {
   }
 
   /**
-   * Publishes the wake-up time before releasing the lane, so that a helper can wake the thread
-   * earlier.
+   * Publishes the wake-up time before releasing the lane, so that a helping thread can wake the
+   * lane's thread if work becomes due before that time.
    */
   private void letGoAndSleep(long nanos) {
     asleepUntilNanos = System.nanoTime() + Math.min(nanos, Long.MAX_VALUE / 2);

@@ -15,8 +15,8 @@ public final class ThreadLanes implements Lanes {
   }
 
   /**
-   * Runs code that submits work to lanes, and helps those lanes only afterwards. The work of many
-   * messages is then done in one round.
+   * Runs code that submits work to lanes. The calling thread {@linkplain Lane#help runs that work}
+   * only after the code has returned, so that the work of many messages is done in one batch.
    */
   public static void helpAfter(Runnable bringer) {
     ThreadLane.helpAfter(bringer);

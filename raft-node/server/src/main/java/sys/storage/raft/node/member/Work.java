@@ -8,7 +8,7 @@ import java.io.IOException;
  */
 public interface Work {
 
-  /** Nothing will be there to take unless the lane is woken. */
+  /** The value of {@link #restNanos} if there will be no work until the lane is woken. */
   long UNTIL_WOKEN = Long.MAX_VALUE;
 
   /**
@@ -17,22 +17,22 @@ public interface Work {
   long restNanos();
 
   /**
-   * Takes everything that waits.
+   * Takes all queued items.
    *
-   * @return whether there is anything to do about it
+   * @return whether {@link #carryOut} has anything to do
    */
   boolean take();
 
   /**
-   * Does what was taken.
+   * Processes the items that {@link #take} took.
    *
-   * @throws IOException when the disk failed: the member cannot go on
+   * @throws IOException when the disk failed: the member cannot continue
    */
   void carryOut() throws IOException;
 
   /**
-   * Whether the queued work is short enough for the submitting thread to run it. That thread has
-   * its own duties, such as writing the log or reading the leader's messages.
+   * Whether the queued work is short enough for the submitting thread to run it. Longer work would
+   * keep that thread from its own duties, such as writing the log or reading the leader's messages.
    */
   default boolean isShort() {
     return true;

@@ -41,7 +41,7 @@ public final class EtcdctlSnapshotFormat {
   }
 
   /**
-   * What to throw when a file is not as it was written.
+   * Creates the exception for a damaged file.
    *
    * @param at where in the file, in bytes
    */
@@ -60,7 +60,7 @@ public final class EtcdctlSnapshotFormat {
     }
   }
 
-  /** Whether a file may end with a hash, by its size. */
+  /** Whether the file's size suggests that it ends with a hash. */
   public static boolean hasHash(Path file) throws IOException {
     return Files.size(file) % BLOCK_BYTES == HASH_BYTES;
   }

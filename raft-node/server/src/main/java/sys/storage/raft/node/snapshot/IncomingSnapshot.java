@@ -26,7 +26,7 @@ final class IncomingSnapshot implements Closeable {
     return new IncomingSnapshot(metadata, disk.create(path));
   }
 
-  /** Whether a chunk of that snapshot belongs here next. */
+  /** Whether a chunk is part of this snapshot and starts where the previous chunk ended. */
   boolean expects(SnapshotMetadata snapshot, long offset) {
     return metadata.equals(snapshot) && nextOffset == offset;
   }

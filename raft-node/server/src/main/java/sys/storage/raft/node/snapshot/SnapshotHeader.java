@@ -7,7 +7,7 @@ import sys.storage.raft.core.configuration.ConfigurationEntry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 
 /**
- * What stands before the body of a snapshot file.
+ * The header that precedes the body of a snapshot file.
  *
  * <p>Layout, big endian: magic (8), format version (4), length of the rest (4); cluster id (16);
  * index, term, log time in milliseconds, configuration index (8 each); configuration with operator
@@ -43,9 +43,9 @@ final class SnapshotHeader {
   }
 
   /**
-   * Length of the rest, from the fixed part.
+   * Reads the length of the rest of the header from its fixed part.
    *
-   * @throws IllegalArgumentException when this is no snapshot, or one of another version
+   * @throws IllegalArgumentException when the file is not a snapshot, or has another format version
    */
   static int restBytes(ByteBuffer fixed) {
     if (fixed.remaining() < FIXED_BYTES || fixed.getLong(0) != MAGIC) {
@@ -64,7 +64,7 @@ final class SnapshotHeader {
   }
 
   /**
-   * @throws IllegalArgumentException when the rest is no header, or one of another cluster
+   * @throws IllegalArgumentException when the header is malformed, or belongs to another cluster
    */
   static SnapshotMetadata decode(UUID clusterId, ByteBuffer rest, long sizeBytes) {
     try {

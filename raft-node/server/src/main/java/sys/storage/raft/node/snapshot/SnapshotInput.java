@@ -8,7 +8,7 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 /**
  * A checked snapshot, opened to be read once.
  *
- * @param body what {@link SnapshotBodyWriter} wrote; ends where that ended
+ * @param body exactly the bytes that the {@link SnapshotBodyWriter} wrote
  */
 public record SnapshotInput(SnapshotMetadata metadata, DataInputStream body) implements Closeable {
 

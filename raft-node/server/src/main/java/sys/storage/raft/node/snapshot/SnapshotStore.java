@@ -30,9 +30,9 @@ import sys.storage.raft.node.disk.DiskTrouble;
  * <p>One thread saves and one thread receives, possibly concurrently. Any thread may read.
  *
  * <p>If the newest snapshot is damaged, the member does not start, even if an older snapshot and
- * the log would give the same state. That case is rare, because the log is compacted up to the
- * newest snapshot. Such a fallback would hardly ever be exercised, whereas replacing a member is
- * routine.
+ * the log would give the same state. There is no such fallback because it would hardly ever be
+ * exercised: the log is compacted up to the newest snapshot, so it rarely continues from an older
+ * one. Replacing a member, in contrast, is routine.
  */
 public final class SnapshotStore implements SnapshotReader, Closeable {
 
@@ -59,11 +59,11 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
   }
 
   /**
-   * Opens the directory, creating it when it is not there. Deletes unfinished files; reads the
-   * newest snapshot whole.
+   * Opens the directory, creating it if necessary. Deletes unfinished files, and reads the whole
+   * newest snapshot to verify it.
    *
-   * @param clusterId whose snapshots these are
-   * @throws CorruptionException when that is damaged, or another cluster's
+   * @param clusterId the cluster that the snapshots must belong to
+   * @throws CorruptionException when the newest snapshot is damaged, or belongs to another cluster
    */
   public static SnapshotStore open(Disk disk, Path directory, UUID clusterId) throws IOException {
     disk.createDirectories(directory);
@@ -191,7 +191,10 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
     return bytes;
   }
 
-  /** Deletes all but the newest. A peer that was receiving an older one begins anew. Any thread. */
+  /**
+   * Deletes all snapshots but the newest. A peer that was receiving an older one has to start over.
+   * Any thread may call this.
+   */
   public synchronized void keepNewest() throws IOException {
     while (files.size() > 1) {
       disk.delete(files.pollFirstEntry().getValue());
@@ -222,10 +225,11 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
   }
 
   /**
-   * Takes a chunk of a snapshot from the leader; the last one makes it durable under its name.
+   * Writes a chunk of a snapshot from the leader. After the last chunk, the snapshot is verified
+   * and made durable under its final name.
    *
-   * @return why the snapshot is refused, if it is; its chunks so far are forgotten
-   * @throws IOException when the finished file could not be put into place
+   * @return the reason if the snapshot is refused, in which case its earlier chunks are discarded
+   * @throws IOException when the finished file could not be durably renamed
    */
   public Optional<String> receive(SnapshotChunkWrite chunk) throws IOException {
     Path temporary = directory.resolve(RECEIVING);
@@ -288,7 +292,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
     try {
       disk.syncDirectory(directory);
     } catch (IOException failure) {
-      failed = true; // Set only on failure, because the log is written concurrently.
+      failed = true; // Not set in advance, because a concurrent log write would see it and fail.
       throw failure;
     }
     files.put(metadata.index(), path);

@@ -19,7 +19,7 @@ public final class StandaloneSnapshotFiles {
 
   private StandaloneSnapshotFiles() {}
 
-  /** Truncates a saved file to the snapshot, removing the trailer. */
+  /** Truncates a file in {@link EtcdctlSnapshotFormat} to the snapshot, removing the trailer. */
   public static void cut(Path file, long bytes) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.truncate(bytes);
@@ -27,7 +27,7 @@ public final class StandaloneSnapshotFiles {
   }
 
   /**
-   * Opens a file that is a snapshot and nothing else.
+   * Opens a file that contains only a snapshot, without the trailer.
    *
    * @throws IOException when it is damaged
    */

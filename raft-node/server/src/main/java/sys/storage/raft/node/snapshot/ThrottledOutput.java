@@ -7,11 +7,14 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Writes a snapshot at a limited rate, until the snapshot becomes urgent. At full speed, a snapshot
- * takes a whole core and delays the fsyncs of the log, and clients see both in their latency.
+ * takes a whole CPU core and delays the fsyncs of the log, and clients see both in their latency.
  */
 public final class ThrottledOutput extends OutputStream {
 
-  /** About a millisecond of work, which is the longest that other threads wait for the core. */
+  /**
+   * The bytes written between pauses. Writing them takes about a millisecond, so other threads
+   * never wait longer than that for the CPU core.
+   */
   private static final int STEP_BYTES = 64 << 10;
 
   private final OutputStream out;

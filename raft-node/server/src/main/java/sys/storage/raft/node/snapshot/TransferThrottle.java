@@ -3,7 +3,10 @@ package sys.storage.raft.node.snapshot;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Limits the rate of a transfer, so that members keep their disk and network. One thread. */
+/**
+ * Limits the rate of a transfer, so that it does not use up the members' disk and network
+ * bandwidth. Not thread-safe.
+ */
 public final class TransferThrottle {
 
   /** The rate that stands for no limit. */
@@ -15,7 +18,7 @@ public final class TransferThrottle {
   private long lastNanos;
 
   /**
-   * @param mebibytesPerSecond or {@link #UNLIMITED}
+   * @param mebibytesPerSecond the rate limit, or {@link #UNLIMITED}
    */
   public TransferThrottle(int mebibytesPerSecond) {
     this(mebibytesPerSecond, System::nanoTime);
@@ -37,8 +40,9 @@ public final class TransferThrottle {
   }
 
   /**
-   * Waits until these bytes are within the rate. Idle time earns no credit: a member needs seconds
-   * to save its snapshot, and the transfer would then start at full speed.
+   * Sleeps as long as necessary to keep the transfer of these bytes within the rate limit. Idle
+   * time does not allow a later burst. Otherwise a transfer would start at full speed, because it
+   * first waits several seconds for the member to save its snapshot.
    */
   public void passed(int bytes) throws InterruptedException {
     TimeUnit.NANOSECONDS.sleep(lastNanos + (long) (bytes / bytesPerNano) - clock.getAsLong());

@@ -9,10 +9,16 @@ import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
 
-/** Reads a member's committed log for a standby. The member keeps no entries for standbys. */
+/**
+ * Reads a member's committed log for a standby. The member does not delay log compaction for
+ * standbys.
+ */
 public final class CommittedLogReader {
 
-  /** Small, because a standby executes a page as one entry, and its reads wait meanwhile. */
+  /**
+   * The size limit of a page. It is small because a standby executes a whole page as one entry, and
+   * reads on the standby are blocked during that time.
+   */
   private static final int PAGE_BYTES = 1 << 20;
 
   private CommittedLogReader() {}
@@ -39,7 +45,8 @@ public final class CommittedLogReader {
       KeyValueState state, Log log, UUID epoch, long after, boolean confirmed) {
     long revision = state.revision();
     StateHash hash = state.hash();
-    // A member executes only committed entries (rule 26).
+    // Stop at the applied index, so that only committed entries are sent (rule 26 in
+    // docs/protocol.md).
     long last = hash.appliedIndex();
     Optional<List<Entry>> entries =
         after >= last ? Optional.of(List.of()) : entries(state, log, epoch, after, last);

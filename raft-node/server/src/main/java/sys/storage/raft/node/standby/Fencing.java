@@ -5,7 +5,10 @@ import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
-/** Stops the writes of a former primary that did not hand over (rule 28). */
+/**
+ * Makes a former primary stop accepting writes after a standby was promoted without its consent
+ * (rule 28 in docs/protocol.md).
+ */
 public final class Fencing {
 
   private Fencing() {}
@@ -34,7 +37,8 @@ public final class Fencing {
   /** The former primary's side: see {@link PrimaryClient#handOver}. */
   public static boolean handOver(LocalClusterAccess cluster, StandbyCommand.HandOver request)
       throws IOException, InterruptedException {
-    // Execute even a request that has no effect, so that the response never reflects a stale state.
+    // The request goes through the log even if it has no effect, so that the response is never
+    // based on stale state.
     cluster.execute(request);
     Lineage lineage = cluster.state().lineage();
     return !lineage.standing().acceptsWrites()

@@ -3,15 +3,22 @@ package sys.storage.raft.node.standby;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells when a primary has just returned from an outage. A standby may have been promoted
- * meanwhile, and needs a moment to fence this cluster. Thread-safe.
+ * Tracks the short period after an outage in which a primary delays writes. A standby may have been
+ * promoted during the outage, and needs a moment to {@linkplain Fencing fence} this cluster.
+ * Thread-safe.
  */
 final class FencingGracePeriod {
 
-  /** Shorter than {@link PromotionAttempt#PATIENCE_NANOS}, and longer than an ordinary election. */
+  /**
+   * A longer time without a leader counts as an outage. This is longer than an ordinary election,
+   * and shorter than {@link PromotionAttempt#PATIENCE_NANOS}, after which a standby may take over.
+   */
   private static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A promoted standby calls once a second, but the Service needs time to route to the pods. */
+  /**
+   * The length of the grace period. A promoted standby tries to fence this cluster once a second,
+   * but the Kubernetes Service needs longer to route calls to the pods again.
+   */
   private static final long HOLD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private long leaderNanos;
@@ -27,7 +34,8 @@ final class FencingGracePeriod {
    * Notes that the cluster has a leader. Call this at least once a second while it has one.
    *
    * @param leads whether this member is that leader
-   * @return whether this member has become the first leader after an outage only moments ago
+   * @return whether the grace period is running, that is, whether this member has only just become
+   *     the first leader after an outage
    */
   synchronized boolean sawLeader(boolean leads, long nowNanos) {
     if (!leads) {

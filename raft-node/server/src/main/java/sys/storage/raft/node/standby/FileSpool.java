@@ -8,12 +8,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.state.StandbyStorage;
 
-/** A spool in a temporary file. */
+/** Buffers a snapshot that arrives from the primary in a temporary file. */
 final class FileSpool implements StandbyStorage.Spool {
 
   private static final Logger log = LoggerFactory.getLogger(FileSpool.class);
 
-  /** The JDK keeps a direct buffer of the largest transfer's size for each thread. */
+  /**
+   * The size limit of one read or write. It is small because the JDK keeps, for each thread, a
+   * direct buffer as large as the thread's largest transfer.
+   */
   private static final int TRANSFER_BYTES = 64 << 10;
 
   private final FileChannel file;

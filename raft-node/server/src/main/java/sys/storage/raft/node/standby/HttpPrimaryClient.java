@@ -67,7 +67,8 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
     } catch (Exception e) { // Jetty declares no narrower type.
       throw new IOException("cannot start a client", e);
     }
-    // With these handlers, Jetty would report a wrong password as a violation of HTTP.
+    // Jetty's default protocol handlers are removed, because they would report a wrong password as
+    // a violation of HTTP.
     http.getProtocolHandlers().clear();
   }
 

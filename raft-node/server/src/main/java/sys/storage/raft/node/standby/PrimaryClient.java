@@ -18,7 +18,8 @@ public interface PrimaryClient {
   /**
    * Asks the primary to end its epoch.
    *
-   * @return whether the cluster at the endpoints accepts no more writes to this store
+   * @return true if the called cluster no longer accepts writes to the replicated data, because it
+   *     has stopped accepting writes or holds unrelated data
    */
   boolean handOver(HandOver request) throws IOException, InterruptedException;
 

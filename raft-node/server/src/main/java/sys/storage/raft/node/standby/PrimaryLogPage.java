@@ -32,13 +32,18 @@ public record PrimaryLogPage(
     entries = List.copyOf(entries);
   }
 
-  /** Whether the standby can continue copying. The order of the constants is part of the format. */
+  /**
+   * Whether the standby can continue replicating. The order of the constants is part of the format.
+   */
   public enum Kind {
-    /** The entries continue the standby's copy. There are none if the standby has them all. */
+    /**
+     * The entries follow the last one that the standby has. There are none if the standby has them
+     * all.
+     */
     ENTRIES,
-    /** The log does not continue the standby's copy: it is compacted, or of another epoch. */
+    /** The entries that the standby needs are compacted, or the log is of another epoch. */
     NO_ENTRIES,
-    /** The cluster is itself a standby. */
+    /** The responding cluster is itself a standby. */
     NO_SOURCE
   }
 

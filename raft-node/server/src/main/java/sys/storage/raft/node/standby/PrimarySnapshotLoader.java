@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.UUID;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
-/** Passes one snapshot of the primary through the standby's log, part by part. */
+/** Loads a snapshot of the primary by proposing it, part by part, to the standby's own log. */
 final class PrimarySnapshotLoader implements AutoCloseable {
 
   private static final int PART_BYTES = 1 << 20;
@@ -21,7 +21,7 @@ final class PrimarySnapshotLoader implements AutoCloseable {
   }
 
   /**
-   * Proposes the next part, or the end.
+   * Proposes the next part or, after the last part, the command that completes the load.
    *
    * @return whether anything is left
    */

@@ -14,7 +14,7 @@ final class PromotionAttempt {
   /** The standby takes over without the primary's consent after this long without progress. */
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The standby catches up for this long before it stops the primary's writes. */
+  /** The standby catches up for at most this long before it asks the primary to stop writes. */
   private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private final LocalClusterAccess cluster;
@@ -64,7 +64,8 @@ final class PromotionAttempt {
   void copied(PrimaryClient primary, EpochHistory epochs, boolean advanced, boolean caughtUp)
       throws IOException, InterruptedException {
     if (endedEpoch.equals(Optional.of(epochs.id()))) {
-      // The log of an ended epoch may still grow, but only a backlog is a reason to wait.
+      // The primary's log may keep growing even though its epoch has ended. New entries therefore
+      // extend the wait only if the standby is still working through a backlog.
       progressNanos = advanced && !caughtUp ? cluster.nanos() : progressNanos;
     } else if (caughtUp || cluster.nanos() - begunNanos > CATCH_UP_NANOS) {
       var request = new StandbyCommand.HandOver(cluster.id(), epochs.origin(), epochs.number() + 1);

@@ -7,9 +7,10 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * Measures how far a standby is behind, with the standby's own clock. Each confirmed answer says
- * which index the primary had reached when the standby asked. Once the standby has copied that
- * index, it has every write from before the question. Thread-safe.
+ * Measures how far a standby is behind, using only the standby's own clock. Each {@linkplain
+ * PrimaryLogPage#confirmed confirmed} response carries the primary's applied index. Once the
+ * standby has replicated up to that index, it has every write that was acknowledged before it sent
+ * the request. Thread-safe.
  */
 final class ReplicationLag {
 
@@ -47,9 +48,9 @@ final class ReplicationLag {
   }
 
   /**
-   * Returns the standby's delay, or empty if the delay is unknown.
+   * Returns the standby's lag in milliseconds, or empty if the lag is unknown.
    *
-   * @param recordedMillis when the standby was last current, as recorded in the log by previous
+   * @param recordedMillis when the standby was last up to date, as recorded in the log by previous
    *     leaders; 0 if nothing is recorded
    */
   synchronized Optional<Long> millis(long recordedMillis, long nowMillis) {

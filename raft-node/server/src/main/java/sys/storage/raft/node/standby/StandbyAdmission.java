@@ -23,7 +23,10 @@ final class StandbyAdmission implements Admission {
   private final StoredPrimaryAccess access;
   private final FencingGracePeriod hold = new FencingGracePeriod(System.nanoTime());
 
-  /** Until the member has executed this index, its state may not show that there is a standby. */
+  /**
+   * The commit index at startup. Writes are refused until the member has replayed its log up to
+   * this index, because until then its state may not show that the cluster has a standby.
+   */
   private volatile long recoveredIndex;
 
   StandbyAdmission(RaftNode node, KeyValueState state, StoredPrimaryAccess access) {
@@ -86,7 +89,10 @@ final class StandbyAdmission implements Admission {
     };
   }
 
-  /** A cluster that is created as a standby gets that role a moment after its first election. */
+  /**
+   * Whether the cluster was created as a standby but does not have that role yet. It gets the role
+   * only a moment after its first election.
+   */
   private boolean isNewStandby(Lineage lineage) {
     return state.revision() == 0 && lineage.equals(Lineage.NONE) && access.get().isPresent();
   }

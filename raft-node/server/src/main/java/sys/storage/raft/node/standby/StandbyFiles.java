@@ -47,12 +47,15 @@ public final class StandbyFiles implements StandbyStorage {
   /**
    * The stored endpoints and credentials of the primary.
    *
-   * @param clusterId the only cluster that may use the access. A cluster that is created from a
-   *     copy of the disk must not take over from the original's primary
+   * @param clusterId the only cluster that may use these credentials. This prevents a cluster that
+   *     is created from a copy of this disk from taking over from the original cluster's primary
    */
   record StoredAccess(UUID clusterId, PrimaryAccess access) {}
 
-  /** A damaged file counts as missing, because the operator then sends the access again. */
+  /**
+   * A damaged file counts as missing, because the operator then sends the endpoints and credentials
+   * again.
+   */
   Optional<StoredAccess> readAccess() {
     Path file = directory.resolve(ACCESS);
     try {
@@ -77,8 +80,8 @@ public final class StandbyFiles implements StandbyStorage {
   }
 
   /**
-   * Returns the file with a range of diverged writes. A member that was not running when the writes
-   * were saved may lack the file.
+   * Returns the file with a range of diverged writes, which are writes of this cluster that the new
+   * primary lacks. A member that was not running when the writes were saved may lack the file.
    */
   public Path fileOf(Diverged range) {
     return directory.resolve(

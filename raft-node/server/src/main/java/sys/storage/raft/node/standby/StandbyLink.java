@@ -75,7 +75,7 @@ public final class StandbyLink implements AutoCloseable {
   }
 
   /**
-   * Stores or deletes the access to the primary.
+   * Stores the primary's endpoints and credentials, or deletes them if {@code next} is empty.
    *
    * @return whether anything changed
    * @throws IllegalArgumentException when the certificates cannot be used
@@ -96,7 +96,10 @@ public final class StandbyLink implements AutoCloseable {
     return changed;
   }
 
-  /** Abandons the call that is in progress, so that a new role or access takes effect at once. */
+  /**
+   * Aborts the call in progress, so that a change of the role, endpoints or credentials takes
+   * effect at once.
+   */
   public void reconsider() {
     primary.ifPresent(HttpPrimaryClient::abort);
     wake.release();

@@ -14,21 +14,24 @@ import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /**
- * The work of a standby's leader: it copies the primary's log, loads a snapshot where the log does
- * not continue, and completes a promotion. The copier only proposes commands. The state machine
- * checks each one, so a copier on a deposed leader does no harm.
+ * The work of a standby's leader: it copies the primary's log, loads a snapshot if the entries that
+ * it needs are not available, and completes a promotion. A replicator that still runs on a deposed
+ * leader does no harm, because it only proposes commands, and the state machine checks each one.
  *
- * <p>One thread takes the steps. Any thread may read the status.
+ * <p>One thread calls {@link #step}. Any thread may read the status.
  */
 public final class StandbyReplicator implements AutoCloseable {
 
-  /** Collects writes into larger pages, which cost both clusters less. */
+  /**
+   * The pause between requests while the primary is being written to. It lets writes accumulate
+   * into larger pages, which cost both clusters less.
+   */
   private static final Duration BUSY = Duration.ofMillis(50);
 
   private static final Duration IDLE = Duration.ofMillis(200);
   private static final Duration RETRY = Duration.ofSeconds(1);
 
-  /** Each attempt to load makes the primary write a snapshot. */
+  /** Longer than {@link #RETRY}, because each attempt makes the primary write a snapshot. */
   private static final Duration RETRY_LOAD = Duration.ofSeconds(5);
 
   private static final Duration RETRY_TOO_LARGE = Duration.ofMinutes(1);
@@ -65,9 +68,10 @@ public final class StandbyReplicator implements AutoCloseable {
   }
 
   /**
-   * Makes one call to the primary, and proposes what follows from the answer.
+   * Makes one call to the primary, and proposes the command that the response requires, if any: for
+   * example, to copy entries or to load part of a snapshot.
    *
-   * @param primary empty if this member has no access to the primary
+   * @param primary empty if this member does not have the primary's endpoints and credentials
    * @return how long to wait before the next step
    */
   public Duration step(Optional<PrimaryClient> primary) throws InterruptedException {
@@ -136,7 +140,8 @@ public final class StandbyReplicator implements AutoCloseable {
         && page.confirmed()
         && lineage.ownsEpoch()
         && lineage.successor().isEmpty()) {
-      // The cluster has copied nothing since it was the primary, so there is nothing to wait for.
+      // This cluster was the last primary and has copied nothing since, so the promotion has no
+      // writes to wait for.
       takeover.get().complete(true);
     }
     return waitAs(Copying.REFUSED, why);

@@ -7,7 +7,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.standby.StandbyFiles.StoredAccess;
 
-/** How this member reaches the primary, as the operator last told it. Thread-safe. */
+/** The primary's endpoints and credentials, as last sent by the operator. Thread-safe. */
 final class StoredPrimaryAccess {
 
   private final RaftNode node;

@@ -25,10 +25,10 @@ import sys.storage.raft.node.snapshot.SnapshotStore;
  * state, and becomes the only voter of a new cluster.
  *
  * <p>There are four steps. Each is one atomic write, and is skipped if it has already happened.
- * First, the new cluster's rules and the configuration {self} are appended in a new term. Second,
- * the metadata gets the new cluster id. Third, the newest snapshot gets the new cluster id. Fourth,
- * the decision is deleted. After a crash between two steps, the decision still exists and the
- * member has not started, so the next start continues the work.
+ * First, the new cluster's replicated settings and a configuration with only this member are
+ * appended in a new term. Second, the metadata gets the new cluster id. Third, the newest snapshot
+ * gets the new cluster id. Fourth, the decision is deleted. After a crash between two steps, the
+ * decision still exists and the member has not started, so the next start continues the work.
  *
  * <p>Uncommitted entries are kept, as with etcd's {@code --force-new-cluster}. The only voter has
  * them, so they are committed together with its first entry as leader.
@@ -44,7 +44,7 @@ public final class ForceNewClusterProcedure {
    * Prepares to carry out the directory's decision.
    *
    * @param background prepares log segments in advance
-   * @param rules encodes the rules of the new cluster, given how many entries at the end of the log
+   * @param rules encodes the new cluster's settings, given how many entries at the end of the log
    *     may be uncommitted
    */
   ForceNewClusterProcedure(
@@ -62,7 +62,7 @@ public final class ForceNewClusterProcedure {
    * Carries out the directory's pending decision, if there is one.
    *
    * @param background prepares log segments in advance
-   * @param rules encodes the rules of the new cluster, given how many entries at the end of the log
+   * @param rules encodes the new cluster's settings, given how many entries at the end of the log
    *     may be uncommitted
    * @throws CorruptionException when the directory is damaged, or belongs to neither the old nor
    *     the new cluster
@@ -117,7 +117,9 @@ public final class ForceNewClusterProcedure {
         lastIndex > snapshot.index()
             ? Optional.of(storage.log().read(lastIndex, lastIndex, 0).getFirst())
             : Optional.empty();
-    // A cluster that was scaled to one voter ends with the same configuration, but without rules.
+    // Skip this step if an earlier attempt has appended both entries. The configuration alone does
+    // not prove that, because the log of a cluster that was scaled down to one voter ends with the
+    // same configuration, but without the settings entry before it.
     if (last.filter(entry -> isConfiguration(entry, alone)).isPresent()
         && lastIndex - 1 > snapshot.index()
         && isRules(storage.log().read(lastIndex - 1, lastIndex - 1, 0).getFirst())) {

@@ -33,8 +33,8 @@ import sys.storage.raft.node.storage.WriteResult.RefusedSnapshot;
  * #save} at the same time. Any thread may read.
  *
  * <p>A received snapshot and the log that it replaces are separate files, so a crash can interrupt
- * the installation. The snapshot is put into place first. Then a single frame resets the log. Then
- * the old segments are deleted. After a crash before the reset, the log still ends before the
+ * the installation. The snapshot gets its final name first. Then a single frame resets the log.
+ * Then the old segments are deleted. After a crash before the reset, the log still ends before the
  * snapshot, or has another term at the snapshot's index, and {@link #open} resets it. A log that
  * contains the snapshot's last entry is kept, because it matches the snapshot up to that entry (log
  * matching, section 5.3 of the Raft paper).
@@ -151,7 +151,8 @@ public final class NodeStorage implements Closeable {
   }
 
   /**
-   * Recovers with the log as the authority. The snapshot supplies the executed index. If the log
+   * Recovers the state and keeps the log even if it disagrees with the snapshot, which only
+   * supplies the executed index. See {@link StorageOptions#logOutweighsSnapshot}. If the log
    * contains the snapshot's last entry, that entry also counts as committed.
    */
   private static Restored kept(DurableLog log, SnapshotMetadata newest, DataDirectory directory)
@@ -198,8 +199,9 @@ public final class NodeStorage implements Closeable {
   }
 
   /**
-   * Returns a change that resets the log to the snapshot. The crash may have lost the leader's term
-   * along with the original reset, so the term is raised to the snapshot's term if necessary.
+   * Returns a change that resets the log to the snapshot. The current term is raised to the
+   * snapshot's term if necessary, because the crash that lost the original reset may also have lost
+   * the hard state with the leader's term.
    */
   private static LogChange reset(HardState hardState, SnapshotMetadata snapshot) {
     LogChange reset = LogChange.reset(snapshot.index());

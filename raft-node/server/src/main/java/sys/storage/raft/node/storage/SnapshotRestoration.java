@@ -16,9 +16,10 @@ import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
 
 /**
- * Restores a snapshot into a blank directory, and records the decision that the member becomes the
- * only voter of a new cluster. {@link ForceNewClusterProcedure} carries out that decision at the
- * first start. After a crash the directory is still blank, and the restore can be repeated.
+ * Restores a snapshot into a blank directory (one that belongs to no cluster), and records the
+ * decision that the member becomes the only voter of a new cluster. {@link
+ * ForceNewClusterProcedure} carries out that decision at the first start. After a crash the
+ * directory is still blank, and the restore can be repeated.
  */
 public final class SnapshotRestoration {
 

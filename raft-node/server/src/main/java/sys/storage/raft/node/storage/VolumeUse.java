@@ -40,16 +40,16 @@ public record VolumeUse(
 
   /**
    * Returns 1/16 of the capacity, but at most 128 MiB. This much space is reserved for the writes
-   * that are never refused (deletions, membership changes and elections) until a snapshot frees
-   * space. The log may also grow by this much before a snapshot is due.
+   * that are never refused (deletions, membership changes and elections), and has to last until a
+   * snapshot frees space. The log may also grow by this much before a snapshot is due.
    */
   public long shareBytes() {
     return Math.min(capacityBytes() / 16, MAX_SHARE_BYTES);
   }
 
   /**
-   * Returns an upper bound for the size of the next snapshot. No entry adds more than its own size
-   * to the state.
+   * Returns an upper bound for the size of the next snapshot. The bound holds because no entry adds
+   * more than its own size to the state.
    */
   public long nextSnapshotBytes() {
     return newestSnapshotBytes + unsavedBytes;
