@@ -52,8 +52,8 @@ public final class Main implements Callable<Integer> {
 
   static {
     // A recreated pod keeps its name but gets a new address, and by default the JVM caches the old
-    // address for 30 s. The JVM reads these properties at the first name lookup, which happens when
-    // the defaults of the settings are computed.
+    // address for 30 s. The properties are set in a static block because the JVM reads them at the
+    // first name lookup, which happens as early as the creation of NodeSettings.
     Security.setProperty("networkaddress.cache.ttl", "1");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
@@ -78,8 +78,8 @@ public final class Main implements Callable<Integer> {
 
   /** Runs until a signal stops the process. */
   public static void main(String[] args) {
-    // Needed for the subcommands. By default, Logback prints the debug lines of every library,
-    // including secrets.
+    // Configure logging now, because the subcommands do not. By default, Logback prints the debug
+    // lines of every library, and those lines can contain secrets.
     LogSetup.configure("info", "text");
     CommandLine program = commandLine();
     BackupCommands.addTo(program, args);
@@ -188,9 +188,9 @@ public final class Main implements Callable<Integer> {
   }
 
   /**
-   * Ends the process. After a failure it halts the JVM, because no thread that is still running may
-   * acknowledge anything. A restart for a new cluster uses an orderly shutdown instead, because the
-   * member has already stopped.
+   * Ends the process. After a failure it halts the JVM at once, so that the threads that are still
+   * running cannot acknowledge anything. When the member restarts to form a new cluster, the
+   * shutdown is orderly instead, which is safe because the member has already stopped.
    */
   private static final class EndProcess implements FatalErrorHandler {
 

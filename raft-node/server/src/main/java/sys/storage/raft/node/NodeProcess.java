@@ -287,7 +287,7 @@ final class NodeProcess implements AutoCloseable {
     return new NodeStatus.Tls(tls.mode().wireName(), tls.notAfter().toString());
   }
 
-  /** Tolerates a busy default port: etcd may hold it, and earlier releases started regardless. */
+  /** A busy default port is not fatal: a real etcd may use it, and earlier releases ignored it. */
   private static Optional<EtcdPort> openEtcdPort(
       RaftNode node,
       KeyValueState state,

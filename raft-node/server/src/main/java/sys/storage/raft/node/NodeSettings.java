@@ -28,11 +28,15 @@ final class NodeSettings {
       Duration.ofHours(SettingLimits.LONGEST_SNAPSHOT_INTERVAL_HOURS);
 
   /**
-   * A place appears in HTTP headers and in messages, so it may only use characters safe in both.
+   * The valid values of {@code --place}. The value appears in HTTP headers and in messages, so it
+   * may only use characters that are safe in both.
    */
   private static final Pattern PLACE = Pattern.compile("[-_.A-Za-z0-9]{0,63}");
 
-  /** More than the connections that a member opens to the leader to forward client requests. */
+  /**
+   * The lowest allowed connection limit per client. It must exceed the number of connections that a
+   * follower opens to the leader to forward client requests.
+   */
   private static final int FEWEST_CONNECTIONS_PER_CLIENT = 1_000;
 
   /** The standard client port of etcd. */

@@ -11,9 +11,10 @@ import java.util.stream.Stream;
 import sys.storage.raft.node.directory.MemberLocation;
 
 /**
- * Determines the {@link MemberLocation} of this member, which is the namespace of its pod. A pod
- * that is restored from a backup keeps its manifest unchanged, so the manifest may name another
- * namespace. Only the values that the kubelet supplies when the container starts are trusted.
+ * Determines the {@link MemberLocation} of this member, which is the namespace of its pod. The
+ * namespace is taken only from values that the kubelet supplies when the container starts. A
+ * namespace written in the pod's manifest may be wrong, because a pod that is restored from a
+ * backup into another namespace keeps its manifest unchanged.
  */
 final class PodNamespaceResolver {
 
@@ -24,8 +25,8 @@ final class PodNamespaceResolver {
   private static final Pattern SEARCH = Pattern.compile("search\\s+" + LABEL + "\\.svc[. ].*");
 
   /**
-   * Extracts the namespace from the peer host template. Earlier releases recorded no place, but
-   * their template included the namespace.
+   * Extracts the namespace from the peer host template. Earlier releases did not record the
+   * namespace in the data directory, but their template included it.
    */
   private static final Pattern PEERS =
       Pattern.compile("[^.]+\\." + LABEL + "\\." + LABEL + "\\.svc(?:\\..*)?");
@@ -33,9 +34,11 @@ final class PodNamespaceResolver {
   private PodNamespaceResolver() {}
 
   /**
-   * Returns the place of this process, and the place to assume for data of earlier releases.
+   * Returns the namespace in which this process runs, and the namespace to assume for a data
+   * directory that an earlier release wrote.
    *
-   * @param given the place that the user or the operator has set; may be empty
+   * @param given the value of {@code --place}; if empty, the namespace is read from {@code
+   *     resolver}
    * @param peerHost the template for the members' host names
    * @param resolver the configuration file of the system's DNS resolver
    */

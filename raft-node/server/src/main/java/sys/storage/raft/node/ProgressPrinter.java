@@ -5,7 +5,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import sys.storage.raft.node.snapshot.ProgressListener;
 
-/** Prints the progress of a long task every few seconds. A shorter task prints nothing. */
+/**
+ * Prints the progress of a task every few seconds. Nothing is printed for a task that ends within
+ * the first interval.
+ */
 final class ProgressPrinter implements ProgressListener {
 
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);

@@ -23,7 +23,7 @@ public final class AdminAuthenticator {
   private volatile AdminSecrets known = AdminSecrets.NONE;
 
   /**
-   * Creates the gate.
+   * Creates the authenticator.
    *
    * @param file the file with the secrets, one per line; if absent, any client that reaches the
    *     port may call the API

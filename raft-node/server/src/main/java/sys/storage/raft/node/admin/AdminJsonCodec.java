@@ -11,7 +11,7 @@ import sys.storage.raft.node.http.RequestBodyReader;
 /** Reads the request bodies and writes the response bodies of the admin API. */
 final class AdminJsonCodec {
 
-  /** Far more than the largest configuration needs. */
+  /** The size limit for a request body. Even the largest configuration is far smaller. */
   private static final int MAX_BYTES = 64 << 10;
 
   private AdminJsonCodec() {}
@@ -27,7 +27,10 @@ final class AdminJsonCodec {
     return request;
   }
 
-  /** Responds with the result of a call, and with the values that the next call must pass. */
+  /**
+   * Responds with the result of a call, plus the cluster ID, operator epoch and configuration index
+   * that the caller must send with its next call.
+   */
   static void write(Context ctx, AdminResultEnvelope<?> reported) {
     ObjectNode answer = Json.MAPPER.valueToTree(reported.result());
     answer

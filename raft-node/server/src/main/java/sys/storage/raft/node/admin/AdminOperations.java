@@ -7,12 +7,12 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.RaftNode;
 
 /**
- * The admin API without HTTP. Calls never block: they return futures that the member completes. A
- * refusal is a {@link sys.storage.raft.node.http.ProblemException}, which is either thrown or fails
- * the future.
+ * The operations of the admin API, independent of HTTP. Calls never block: they return futures that
+ * the member completes. A refusal is a {@link sys.storage.raft.node.http.ProblemException}, which a
+ * call either throws directly or reports through its future.
  *
  * @param membership changes of the configuration
- * @param progress steps that wait for members
+ * @param progress the catch-up and leave-joint steps, which wait for other members
  * @param maintenance everything else
  */
 public record AdminOperations(

@@ -43,7 +43,8 @@ final class AdminPreconditions {
   /**
    * Returns the running Raft member of this process.
    *
-   * @throws ProblemException when the member is blank, was removed or belongs to another cluster
+   * @throws ProblemException when the member belongs to no cluster yet, was removed or belongs to
+   *     another cluster
    */
   RaftMember member(UUID clusterId) {
     String name = node.self().name();
@@ -67,7 +68,8 @@ final class AdminPreconditions {
   }
 
   /**
-   * Explains why this process runs no Raft member: its data is a copy, or it is blank.
+   * Explains why this process runs no Raft member: either its data directory was copied from
+   * another namespace, or it is blank, which means that it belongs to no cluster yet.
    *
    * @param blank the message to return if the member is blank
    */
@@ -88,7 +90,10 @@ final class AdminPreconditions {
     }
   }
 
-  /** Fences calls that append no entry; those that do are fenced by the core. */
+  /**
+   * Refuses a call from an operator that a newer one has superseded. Calls that append a log entry
+   * do not need this check, because the Raft core checks their epoch.
+   */
   void checkEpoch(CoreStatus core, long operatorEpoch) {
     if (operatorEpoch < core.operatorEpoch()) {
       throw refused(new Refusal.StaleOperator(operatorEpoch, core.operatorEpoch()));

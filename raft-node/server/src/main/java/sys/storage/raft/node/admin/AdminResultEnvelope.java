@@ -5,7 +5,8 @@ import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.core.CoreStatus;
 
 /**
- * The result of an admin call, with the values that the next call must pass.
+ * The result of an admin call, with the cluster ID and status from which the caller gets the
+ * operator epoch and configuration index for its next call.
  *
  * @param core the status of the member after it handled the call
  */

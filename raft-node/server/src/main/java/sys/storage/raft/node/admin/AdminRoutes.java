@@ -20,7 +20,10 @@ final class AdminRoutes {
   /** How long a call waits for its entry to be committed. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The longest wait that a caller may request, plus the time for the call itself. */
+  /**
+   * The timeout for catch-up and leave-joint. It covers the longest wait that a caller may request,
+   * plus the time for the call itself.
+   */
   private static final Duration WAITING_TIMEOUT = Duration.ofSeconds(70);
 
   /** Time enough to write a large state to a slow volume. */
@@ -85,7 +88,10 @@ final class AdminRoutes {
     routes.post("/admin/" + name, ctx -> answer(ctx, type, timeout, call));
   }
 
-  /** Adds an unsafe route. A member in another safety mode refuses before it reads the body. */
+  /**
+   * Adds a route that is allowed only in the given unsafe mode. In any other mode, the member
+   * refuses the request before it reads the body.
+   */
   private <R extends AdminRequest, T extends AdminResult> void unsafe(
       RoutesConfig routes, String name, SafetyMode mode, Class<R> type, Call<R, T> call) {
     routes.post(

@@ -26,8 +26,9 @@ import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.store.Store;
 
 /**
- * The routes that take a backup from a member and restore a backup to a blank member. Both transfer
- * the data in parts, so the caller can repeat a call and controls the rate.
+ * The routes that take a backup from a member and restore a backup to a member that belongs to no
+ * cluster yet. The data is transferred in parts in both directions, so that the caller can retry a
+ * failed part and control the transfer rate.
  */
 public final class BackupRoutes {
 

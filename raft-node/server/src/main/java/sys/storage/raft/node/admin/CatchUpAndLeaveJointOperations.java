@@ -20,7 +20,10 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.RaftMember;
 
-/** The two steps that wait for members: catch-up before a joint change, leave-joint after it. */
+/**
+ * The two steps of a membership change that wait for other members: catch-up, which precedes the
+ * joint configuration, and leave-joint, which follows the commit of C(new).
+ */
 public final class CatchUpAndLeaveJointOperations {
 
   private static final long MAX_WAIT_MILLIS = 60_000;

@@ -26,7 +26,10 @@ public final class FaultRoutes {
 
   private static final String PATH = "/admin/faults";
 
-  /** Enough for the maximum number of rules, each of the maximum length. */
+  /**
+   * The size limit for a request body. It is enough for the maximum number of rules, each of the
+   * maximum length.
+   */
   private static final int MAX_BYTES = 256 << 10;
 
   private final Optional<Injection> injection;
@@ -34,7 +37,7 @@ public final class FaultRoutes {
   /**
    * The parts of a member that fault injection needs.
    *
-   * @param send sends this member's messages through the path to which the faults apply
+   * @param send sends messages to other members, subject to the injected network faults
    */
   public record Injection(
       MemberFaultInjector faults, MemberId self, Consumer<List<Message>> send, Fsync fsync) {}

@@ -21,8 +21,8 @@ import sys.storage.raft.node.state.ReplicatedSettings;
 /**
  * Raises the cluster's feature level, so that a rolling update to a new release completes
  * automatically. The leader raises the level when every member, including learners, reports in its
- * status that it supports the new level. The leader waits for members that do not answer, because
- * they may run an older release.
+ * status that it supports the new level. The level is not raised while any member fails to answer,
+ * because that member may run an older release.
  *
  * <p>The leader also writes its own history limits to the log. All members apply these limits.
  */

@@ -12,7 +12,10 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.store.Store;
 
-/** Serves the committed log to the archive, which polls. The member keeps no entries for it. */
+/**
+ * Serves committed log entries to the log archiver, which polls for them. The member does not delay
+ * log compaction for the archiver, so an archiver that lags can miss entries.
+ */
 public final class LogRoutes {
 
   private static final String ARCHIVED_UNTIL = "archivedUntil";

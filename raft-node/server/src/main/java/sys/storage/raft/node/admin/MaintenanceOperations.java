@@ -125,8 +125,9 @@ public final class MaintenanceOperations {
 
   /**
    * Lets this member continue alone in a new cluster. The caller must have made sure that the other
-   * members are gone. The member refuses as long as it hears from a leader. The response is sent
-   * when the decision is durable. The process then exits.
+   * members are gone. The member refuses as long as it hears from a leader. This method only
+   * validates the request. {@link #decide} then makes the decision durable, after which the
+   * response is sent and the process exits.
    */
   public CompletableFuture<AdminResultEnvelope<AdminResult.NewCluster>> forceNewCluster(
       AdminRequest.ForceNewCluster request) {
@@ -163,8 +164,8 @@ public final class MaintenanceOperations {
   }
 
   /**
-   * Checks the request on a member that runs on copied data. A copy takes no part in the original
-   * cluster, so the other members need not be gone.
+   * Validates the request on a member whose data directory was copied from another namespace. Such
+   * a member takes no part in the original cluster, so that cluster may still be running.
    */
   private AdminResultEnvelope<AdminResult.NewCluster> foundFromCopy(
       CopiedDataDirectory copy, AdminRequest.ForceNewCluster request) {
@@ -180,7 +181,7 @@ public final class MaintenanceOperations {
 
   /**
    * Persists the decision that {@link #forceNewCluster} has validated. Blocks until the member has
-   * stopped, so it must not run on one of the member's lanes.
+   * stopped, so it must not run on one of the member's own threads (its lanes).
    */
   void decide(AdminRequest.ForceNewCluster request, AdminResult.NewCluster found) {
     if (found.alreadyDone()) {

@@ -30,7 +30,7 @@ public final class MemberStatusBuilder {
   private final Supplier<StandbyStatus> standby;
 
   /**
-   * Creates the view for a member that uses no TLS and is not part of a standby.
+   * Creates the builder for a member that uses no TLS and is not part of a standby cluster.
    *
    * @param safetyMode the mode that the member was started with
    */
@@ -39,7 +39,7 @@ public final class MemberStatusBuilder {
   }
 
   /**
-   * Creates the view.
+   * Creates the builder.
    *
    * @param tls supplies the member's current TLS status
    */
@@ -63,7 +63,10 @@ public final class MemberStatusBuilder {
         .orElseGet(() -> node.copy().map(this::copy).orElseGet(() -> blank(node.clusterId())));
   }
 
-  /** Returns the status as of the time the data was copied, without a leader or peers. */
+  /**
+   * Returns the status of a member whose data directory was copied from another namespace. The
+   * status dates from the time of copying, and lists no leader or peers.
+   */
   private NodeStatus copy(CopiedDataDirectory copy) {
     CoreStatus core = copy.status();
     return new NodeStatus(

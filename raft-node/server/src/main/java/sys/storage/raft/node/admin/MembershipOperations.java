@@ -41,8 +41,8 @@ public final class MembershipOperations {
   }
 
   /**
-   * Makes a blank member the only voter of a new cluster. The cluster is ready when that member is
-   * the leader and has committed the configuration.
+   * Makes a member that belongs to no cluster yet the only voter of a new cluster. The cluster is
+   * ready when that member is the leader and has committed the configuration.
    */
   public CompletableFuture<AdminResultEnvelope<AdminResult.Changed>> bootstrap(
       AdminRequest.Bootstrap request) {
@@ -129,9 +129,10 @@ public final class MembershipOperations {
   }
 
   /**
-   * A read replica loses its disk with its pod, so it must never count in a majority. The core sees
-   * only a learner. The name tells the difference: the replicas of demo-0 are demo-read-0 and so
-   * on.
+   * Refuses to make a read replica a voter. A read replica loses its disk when its pod is deleted,
+   * so it must never count towards a majority. The Raft core cannot tell a read replica from any
+   * other learner, so this method goes by the name: if the voters are demo-0, demo-1 and so on, the
+   * read replicas are demo-read-0, demo-read-1 and so on.
    */
   private void refuseReadReplicas(AdminRequest.EnterJoint request) {
     Set<MemberId> voters = AdminPreconditions.voters(request.voters());

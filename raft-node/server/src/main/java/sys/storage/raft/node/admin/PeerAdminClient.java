@@ -12,7 +12,10 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** Reads from the admin API of other members. Thread-safe. A call blocks for at most a second. */
+/**
+ * Reads from the admin API of other members. Thread-safe. A call tries the admin secrets in turn,
+ * and blocks for at most a second for each.
+ */
 public final class PeerAdminClient {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -21,8 +21,8 @@ import sys.storage.raft.node.state.StateHash;
 
 /**
  * Detects members whose state has diverged. The leader asks the other members for their state
- * hashes, and compares them with its own hash at the same index. The leader only reports a
- * difference, because a person must decide which state is correct.
+ * hashes, and compares them with its own hash at the same index. The leader reports a difference
+ * but does not repair it, because a person must decide which state is correct.
  */
 public final class StateDivergenceDetector implements AutoCloseable {
 
@@ -60,7 +60,7 @@ public final class StateDivergenceDetector implements AutoCloseable {
   }
 
   /**
-   * Creates the comparison without starting it.
+   * Creates the detector without starting it.
    *
    * @param interval the time between two comparisons
    */

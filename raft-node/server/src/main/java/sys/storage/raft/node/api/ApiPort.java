@@ -119,7 +119,10 @@ public final class ApiPort implements AutoCloseable {
     return store;
   }
 
-  /** Returns the password checker. All ports share it, so that only one check runs at a time. */
+  /**
+   * Returns the password checker. All ports share it, so that the process verifies only one
+   * password at a time.
+   */
   public Passwords passwords() {
     return passwords;
   }

@@ -39,9 +39,9 @@ final class BlockingStore {
   record Executed(Outcome outcome, long index) {}
 
   /**
-   * Executes a command. The leader refuses commands while too much data is waiting to reach a
-   * majority. This method then retries until the timeout, so that many large writes take turns
-   * instead of failing.
+   * Executes a command. The leader refuses commands while too much data is still waiting to be
+   * replicated to a majority. This method then retries until the timeout, so that many large writes
+   * take turns instead of failing.
    */
   Executed execute(Context ctx, Command command) throws NotLeaderException {
     byte[] payload = RequestAuth.of(ctx).named(ctx, CommandCodec.encode(command));

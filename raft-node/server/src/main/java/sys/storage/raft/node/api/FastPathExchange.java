@@ -39,8 +39,9 @@ import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.store.Store.WhenBehind;
 
 /**
- * Carries out one {@link SimpleKvRequest} on the fast path. If the request needs more handling and
- * has had no effect yet, it starts again on the regular path, which is {@link KvRoutes}.
+ * Carries out one {@link SimpleKvRequest} on the fast path. A request that turns out to need more
+ * than the fast path can do, and that has had no effect yet, is restarted on the regular path,
+ * {@link KvRoutes}.
  */
 final class FastPathExchange {
 
@@ -163,8 +164,9 @@ final class FastPathExchange {
         readable,
         route.answers(),
         result -> {
-          // This code runs on the selector thread, which must not block. During a snapshot restore,
-          // the lookup could block for seconds.
+          // Leave the read to the regular path while a snapshot is being restored. The lookup could
+          // then block for seconds, and this code runs on the selector thread, which must not
+          // block.
           if (result instanceof ReadResult.Ready && !route.state().isRestoring()) {
             answer(route.state().get(plain.key()));
           } else {
@@ -175,8 +177,9 @@ final class FastPathExchange {
 
   private void answer(StateReadResult.Found<Optional<KeyValue>> read) {
     int bytes = read.value().map(KeyValue::bytes).orElse(0);
-    // The fast path does not check permissions. Test again whether authentication is enabled,
-    // because a follower may have learned of it only after accepting this request.
+    // Test again whether authentication is enabled, because the fast path does not check
+    // permissions, and a follower may have applied the entry that enables authentication after it
+    // accepted this request.
     if (route.state().rights().areChecked() || bytes > MAX_VALUE_BYTES || !taken.tryTake(bytes)) {
       fallBack();
       return;

@@ -76,8 +76,8 @@ final class HealthRoutes {
 
   /**
    * Returns why the liveness check fails, or empty if it passes. A node counts as live even if it
-   * belongs to no cluster yet, was removed, or runs on a copy of another member's disk. A restart
-   * would not help in those cases.
+   * belongs to no cluster yet, was removed, or has a data directory that was copied from another
+   * namespace, because a restart would not help in those cases.
    */
   private Optional<String> problemOfLife() {
     return node.member()

@@ -28,8 +28,8 @@ final class HttpLeaderForwarder {
 
   /**
    * This much of the leader's response is read before anything is relayed. If the connection to the
-   * leader breaks within that part, the client can still get a proper error. Only reads have larger
-   * responses.
+   * leader breaks within that part, the client can still get a proper error. The response to a
+   * write always fits within this size.
    */
   private static final int FIRST_BYTES = 16 << 10;
 

@@ -23,8 +23,8 @@ final class KvRoutes {
 
   /**
    * The size limit for the body of a write. It allows twice the largest value, because JSON
-   * encoding makes a value longer. One escape can take six characters, so a value with many escapes
-   * may still not fit and should be sent as raw bytes.
+   * encoding makes a value longer. A JSON escape can take six characters for one byte, so a value
+   * with many escapes may still not fit and should be sent as raw bytes.
    */
   static final int MAX_JSON_VALUE_BYTES = 2 * Value.MAX_BYTES_FOR_ALL + 1024;
 

@@ -24,7 +24,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
  * Decides where a request runs. The request runs on this member if the {@link Store} can carry it
  * out, which requires that this member leads or is connected to the leader. Otherwise the router
  * forwards the request to the leader's HTTP API, for at most one hop. While no leader is known, the
- * router waits long enough for a short election.
+ * router waits briefly for an election to finish.
  */
 final class LeaderRouter {
 
@@ -108,8 +108,8 @@ final class LeaderRouter {
   }
 
   /**
-   * Answers on this member, whether or not it leads. The exception is a member that was removed
-   * from the cluster: it receives no more updates, so it forwards the request.
+   * Answers the request on this member, whether or not it is the leader. Only a member that was
+   * removed from the cluster forwards the request instead, because its state is no longer updated.
    */
   void here(Context ctx, byte[] body, boolean changesState, Consumer<RaftMember> answer) {
     RaftMember member = present();
@@ -170,8 +170,8 @@ final class LeaderRouter {
 
   /**
    * Returns whether this follower can run the request through the store instead of forwarding it
-   * over HTTP. The store is not used while request logging is on, because the store does not pass
-   * the request id to the leader, which then could not log it.
+   * over HTTP. While request logging is on, requests are always forwarded over HTTP, because only
+   * HTTP carries the request id that the leader needs for its log line.
    */
   private boolean canAskLeader(boolean changesState) {
     return !RequestLog.isOn() && (changesState ? store.takesCommands() : store.answersReads());

@@ -101,9 +101,10 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
   }
 
   /**
-   * Returns the conditions that must hold when a write executes. Even a condition that cannot hold
-   * is submitted to the state machine instead of being rejected here. The write may be a retry of
-   * one that has already executed, and only the state machine knows that earlier outcome.
+   * Returns the conditions that must hold when a write executes. Even a condition that is certain
+   * to fail is submitted to the state machine instead of being rejected here, because the write may
+   * be a retry of one that has already succeeded, and only the state machine knows that earlier
+   * outcome.
    *
    * @param store used to bring {@code state} up to date before the key's revision is read
    * @param state this member's state machine

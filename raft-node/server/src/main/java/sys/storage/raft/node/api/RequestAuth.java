@@ -110,8 +110,9 @@ final class RequestAuth {
 
   /**
    * Returns a predicate that tests whether the request's user may read a key. Each test uses the
-   * permissions in force at that moment. An empty argument means that this member does not know
-   * which key the data belongs to. Such data is readable only while authentication is disabled.
+   * permissions in force at that moment. The predicate's argument is empty if this member does not
+   * know which key the data belongs to. Such data is readable only while authentication is
+   * disabled.
    */
   Predicate<Optional<ByteString>> reader(Context ctx) {
     return key -> {
@@ -195,9 +196,9 @@ final class RequestAuth {
 
   /**
    * Returns the {@code Authorization} header for a request that is forwarded to the leader. The
-   * header carries a newly signed token instead of the client's credentials. Using a token extends
-   * its lifetime only on the member that receives it, so the leader might consider the client's own
-   * token expired.
+   * header carries a newly signed token instead of the client's credentials. The client's own token
+   * is not passed on because the leader might consider it expired: each use extends a token's
+   * lifetime, but only on the member that the client calls.
    */
   Optional<String> authorization(Context ctx) {
     Optional<String> shown = RequestParser.header(ctx, "Authorization");

@@ -59,7 +59,7 @@ final class RequestParser {
 
   /**
    * Parses a key that may already be in the store. Unlike a new key, it may contain U+0000, because
-   * some calls of the first release accepted such keys.
+   * some API calls accepted such keys in the first release.
    */
   static Key storedKey(String field, String text) {
     return storedKey(field, utf8(field, text));

@@ -9,8 +9,8 @@ import sys.storage.raft.node.http.HttpRoute.Trait;
 /**
  * Drains client traffic before a node shuts down. Kubernetes Services and proxies learn of the
  * shutdown slightly late, and keep sending requests until then. During the drain, the node reports
- * that it is not ready and tells clients to reconnect. It keeps answering until the requests stop.
- * Thread-safe.
+ * that it is not ready and sets {@code Connection: close} on its responses, so that clients
+ * reconnect to another node. The node keeps answering until the requests stop. Thread-safe.
  */
 public final class ShutdownDrain {
 

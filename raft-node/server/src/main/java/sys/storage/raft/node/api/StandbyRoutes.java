@@ -85,9 +85,9 @@ final class StandbyRoutes {
       try {
         cluster.execute(new StandbyCommand.StandbySeen(cluster.newId()));
       } catch (IOException e) {
-        // The standby's contact could not be recorded, perhaps because this cluster has no leader.
-        // The standby can still copy what this member has, provided that the cluster already has an
-        // epoch. The first recorded contact creates that epoch.
+        // The StandbySeen command failed, for example because this cluster has no leader. The
+        // standby can still copy the entries that this member has, but only if the cluster already
+        // has an epoch. The cluster gets its first epoch from the first StandbySeen command.
         if (lineage.epochs().isEmpty()) {
           throw notNow(e);
         }

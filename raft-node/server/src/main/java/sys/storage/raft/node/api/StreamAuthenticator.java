@@ -11,9 +11,9 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 
 /**
- * The user of a {@code /stream} WebSocket. The stream's credentials are verified again after every
- * change to users or roles, because the change may have enabled authentication or replaced a
- * password.
+ * Authenticates the user of a {@code /stream} WebSocket. The stream's credentials are verified
+ * again after every change to users or roles, because the change may have enabled authentication or
+ * replaced a password.
  */
 final class StreamAuthenticator {
 

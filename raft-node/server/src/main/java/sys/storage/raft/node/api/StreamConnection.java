@@ -197,8 +197,9 @@ final class StreamConnection {
                 result -> {
                   written(member, asked, result);
                   if (retry.isEmpty()) {
-                    // A write without a session comes from another member, which forwarded it and
-                    // now waits to learn that it is committed.
+                    // Send the new commit index to the followers soon. A write without a session
+                    // may have been forwarded by a follower, which answers its client only after it
+                    // learns that the write is committed.
                     member.tellCommitted();
                   }
                 })
@@ -276,8 +277,8 @@ final class StreamConnection {
   private void found(PendingRequest asked, Key key, Function<KeyValue, byte[]> payload) {
     Optional<String> refusal = user.refusal(key);
     if (refusal.isPresent()) {
-      // The refusal still carries the applied index, which is not secret. Followers of
-      // earlier releases send reads without a user, only to learn that index.
+      // The refusal still carries the applied index, because followers of earlier releases send
+      // reads without credentials just to learn that index. The index is not secret.
       byte[] text = refusal.get().getBytes(StandardCharsets.UTF_8);
       answer(asked, new StreamReply(asked.id(), Status.FORBIDDEN, 0, state.appliedIndex(), text));
       return;

@@ -13,8 +13,8 @@ import sys.storage.raft.node.member.RaftNode;
 
 /**
  * The sending side of a {@code /stream} WebSocket. Replies are sent as soon as they are ready, with
- * all pending replies in one frame. Any thread may add a reply. A slow client never blocks that
- * thread.
+ * all pending replies in one frame. Any thread may add a reply. Adding a reply never blocks, even
+ * if the client is slow.
  */
 final class StreamReplyWriter {
 
@@ -58,8 +58,8 @@ final class StreamReplyWriter {
       left.run();
     } else if (begins
         && !node.member().map(member -> member.afterAnswers(this::sendWrites)).orElse(false)) {
-      // Send from a new thread. By the time it runs, other reads have finished, and their replies
-      // can share the frame.
+      // The caller is not the thread that answers writes, so send from a new thread. Other reads
+      // can finish while that thread starts, and their replies then share the frame.
       Thread.startVirtualThread(this::send);
     }
   }

@@ -36,8 +36,8 @@ final class StreamRoute {
   private final StreamMetrics metrics;
 
   /**
-   * A separate memory budget for incoming frames. With a single budget, a frame could hold the very
-   * memory that its own operations are waiting for.
+   * A separate memory budget for incoming frames. If frames and operations shared one budget, they
+   * could deadlock: a frame could hold the memory that the operations inside it are waiting for.
    */
   private final RequestMemoryBudget frames = RequestMemoryBudget.ofHeap();
 

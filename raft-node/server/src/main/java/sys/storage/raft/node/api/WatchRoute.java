@@ -42,9 +42,9 @@ final class WatchRoute {
   private static final int MAX_WATCHES = HttpPort.clientConnections() / SHARE_OF_CONNECTIONS;
 
   /**
-   * After sending events, a watch pauses this long for every other open watch. The more watches
-   * there are, the more events each one therefore sends at a time. Without the pause, every write
-   * would wake every watch, and many watches would use all CPUs.
+   * After sending events, a watch pauses for this time multiplied by the number of other open
+   * watches. With more watches, each one therefore sends larger batches less often. Without the
+   * pause, every write would wake every watch, and many watches would use all CPUs.
    */
   private static final long PAUSE_NANOS_PER_WATCH = 50_000;
 
@@ -52,8 +52,8 @@ final class WatchRoute {
   private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * A progress event is sent after this many waits of {@link #LOOK_INTERVAL} that saw no change.
-   * The resulting interval must stay below the connection's idle timeout.
+   * A watch sends a progress event after this many waits of {@link #LOOK_INTERVAL} in which nothing
+   * changed. The time between two such events must stay below the connection's idle timeout.
    */
   private static final int LOOKS_PER_PROGRESS = 10;
 

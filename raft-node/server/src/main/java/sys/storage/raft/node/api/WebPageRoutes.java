@@ -125,9 +125,9 @@ final class WebPageRoutes {
 
   /**
    * Streams a feed of status updates to the client. An update that carries a notice (a text about
-   * something that happened) is always sent. Any other update is sent only if it is the latest.
-   * Each round waits until the client has read the previous one, so a slow client misses
-   * intermediate updates.
+   * something that happened) is always sent. Any other update is sent only if it is the latest. The
+   * next updates are fetched only after the client has read the previous ones, so a slow client
+   * misses intermediate updates.
    */
   private <T> void follow(
       Context ctx,

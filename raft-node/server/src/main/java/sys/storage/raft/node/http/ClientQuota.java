@@ -23,8 +23,9 @@ public final class ClientQuota {
   private static final Logger log = LoggerFactory.getLogger(ClientQuota.class);
 
   /**
-   * A divisor: by default, one address must leave an eighth of the slots to other addresses. The
-   * reserve is small because one address may be a proxy for thousands of clients.
+   * By default, one address may use all but an eighth of the slots; this constant is the divisor.
+   * The part that is reserved for other addresses is small, because one address may be a proxy for
+   * thousands of clients.
    */
   private static final int ONE_FOR_OTHERS_IN = 8;
 

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The paths of the client port and the peer port. Each path lists the traits that a port needs to
- * know before it calls the handler. Routes are registered only through these constants, so the list
- * is always complete.
+ * The paths of the client port and the peer port. Each path has traits, which tell the port how to
+ * treat a request before its handler runs. Routes are registered only through these constants, so
+ * this enum lists every path.
  */
 public enum HttpRoute {
   KEYS("/kv"),
@@ -47,8 +47,8 @@ public enum HttpRoute {
      */
     HEALTH_CHECK,
     /**
-     * Requests about the node itself rather than its data. They keep arriving for as long as the
-     * node runs, so a shutdown does not wait for them to stop.
+     * Requests about the node itself rather than its data. The drain before a shutdown ignores
+     * them, because they keep arriving for as long as the node runs.
      */
     ABOUT_THE_NODE,
     /** Requests that need no user even when authentication is enabled. */

@@ -19,9 +19,9 @@ import sys.storage.raft.client.Problem;
 public final class RequestMemoryBudget {
 
   /**
-   * A divisor: the budget is one twelfth of the heap. The share is small because a value is in
-   * memory several times: as received, as a command, in a log frame and in one frame per peer.
-   * Those copies must still leave half of the heap for everything else.
+   * The heap size is divided by this number to get the budget. The share is small because a value
+   * is in memory several times: as received, as a command, in a log frame and in one frame per
+   * peer. All those copies together must leave half of the heap for everything else.
    */
   private static final int SHARE_OF_HEAP = 12;
 
@@ -46,8 +46,9 @@ public final class RequestMemoryBudget {
   private final Duration patience;
 
   /**
-   * Limits the number of concurrent reads. A read can reserve memory only after it knows the size
-   * of its result. Until then, it holds two copies of a value or a page of keys outside the budget.
+   * Limits the number of concurrent reads. The limit is needed because a read can reserve memory
+   * only after it knows the size of its result. Until then, the read holds two copies of that
+   * result (a value or a page of keys), which the budget does not count.
    */
   private final Semaphore readers =
       new Semaphore(Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_READER, 2, 64));

@@ -51,8 +51,8 @@ final class ConnectionLimiter implements Connection.Listener {
   }
 
   /**
-   * Returns the reason for refusing a connection that is over the quota, or empty if it is within
-   * the quota.
+   * Returns why a connection's requests must be refused, or empty if the connection is within the
+   * quota.
    */
   Optional<String> refusal(Connection connection) {
     return Optional.ofNullable(beyond.get(connection)).map(quota::text);

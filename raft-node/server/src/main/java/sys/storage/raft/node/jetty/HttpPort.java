@@ -33,8 +33,8 @@ public final class HttpPort implements AutoCloseable {
   private static final int ACCEPT_QUEUE = 1_024;
 
   /**
-   * The pool has more threads than requests are allowed to block. The extra threads keep reading,
-   * writing and accepting connections.
+   * The pool is larger than the number of requests that may block its threads, so that some threads
+   * are always free to read, write and accept connections.
    */
   private static final int MAX_THREADS = RequestIntakeHandler.PLATFORM_SLOTS + 64;
 

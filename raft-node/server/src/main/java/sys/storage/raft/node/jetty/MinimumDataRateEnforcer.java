@@ -90,8 +90,8 @@ final class MinimumDataRateEnforcer extends AbstractLifeCycle implements Connect
   }
 
   /**
-   * Closes connections whose request head arrives too slowly. A head is short, so no rate applies:
-   * the whole head must arrive within {@link #GRACE}.
+   * Closes connections whose request head arrives too slowly. Because a head is short, it has a
+   * deadline instead of a minimum rate: the whole head must arrive within {@link #GRACE}.
    */
   private void endSlowHeads() {
     heads.keySet().retainAll(connections);

@@ -36,8 +36,8 @@ public final class NodeHttpClient implements AutoCloseable {
 
   /**
    * The size limit for the head of an outgoing request. It is generous, because forwarding
-   * percent-encodes the path, which can triple the length of a head that this node has accepted.
-   * The receiving node decides whether the result is too long.
+   * percent-encodes the path, so a forwarded head can be three times as long as the one that this
+   * node received. The receiving node decides whether the result is too long.
    */
   private static final int MAX_HEAD_BYTES = 4 * HttpPort.MAX_REQUEST_HEAD_BYTES;
 

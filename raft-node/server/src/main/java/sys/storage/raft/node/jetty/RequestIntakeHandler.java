@@ -25,8 +25,9 @@ import sys.storage.raft.node.member.UncaughtErrors;
 /**
  * Decides whether, when and on which thread a request reaches its route.
  *
- * <p>If a connection exceeds the port's {@link ConnectionLimiter}, this handler refuses the request
- * with 503 and closes the connection. A health check on such a connection is still answered.
+ * <p>If a connection is over the quota of the port's {@link ConnectionLimiter}, this handler
+ * refuses the request with 503 and closes the connection. A health check on such a connection is
+ * still answered.
  *
  * <p>The handler also protects all routes from slow clients. A request reaches its route only after
  * its body has arrived. The request's thread is released as soon as the route has written the
@@ -35,10 +36,11 @@ import sys.storage.raft.node.member.UncaughtErrors;
 final class RequestIntakeHandler extends Handler.Wrapper {
 
   /**
-   * At most this many requests run on the port's platform threads at once. On two busy cores, a
-   * request costs a fifth less there than on a virtual thread, because the virtual thread scheduler
-   * wakes twice as many threads per request. Requests beyond this limit do run on virtual threads,
-   * because those leave CPU time for the thread that answers other members.
+   * At most this many requests run on the port's platform threads at once. Platform threads are
+   * preferred because, on two busy cores, a request costs a fifth less on them: the virtual thread
+   * scheduler wakes twice as many threads per request. Requests beyond this limit run on virtual
+   * threads, because more platform threads would take CPU time from the thread that answers other
+   * members.
    */
   static final int PLATFORM_SLOTS = 8 * Runtime.getRuntime().availableProcessors();
 

@@ -34,7 +34,7 @@ public final class SelectorExecutor implements Executor {
    * The executor that Jetty uses on a port with a {@link FastPathHandler}. After a response, Jetty
    * submits the HTTP connection as a task that reads the next request. This executor runs that task
    * on the selector thread. All other tasks run on the pool. That includes WebSocket connections,
-   * which are submitted only when they need a thread that may block.
+   * because Jetty submits those only when they need a thread that may block.
    */
   static final class Threads implements TryExecutor {
 

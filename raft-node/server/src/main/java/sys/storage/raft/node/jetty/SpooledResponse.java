@@ -243,8 +243,8 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   }
 
   /**
-   * Loads the next part from the spool, and returns empty if that part is ready to send. If there
-   * is nothing to send, returns the action that the caller must run instead.
+   * Loads the next part from the spool. Returns empty if a part was loaded, and the caller must
+   * then send it. If there is nothing to send, returns an action that the caller must run instead.
    */
   private Optional<Runnable> load() {
     synchronized (lock) {

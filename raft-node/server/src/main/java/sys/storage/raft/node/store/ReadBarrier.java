@@ -13,7 +13,7 @@ import sys.storage.raft.node.transport.LeaderLink;
 /**
  * Determines when a member's state is fresh enough for a read, on a leader or a follower. A
  * follower asks the leader for a read index and waits until it has executed the log up to that
- * index. One such round serves all reads that are waiting.
+ * index. These two steps are called a round, and all waiting reads share one round.
  */
 final class ReadBarrier {
 
@@ -50,7 +50,8 @@ final class ReadBarrier {
   /**
    * Waits until the state is fresh enough for a read.
    *
-   * @param byLease trust the leader's lease instead of a quorum round
+   * @param byLease whether to trust the leader's lease instead of having a majority confirm the
+   *     leader
    */
   CompletableFuture<ReadResult> await(RaftMember member, boolean byLease) {
     if (member.status().role() == Role.LEADER) {

@@ -139,7 +139,8 @@ public final class Store implements AutoCloseable {
   /**
    * Waits until this member's state is fresh enough for a linearizable read.
    *
-   * @param lease trust the leader's lease in place of a quorum round
+   * @param lease whether to trust the leader's lease instead of having a majority confirm the
+   *     leader
    */
   public CompletableFuture<ReadResult> readable(boolean lease) {
     return current(lease)
@@ -147,9 +148,9 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Returns whether this member has its cluster's latest state. Blocks for up to a second. Without
-   * this check, a caller could not tell whether the cluster has no new writes or this member is cut
-   * off from the cluster.
+   * Returns whether this member has its cluster's latest state. Blocks for up to a second. A caller
+   * that sees no new writes uses this check to tell an idle cluster from a member that is cut off
+   * from its cluster.
    */
   public boolean isCurrent() throws InterruptedException {
     try {

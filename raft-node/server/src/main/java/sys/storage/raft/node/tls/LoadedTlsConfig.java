@@ -32,7 +32,10 @@ import sys.storage.raft.client.tls.TlsMode;
 record LoadedTlsConfig(
     SSLContext context, X509Certificate certificate, TlsMode mode, boolean clientCertificates) {
 
-  /** A client that reconnects within this time can resume its session without a certificate. */
+  /**
+   * A client that reconnects within this time can resume its TLS session, which skips the exchange
+   * of certificates.
+   */
   private static final int SESSION_SECONDS = 3_600;
 
   private static final char[] NO_PASSWORD = {};

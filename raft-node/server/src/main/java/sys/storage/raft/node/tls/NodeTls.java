@@ -54,7 +54,7 @@ public final class NodeTls implements AutoCloseable {
       while (true) {
         Thread.sleep(LOOK_INTERVAL);
         TlsFileAttributes now = TlsFileAttributes.of(directory);
-        if (!now.equals(taken) && now.equals(last)) { // Stable since the last check.
+        if (!now.equals(taken) && now.equals(last)) { // The changed files have settled.
           taken = now;
           toldOfEnd = !take() && toldOfEnd;
         }

@@ -25,10 +25,10 @@ public record PortTls(NodeTls node, CallerKind callers) {
   }
 
   /**
-   * Returns whether kubelets probe this port, which must then accept health checks in plain text. A
-   * kubelet opens a new connection for its probe every second. A TLS handshake takes tens of
-   * milliseconds on a cold JVM, so members that start together would have no CPU time for anything
-   * else.
+   * Returns whether kubelets probe this port, which must then accept health checks in plain text.
+   * Probes avoid TLS because a kubelet opens a new connection every second, and a handshake takes
+   * tens of milliseconds on a JVM that has just started. With TLS probes, members that start
+   * together would have no CPU time for anything else.
    */
   public boolean answersKubelets() {
     return callers == CallerKind.CLIENTS;

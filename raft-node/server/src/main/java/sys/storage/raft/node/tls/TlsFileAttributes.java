@@ -21,7 +21,8 @@ record TlsFileAttributes(List<Optional<State>> files) {
   /**
    * The attributes of one file.
    *
-   * @param file the file key, which distinguishes two files that had the same path
+   * @param file the file system's key for the file (its inode on Linux), which changes when the
+   *     path refers to a different file
    */
   record State(long modifiedMillis, long bytes, String file) {}
 

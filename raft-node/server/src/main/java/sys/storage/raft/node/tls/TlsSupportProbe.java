@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/** Detects whether a port speaks TLS, from the first byte of its response to a TlsSupportProbe. */
+/** Detects whether a port speaks TLS, from the first byte of its response to a ClientHello. */
 final class TlsSupportProbe {
 
   private static final int TIMEOUT_MILLIS = 500;
@@ -21,7 +21,7 @@ final class TlsSupportProbe {
   private TlsSupportProbe() {}
 
   /**
-   * Sends a TlsSupportProbe to the port. Blocks for at most one second.
+   * Sends a TLS ClientHello to the port. Blocks for at most one second.
    *
    * @param engine a client engine that has not started its handshake
    * @return whether the response is something other than TLS
