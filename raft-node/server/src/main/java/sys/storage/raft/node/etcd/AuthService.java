@@ -131,7 +131,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   /**
-   * Hashes a password on another thread, because hashing is slow, and passes the hash on.
+   * Hashes a password and passes the hash to {@code then}. Hashing is slow, so it runs on another
+   * thread.
    *
    * @param hashed the hash that the forwarding member computed, if the call was forwarded
    */
@@ -286,7 +287,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         out);
   }
 
-  /** Open to all clients, so that a client without a user can find out whether it needs one. */
+  /** Requires no credentials, so that a client can find out whether it has to log in. */
   @Override
   public void authStatus(AuthStatusRequest request, StreamObserver<AuthStatusResponse> out) {
     look(

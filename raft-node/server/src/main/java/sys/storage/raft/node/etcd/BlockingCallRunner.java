@@ -23,7 +23,8 @@ final class BlockingCallRunner {
 
   /** Starts the work on a new thread. An exception becomes the call's error status. */
   static void start(ServerCallStreamObserver<?> out, Work work) {
-    // Without a cancel handler, responding to a disconnected client throws.
+    // Set an empty cancel handler, because without one gRPC throws an exception when a response is
+    // sent to a client that has disconnected.
     out.setOnCancelHandler(() -> {});
     // Fork the context so that a cancellation does not reach the work. The work may still have to
     // clean up for its client, for example by leaving a lock queue.

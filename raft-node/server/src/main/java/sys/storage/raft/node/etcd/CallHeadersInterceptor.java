@@ -20,7 +20,7 @@ final class CallHeadersInterceptor implements ServerInterceptor {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }
 
-  /** Returns the headers that mark a call as forwarded by the member. */
+  /** Returns the headers that mark a call as forwarded by the given member. */
   static Metadata forwardedBy(String member) {
     var headers = new Metadata();
     headers.put(FORWARDED_BY, member);

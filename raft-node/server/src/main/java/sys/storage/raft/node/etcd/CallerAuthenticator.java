@@ -143,9 +143,9 @@ final class CallerAuthenticator implements ServerInterceptor {
   }
 
   /**
-   * Returns the token to send with a forwarded call. An identified caller gets a fresh token,
-   * because the leader might reject the original as expired. Each use extends a token's lifetime,
-   * but only on the member that received the call.
+   * Returns the token to send with a forwarded call. If this member can identify the caller, it
+   * signs a new token. The leader might reject the original token as expired, because using a token
+   * extends its lifetime only on the member that received the call.
    */
   private Optional<String> forLeader(Presented shown) {
     Accounts accounts = state.rights().accounts();

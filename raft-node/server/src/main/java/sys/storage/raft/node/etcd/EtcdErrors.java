@@ -92,8 +92,9 @@ final class EtcdErrors {
     return switch (unwrapped(failure)) {
       case StatusRuntimeException status ->
           switch (status.getStatus().getCode()) {
-            // A client takes these codes for a deadline or cancellation of its own. It would then
-            // retry the request, even a write that was already executed.
+            // Do not pass these codes on, because the client would mistake them for its own
+            // deadline or cancellation. It would then retry the request, even a write that was
+            // already executed.
             case DEADLINE_EXCEEDED, CANCELLED -> timedOut();
             default -> status;
           };

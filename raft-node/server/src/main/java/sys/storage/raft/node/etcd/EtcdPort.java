@@ -93,8 +93,9 @@ public final class EtcdPort implements AutoCloseable {
     var credentials = new CallerAuthenticator(state, channels);
     var leader = new EtcdRequestRouter(node, addresses, store, tls, credentials);
     var fresh = new LinearizableQueryExecutor(self, leader, store, () -> store.readable(false));
-    // A standby cluster refuses linearizable reads, but users must still log in there for local
-    // reads and watches. Account queries therefore wait only for this cluster's latest state.
+    // A standby cluster refuses linearizable reads, but users must still be able to log in there
+    // for serializable reads and watches. Queries about users and roles therefore wait only for
+    // this cluster's latest state, which may be behind that of the primary cluster.
     var accounts = new LinearizableQueryExecutor(self, leader, store, () -> store.current(false));
     var keys = new KvService(state, self, leader, fresh, credentials, RequestMemoryBudget.ofHeap());
     var leases = new LeaseService(node, state, leader, credentials);

@@ -150,7 +150,8 @@ final class EtcdRequestRouter implements AutoCloseable {
   private <Q, A> CompletableFuture<A> attempt(
       Question<Q, A> question, boolean mayForward, long deadline, Executor inContext) {
     if (Context.current().isCancelled()) {
-      // A client that has cancelled must not find out later that its write was applied anyway.
+      // Do not submit a request that the client has cancelled, because the client does not expect
+      // its write to be applied later.
       return CompletableFuture.failedFuture(EtcdErrors.timedOut());
     }
     CompletableFuture<A> answer = once(question, mayForward);
@@ -216,7 +217,10 @@ final class EtcdRequestRouter implements AutoCloseable {
     return prepare(member, kind, request, parser).get();
   }
 
-  /** Captures the current caller for a command that is executed later. */
+  /**
+   * Prepares a command that runs when the returned supplier is called. The caller is identified
+   * now, while the context of the gRPC call is still available.
+   */
   <A extends MessageLite> Supplier<CompletableFuture<A>> prepare(
       RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
     boolean forwarded = CallHeadersInterceptor.isForwarded();

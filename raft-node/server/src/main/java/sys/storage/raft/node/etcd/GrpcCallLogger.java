@@ -26,7 +26,10 @@ final class GrpcCallLogger extends ServerStreamTracer.Factory implements ClientI
   private static final ServerStreamTracer NAMELESS = new ServerStreamTracer() {};
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /** Assigns a request id only if the client sent one or calls are being logged. */
+  /**
+   * Gives the call the request id that the client sent. If the client sent no valid id, one is
+   * generated only if request logging is on.
+   */
   @Override
   public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
     Optional<String> given = Optional.ofNullable(headers.get(HEADER)).filter(RequestId::isValid);

@@ -9,9 +9,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Holds back gRPC's output until the client is known to speak gRPC. This handler sits directly
- * before gRPC's handlers in the Netty pipeline, on the socket side. If the client speaks another
- * protocol, this handler discards gRPC's input and output on the connection.
+ * Buffers gRPC's output until the client is known to speak gRPC. This handler sits directly before
+ * gRPC's handlers in the Netty pipeline, on the socket side. If the client speaks another protocol,
+ * this handler discards gRPC's input and output on the connection.
  */
 final class GrpcOutputBufferingHandler extends ChannelDuplexHandler {
 

@@ -15,9 +15,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Limits how many requests are received at once, because a partly received request occupies memory
- * and its final size is unknown. A request over the limit is not read yet, so flow control holds it
- * back at the client. Nearly all requests arrive immediately. A slow request is aborted if others
- * are waiting for its slot.
+ * and its final size is unknown. Each request needs a slot. The server does not read a request
+ * until a slot is free, so flow control makes the client wait. Nearly all requests arrive
+ * immediately and free their slot again. A request that arrives slowly is aborted if others are
+ * waiting for a slot.
  */
 final class InboundRequestLimiter implements ServerInterceptor {
 
@@ -32,8 +33,9 @@ final class InboundRequestLimiter implements ServerInterceptor {
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    // Two kinds of call are exempt. A client stream may be silent for a long time, and would block
-    // a slot. A forwarded request has already fully arrived at another member, so it is not slow.
+    // Two kinds of call are exempt. A client-streaming call may send nothing for a long time, and
+    // would occupy a slot meanwhile. A forwarded request cannot be slow, because the forwarding
+    // member has already received all of it.
     if (CallHeadersInterceptor.isForwarded()
         || !call.getMethodDescriptor().getType().clientSendsOneMessage()) {
       return next.startCall(call, headers);

@@ -45,7 +45,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   @Override
   public void onError(Throwable gone) {
-    // The client has gone: nothing is left to do.
+    // The client has disconnected, so there is nothing left to do.
   }
 
   @Override

@@ -33,10 +33,11 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 final class KvService extends KVGrpc.KVImplBase {
 
   /**
-   * The size limit of a response to a request that has a key limit. Such a response may end early,
-   * because the client then asks for the remaining keys. The key limit alone does not bound the
-   * size: kube-apiserver asks for 10,000 objects, however large they are. By default, many clients
-   * reject messages over 4 MiB, so this value leaves room for the response header below that size.
+   * The size limit of a range response, if the request limits the number of keys. The response may
+   * contain fewer keys than requested, because a client that sets a limit reads page by page and
+   * then asks for the remaining keys. Limiting the number of keys does not bound the size:
+   * kube-apiserver asks for 10,000 objects, however large they are. By default, many clients reject
+   * messages over 4 MiB, so this value leaves room for the response header below that size.
    */
   private static final int PAGE_BYTES = (4 << 20) - 128;
 

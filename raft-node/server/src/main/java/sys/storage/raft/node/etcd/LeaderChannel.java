@@ -58,7 +58,8 @@ final class LeaderChannel implements AutoCloseable {
    * Forwards a call to the leader.
    *
    * @param headers the headers to send with the call
-   * @return fails with {@link EtcdErrors#noLeader} if the call was definitely not sent
+   * @return a future that fails with {@link EtcdErrors#noLeader} if the call was definitely not
+   *     sent
    */
   <Q, A> CompletableFuture<A> call(
       MethodDescriptor<Q, A> method, Q request, URI leader, Metadata headers) {

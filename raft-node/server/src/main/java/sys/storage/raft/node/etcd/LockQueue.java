@@ -31,8 +31,8 @@ final class LockQueue {
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
 
   /**
-   * The TTL of the lease that a client gets if it names none. As in etcd, the server never renews
-   * this lease.
+   * The TTL of the lease that is granted to a client whose request specifies no lease. As in etcd,
+   * the server never renews this lease.
    */
   private static final long OWN_LEASE_SECONDS = 60;
 

@@ -77,7 +77,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     out.onCompleted();
   }
 
-  /** Lists alarms. Disarming does nothing, because an alarm lasts exactly as long as its cause. */
+  /**
+   * Lists alarms. A request to disarm an alarm does nothing, because an alarm stays active while
+   * its cause persists and clears itself afterwards.
+   */
   @Override
   public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> out) {
     RaftMember member = self.present();

@@ -65,7 +65,8 @@ final class MemberHealth implements HealthIndicators {
       return Optional.empty();
     } catch (CompletionException e) {
       Status status = EtcdErrors.of(e).getStatus();
-      // A probe has no user, so an authorization error still shows that the member can read.
+      // A probe has no credentials, so its read is refused if authentication is enabled. That
+      // counts as healthy, because permissions are checked only after the read is confirmed.
       return REFUSED.contains(status.getCode())
           ? Optional.empty()
           : Optional.of(String.valueOf(status.getDescription()));

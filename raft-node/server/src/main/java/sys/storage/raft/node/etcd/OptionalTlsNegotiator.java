@@ -48,7 +48,10 @@ final class OptionalTlsNegotiator {
    */
   private final Map<AddressPair, SSLSession> sessions = new ConcurrentHashMap<>();
 
-  /** Identifies a connection by its two addresses, which a gRPC call also has as attributes. */
+  /**
+   * Identifies a connection by its two addresses. A gRPC call has the same addresses as attributes,
+   * so the call's connection can be looked up.
+   */
   private record AddressPair(SocketAddress client, SocketAddress server) {}
 
   OptionalTlsNegotiator(NodeTls node) {

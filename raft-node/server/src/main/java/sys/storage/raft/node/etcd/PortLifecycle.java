@@ -15,8 +15,9 @@ import sys.storage.raft.node.member.RaftNode;
 
 /**
  * Opens the port when the node joins a cluster, and closes it when the member is removed. A node
- * outside a cluster would have to reject every call, so it must not listen. A round-robin gRPC
- * client skips an endpoint that does not listen, but fails on one that rejects calls.
+ * outside a cluster does not listen, because it would have to reject every call. A round-robin gRPC
+ * client would report those rejections as errors, whereas it skips an endpoint that does not
+ * listen.
  */
 final class PortLifecycle implements AutoCloseable {
 

@@ -43,9 +43,10 @@ final class ProtocolDetector {
         return Protocol.UNDECIDED;
       }
       if (!ByteBufUtil.equals(in, in.readerIndex(), preface, 0, known)) {
-        // This is not HTTP/2. An HTTP/1.1 request starts with its method, so with a capital letter.
-        // Any other first byte may be a TLS handshake from another member. Give such a connection
-        // to gRPC, which rejects it at once. The HTTP/1.1 decoder would wait for a complete line.
+        // This is not HTTP/2. An HTTP/1.1 request starts with its method name, which is in capital
+        // letters. Any other first byte may be a TLS handshake from another member. Give such a
+        // connection to gRPC, because gRPC rejects it at once, whereas the HTTP/1.1 decoder would
+        // wait for a complete line.
         return isLetter(in.getByte(in.readerIndex())) ? Protocol.PAGES_BY_HTTP_1 : Protocol.GRPC;
       }
       return known < preface.readableBytes() ? Protocol.HTTP_2 : frames(in, known);

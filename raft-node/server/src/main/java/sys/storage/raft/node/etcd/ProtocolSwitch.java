@@ -15,7 +15,7 @@ import sys.storage.raft.node.gateway.Gateway;
 /**
  * Hands a new connection to gRPC or to the HTTP gateway, once the client's first bytes show its
  * protocol. Until then, this handler sits before gRPC in the Netty pipeline. Both gRPC and the
- * gateway speak HTTP/2, so the first request decides for an HTTP/2 client.
+ * gateway speak HTTP/2, so the protocol of an HTTP/2 client is known only from its first request.
  */
 final class ProtocolSwitch extends ByteToMessageDecoder {
 

@@ -18,7 +18,8 @@ import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 /**
  * Deletes a key range, and splits it into parts if it is too large for one command. The parts are
  * deleted in key order, and each part gets its own revision. Other commands can run between the
- * parts. The history of changes never has to hold the whole range at once.
+ * parts. Splitting means that the history of changes never has to store the deletions of the whole
+ * range at once.
  */
 final class RangeDeleter {
 
@@ -39,8 +40,9 @@ final class RangeDeleter {
   /** Deletes the range with one command if possible, otherwise in parts. */
   CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request) {
     Executor threads = BlockingCallRunner.threads();
-    // Only the member that the client called splits the range. A leader that got the request
-    // forwarded might lose its leadership between two parts.
+    // Only the member that the client called splits the range, because it can send each part to the
+    // current leader. A leader that received a forwarded request must not forward it again, so it
+    // could not continue if it lost its leadership between two parts.
     boolean mayDivide = !CallHeadersInterceptor.isForwarded() && !request.getPrevKv();
     return deleteAtOnce(request)
         .exceptionallyCompose(

@@ -13,7 +13,7 @@ import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.store.Store;
 
-/** Saves a snapshot and sends it, as fast as the client takes it. */
+/** Saves a snapshot and streams it to the client, no faster than the client reads it. */
 final class SnapshotStreamTask implements BlockingCallRunner.Work {
 
   private static final int CHUNK_BYTES = 64 << 10;

@@ -35,8 +35,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   /**
-   * How long this member may lack a leader before it fails a stream that requires one. This is
-   * longer than an election takes, so an ordinary change of leader does not end the stream.
+   * How long this member may be without a known leader before it fails a stream whose client has
+   * set the {@code hasleader} header. This is longer than an election takes, so an ordinary change
+   * of leader does not end the stream.
    */
   private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -191,7 +192,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       }
       var unused = news.tryAcquire(1, TimeUnit.SECONDS);
     }
-    news.release(); // The wait may have consumed the signal for a new request.
+    news.release(); // The loop above may have consumed the signal that a request has arrived.
   }
 
   private void tellProgress() {

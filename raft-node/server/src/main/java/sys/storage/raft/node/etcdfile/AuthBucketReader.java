@@ -16,7 +16,10 @@ import sys.storage.raft.etcd.api.Role;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.User;
 
-/** Reads the users and roles of an etcd database. Their passwords remain valid. */
+/**
+ * Reads the users and roles of an etcd database. The password hashes are imported too, so the
+ * users' passwords remain valid.
+ */
 final class AuthBucketReader {
 
   private static final int TOKEN_KEY_BYTES = 32;

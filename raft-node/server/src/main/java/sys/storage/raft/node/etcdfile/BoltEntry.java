@@ -13,7 +13,10 @@ record BoltEntry(
 
   private static final int BUCKET = 1;
 
-  /** etcd's own keys are short. Only the buckets that are keyed by name can have long keys. */
+  /**
+   * A longer bbolt key is treated as damage. The bbolt keys that etcd generates are short; only
+   * those that are names, such as user and role names, can be long.
+   */
   private static final int MAX_KEY_BYTES = 1 << 20;
 
   static BoltEntry at(BoundsCheckedFile file, long at) throws IOException {

@@ -108,8 +108,8 @@ final class BoltFile implements Closeable {
   }
 
   /**
-   * One traversal of a tree. The keys must be strictly ascending, which rejects a damaged tree that
-   * refers to a page twice.
+   * One traversal of a tree. It checks that the keys are strictly ascending, and thereby detects a
+   * damaged tree that refers to the same page twice.
    */
   private final class Walk {
     private final Visitor visitor;

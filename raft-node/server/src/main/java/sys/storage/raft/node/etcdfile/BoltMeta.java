@@ -81,7 +81,10 @@ record BoltMeta(long pageBytes, long root, long pages, long transaction) {
     return at(file, pageBytes).filter(found -> found.pageBytes == pageBytes);
   }
 
-  /** Searches for the second meta page at each possible page size, if the first one is damaged. */
+  /**
+   * Searches for the second meta page by trying each possible page size. This is needed if the
+   * first meta page is damaged, because the page size is then unknown.
+   */
   private static Optional<BoltMeta> second(BoundsCheckedFile file) throws IOException {
     Optional<BoltMeta> found = Optional.empty();
     for (long at = LEAST_PAGE_BYTES; at <= MOST_PAGE_BYTES && found.isEmpty(); at *= 2) {

@@ -108,7 +108,10 @@ final class BoundsCheckedFile implements Closeable {
     return Integer.toUnsignedLong(number(at, Integer.BYTES).getInt());
   }
 
-  /** A size of 2^63 or more comes out negative, and is rejected like any other invalid size. */
+  /**
+   * Reads a 64-bit number. bbolt's numbers are unsigned, so a value of 2^63 or more is returned as
+   * a negative number. A size that large is then rejected like any other invalid size.
+   */
   long signed64(long at) throws IOException {
     return number(at, Long.BYTES).getLong();
   }

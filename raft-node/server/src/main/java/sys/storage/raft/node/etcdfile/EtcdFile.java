@@ -92,8 +92,9 @@ public final class EtcdFile implements Closeable {
   }
 
   /**
-   * Raises the revision to the compaction revision. The newest changes may have been deletions that
-   * compaction has removed from the file.
+   * Raises {@link #revision} to etcd's compaction revision, if that is higher. The keys alone may
+   * show too low a revision, because the newest changes may have been deletions that compaction has
+   * removed from the file.
    */
   private void setting(BoltEntry entry) throws IOException {
     String name = file.text(entry);

@@ -36,7 +36,10 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
 
   private static final int DELETION_BYTES = 18;
 
-  /** Leaves room for the range of revisions that a new cluster skips. */
+  /**
+   * The highest revision that is accepted. It leaves room below the maximum of a long, because a
+   * cluster that is created from this data skips ahead to a higher revision.
+   */
   private static final long MOST_REVISION = Long.MAX_VALUE / 2;
 
   private static final int NAMED = 5;

@@ -7,8 +7,8 @@ import sys.storage.raft.core.message.Message;
 
 /**
  * Creates and recognizes probes, which test the network path to a member. A probe is a heartbeat
- * response with term 0 and a read round that no leader ever starts. A member that does not know
- * about probes therefore ignores it.
+ * response with term 0 and a {@code readRound} number that no leader ever uses. A member that does
+ * not know about probes therefore ignores it.
  */
 final class NetworkProbeMessages {
 

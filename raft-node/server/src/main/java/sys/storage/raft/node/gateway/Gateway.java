@@ -38,7 +38,10 @@ public final class Gateway implements AutoCloseable {
   /** etcd's request limit of 1.5 MiB, plus 512 KiB for gRPC overhead. */
   public static final int MAX_REQUEST_BYTES = (1536 + 512) << 10;
 
-  /** Allows for Base64, which adds a third, and for whitespace. */
+  /**
+   * The size limit of an HTTP request body. It exceeds {@link #MAX_REQUEST_BYTES} to allow for
+   * whitespace and for Base64, which makes the data a third larger.
+   */
   static final int MAX_BODY_BYTES = 3 << 20;
 
   static final Status OVERLOADED =
@@ -56,7 +59,10 @@ public final class Gateway implements AutoCloseable {
   private final MonitoringEndpoints pages;
   private final RequestMemoryBudget memory;
 
-  /** One action per open connection, which closes it after its current requests are answered. */
+  /**
+   * For each open connection, an action that closes the connection after its current requests are
+   * answered.
+   */
   private final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
 
   /**

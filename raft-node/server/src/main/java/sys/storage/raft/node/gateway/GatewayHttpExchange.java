@@ -36,8 +36,9 @@ final class GatewayHttpExchange {
   private static final String HEADERS = "accept, content-type, authorization";
 
   /**
-   * Observes the client's connection during a response. Runs on the connection's event loop, except
-   * when {@link #listen} finds the connection closed.
+   * Observes the client's connection during a response. The methods run on the connection's event
+   * loop, except that {@link #listen} calls {@link #onGone} directly if the connection is already
+   * closed.
    */
   interface Listener {
 

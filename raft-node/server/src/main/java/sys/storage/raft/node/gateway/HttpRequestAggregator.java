@@ -26,7 +26,7 @@ import sys.storage.raft.node.http.RequestMemoryBudget;
  */
 final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
 
-  /** Long, because clients keep connections open for their next request. */
+  /** The idle timeout. It is long, because clients keep connections open for their next request. */
   private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final long GRACE_SECONDS = 30;
@@ -108,8 +108,8 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (answered.isPresent()) {
       later.add(message);
-      // Stop reading only now that the client is pipelining. Reading until this point lets the
-      // handler notice a disconnect.
+      // The client is pipelining requests, so stop reading until the current one is answered.
+      // Reading is not stopped earlier, because the handler notices a disconnect only by reading.
       context.channel().config().setAutoRead(false);
     } else {
       take(context, message);

@@ -41,7 +41,7 @@ final class JsonCall extends ServerCall<Message, Message> implements GatewayHttp
   /** Serializes the callbacks to the service, and keeps them in order. */
   private final SynchronizationContext turns = new SynchronizationContext((_, e) -> failed(e));
 
-  // Accessed only by tasks that run in turns.
+  // Accessed only by tasks that are submitted through turn(), which run one at a time.
   private final Queue<Message> sent;
   private Listener<Message> service = new Listener<>() {};
   private int asked;

@@ -39,7 +39,10 @@ final class JsonReader {
   /** Limits a number's digits and exponent. Expanding {@code 1e999999999} would exhaust memory. */
   private static final int MAX_DIGITS = 40;
 
-  /** Members cannot parse a more deeply nested message, either from a peer or from the log. */
+  /**
+   * The nesting limit. A member could not parse a more deeply nested message when it later receives
+   * the message from a peer or reads it from the log.
+   */
   private static final int MAX_DEPTH = 100;
 
   private final JsonParser json;

@@ -16,7 +16,10 @@ final class ResponseBodyStream extends OutputStream implements GatewayHttpExchan
 
   static final int PART_BYTES = 64 << 10;
 
-  /** The time within which the client must read half of a part. */
+  /**
+   * How long a write waits for the connection to become writable again, for which the client must
+   * read half of a part. After that time, the response is aborted.
+   */
   private static final long PATIENCE_SECONDS = 30;
 
   private final GatewayHttpExchange exchange;

@@ -23,8 +23,8 @@ final class LeaseExpiryTracker {
   private final Map<Long, Deadline> deadlines = new HashMap<>();
 
   /**
-   * The ids with a grant in progress. It is not known yet whether such an id belongs to an older
-   * lease or to the new one.
+   * The lease ids for which a grant is in progress. A client may reuse the id of an older lease, so
+   * until the grant completes, it is unknown whether the id refers to the older or the new lease.
    */
   private final Set<Long> uncertain = new HashSet<>();
 
@@ -73,7 +73,8 @@ final class LeaseExpiryTracker {
     enter(leading, now);
     long pause = now - lastLook;
     if (pause > 2 * intervalNanos) {
-      // The process was paused. Renewals may have arrived meanwhile and still be unread.
+      // The process was paused. Extend all deadlines by the length of the pause, because renewals
+      // may have arrived meanwhile and still be unread.
       deadlines.replaceAll((_, deadline) -> deadline.later(pause));
     }
     lastLook = now;
@@ -121,7 +122,8 @@ final class LeaseExpiryTracker {
   }
 
   /**
-   * Whether a lease may still be revoked. A new lease may have taken its id since the last check.
+   * Returns whether the lease is still expired and may be revoked. This must be checked again just
+   * before revoking, because a new lease may have reused the id since the last expiry check.
    */
   synchronized boolean isOver(long id) {
     Deadline known = deadlines.get(id);

@@ -21,7 +21,10 @@ import sys.storage.raft.node.member.RaftMember;
  */
 public final class Lessor {
 
-  /** The longest allowed pause between calls of {@link #look}, and so in detecting an expiry. */
+  /**
+   * The longest allowed interval between calls of {@link #look}. It is therefore also the longest
+   * delay before an expiry is detected.
+   */
   public static final long LOOK_NANOS = 250_000_000;
 
   private final Leases leases;
@@ -61,7 +64,8 @@ public final class Lessor {
   public void look(RaftMember member) {
     CoreStatus status = member.status();
     if (status.role() == Role.LEADER) {
-      // A standby keeps no deadlines, so each lease gets its full time after a promotion.
+      // Track no deadlines while writes are refused, as in a standby cluster. Each lease then
+      // starts with its full TTL when the standby is promoted.
       SortedMap<Long, Long> granted =
           member.admission().writeRefusal().isEmpty() ? leases.granted() : new TreeMap<>();
       for (long id : deadlines.look(granted, status.term(), clock.getAsLong())) {
@@ -112,7 +116,8 @@ public final class Lessor {
 
   /** Resets a lease to its full TTL. */
   public CompletableFuture<RenewalResult> renew(RaftMember member, long id) {
-    // Confirms leadership first. A deposed leader's renewal would be unknown to the new leader.
+    // Confirm leadership first, because the new leader would never learn of a renewal that a
+    // deposed leader accepted.
     return member.read(false).thenApply(reply -> renewed(member, reply, id));
   }
 

@@ -102,7 +102,7 @@ public final class NodeMetrics {
     return registry;
   }
 
-  /** Exports the progress of the log archive, in seconds since 1970. */
+  /** Exports the time up to which all writes are in the log archive, in seconds since 1970. */
   public void watchArchive(Supplier<Number> archivedUntil) {
     Gauge.builder("raft.archived.until.timestamp.seconds", archivedUntil)
         .description(

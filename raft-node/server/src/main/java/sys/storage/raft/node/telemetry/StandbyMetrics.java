@@ -7,7 +7,7 @@ import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 
-/** Exports the cluster's role, and the delay of a standby. */
+/** Exports the cluster's role, such as primary or standby, and a standby's replication lag. */
 public final class StandbyMetrics {
 
   private StandbyMetrics() {}

@@ -8,14 +8,14 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 
 /**
- * Restricts connections to peers that run in the same place as this member. A copy of a member's
- * disk has the same name, incarnation and cluster id, so only the place distinguishes it from the
- * original.
+ * Allows connections only with peers that run in the same place as this member. A member's place is
+ * the Kubernetes namespace of its pod. A process that runs on a copy of a member's disk has that
+ * member's name, incarnation and cluster id, so only the place distinguishes it from the original.
  *
  * <p>Without this check, a backup that is restored into another namespace could cause data loss.
- * The copy of demo-0 connects to the original leader while the original demo-0 restarts, and is
- * mistaken for it. The leader counts the copy's acknowledgements. The original then returns without
- * entries that the leader believes it has.
+ * Suppose that the restored demo-0 connects to the original leader while the original demo-0 is
+ * restarting. The leader would mistake it for the original and count its acknowledgements. The
+ * original demo-0 would then return without entries that the leader believes it has.
  */
 public final class CopiedMemberGuard {
 
@@ -26,7 +26,7 @@ public final class CopiedMemberGuard {
   private final BooleanSupplier allNameTheirs;
 
   /**
-   * Creates the check.
+   * Creates the guard.
    *
    * @param here this member's place; empty if unknown
    * @param allNameTheirs whether every member is known to run a release that reports its place
@@ -69,9 +69,9 @@ public final class CopiedMemberGuard {
   }
 
   /**
-   * Reports whether the feature level is in effect. A member that has just started learns the level
-   * by replaying its log. Until the member has executed all entries that it knew to be committed,
-   * the level is assumed to be in effect.
+   * Reports whether the cluster has reached the feature level {@link #LEVEL}. A member that has
+   * just started learns the level only by replaying its log. Until it has executed all entries that
+   * it knew to be committed at startup, the answer is therefore true, which is the stricter choice.
    */
   private static final class Level implements BooleanSupplier {
 

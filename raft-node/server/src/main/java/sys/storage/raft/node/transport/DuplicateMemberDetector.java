@@ -7,14 +7,16 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Detects two processes that claim to be the same member, because they have copies of one data
- * directory. The process that connected first wins for as long as it keeps sending. Thread-safe.
+ * directory. The second process is refused for as long as the one that connected first keeps
+ * sending messages. Thread-safe.
  */
 final class DuplicateMemberDetector {
 
   /**
-   * A restarted member is admitted after its old process has been silent for this long. That
-   * matters if the old connection was never closed, for example because the machine died.
-   * Heartbeats and their responses are far more frequent.
+   * A restarted member is admitted after its old process has sent nothing for this long. That
+   * matters if the old connection was never closed, for example because the machine died. A running
+   * process does not reach this limit, because heartbeats and their responses are far more
+   * frequent.
    */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -33,7 +35,7 @@ final class DuplicateMemberDetector {
     /**
      * Describes a new connection.
      *
-     * @param process empty if the process runs an earlier release
+     * @param process the id from {@link HandshakeHeaders#PROCESS}; empty for an earlier release
      * @param promisedNanos see {@link HandshakeHeaders#PROMISED}; 0 for an earlier release
      */
     Caller(String member, String process, String address, long promisedNanos) {

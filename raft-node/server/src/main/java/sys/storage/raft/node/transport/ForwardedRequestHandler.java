@@ -23,8 +23,8 @@ final class ForwardedRequestHandler {
   private static final Logger log = LoggerFactory.getLogger(ForwardedRequestHandler.class);
 
   /**
-   * Long, because a member without clients sends nothing. Finite, so that a silently lost
-   * connection is eventually closed.
+   * The idle timeout of a connection. It is long, because a member without clients forwards
+   * nothing. It exists so that a connection that broke unnoticed is eventually closed.
    */
   private static final Duration IDLE = Duration.ofMinutes(15);
 
@@ -33,7 +33,7 @@ final class ForwardedRequestHandler {
   /**
    * Creates the handler.
    *
-   * @param member empty while the node is blank
+   * @param member supplies this node's Raft member; empty until the node joins a cluster
    */
   ForwardedRequestHandler(Supplier<Optional<RaftMember>> member) {
     this.member = member;

@@ -11,7 +11,8 @@ import sys.storage.raft.node.member.RetryableRefusal.Why;
  * The leader's response to a {@link ForwardedRequest}.
  *
  * @param index the log index of the executed command, or the read index
- * @param term the term of the entry at that index, if the entry is from the leader's own term
+ * @param term the leader's term for an executed command, otherwise 0. If the follower's entry at
+ *     {@code index} has this term, the follower knows that the entry is committed
  * @param payload the encoded outcome of a command, or a text that explains why there is none
  */
 // The array is never compared, and is passed on without a copy.

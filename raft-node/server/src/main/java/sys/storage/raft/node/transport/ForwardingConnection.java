@@ -64,8 +64,8 @@ public final class ForwardingConnection extends PongListener {
   }
 
   /**
-   * Completes the requests that a frame answers. There may be many, so the work that they trigger
-   * is batched.
+   * Completes the pending request for each response in a frame. A frame may contain many responses,
+   * so the work that they trigger runs as one batch after the last of them.
    */
   @Override
   public void onWebSocketBinary(ByteBuffer payload, Callback callback) {

@@ -92,7 +92,7 @@ final class FrameWriter {
         putLong(m.readRound());
       }
       case Message.HeartbeatResponse m -> {
-        // The promised election timeout is sent in the handshake instead.
+        // promisedNanos is not encoded here, because it is sent once, in the handshake.
         putLong(m.readRound());
         putLong(m.commit());
       }

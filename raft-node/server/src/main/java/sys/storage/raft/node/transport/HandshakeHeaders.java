@@ -12,8 +12,8 @@ final class HandshakeHeaders {
   static final String TO = "X-Raft-To";
 
   /**
-   * Where the node runs; the value is empty if that is unknown. Earlier releases do not send this
-   * header.
+   * The Kubernetes namespace in which the node runs, or an empty value if that is unknown. See
+   * {@link CopiedMemberGuard}. Earlier releases do not send this header.
    */
   static final String PLACE = "X-Raft-Place";
 
@@ -23,9 +23,9 @@ final class HandshakeHeaders {
   static final String PROCESS = "X-Raft-Process";
 
   /**
-   * How long after a heartbeat the caller refuses to vote for another candidate. The promise
-   * applies to every heartbeat response on the connection. Earlier releases do not send this
-   * header.
+   * How long the connecting member promises not to vote for another candidate after it has received
+   * a heartbeat. The leader's lease relies on this promise, which applies to every heartbeat
+   * response on the connection. Earlier releases do not send this header.
    */
   static final String PROMISED = "X-Raft-Election-Timeout-Nanos";
 

@@ -17,7 +17,10 @@ final class HandshakeResponse implements JettyUpgradeListener {
     refusal = Optional.ofNullable(response.getHeaders().get(HandshakeHeaders.REFUSED));
   }
 
-  /** Returns where the peer runs, or empty if the peer runs an earlier release. */
+  /**
+   * Returns the peer's {@link HandshakeHeaders#PLACE} header, or empty if the peer runs an earlier
+   * release that does not send it.
+   */
   Optional<String> place() {
     return place;
   }

@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
- * The addresses from which members have connected to this node. A restarted member has a new
- * address, which DNS may take half a minute to show. The member's own connections reveal it
- * immediately. Thread-safe.
+ * The addresses from which members have connected to this node. They serve as a fallback for DNS,
+ * which may take half a minute to return the new address of a restarted member. The new address is
+ * known here as soon as that member connects. Thread-safe.
  */
 final class InboundPeerAddressCache {
 

@@ -21,7 +21,8 @@ import sys.storage.raft.node.member.RetryableRefusal;
  * is reached over a dedicated connection, so that large values do not delay Raft messages.
  * Thread-safe and non-blocking.
  *
- * <p>A leader of an earlier release refuses the connection. Requests then go to its other ports.
+ * <p>A leader that runs an earlier release refuses this connection. In that case, the APIs forward
+ * their requests to the leader's HTTP or etcd port instead.
  */
 public final class LeaderLink implements AutoCloseable {
 
@@ -83,7 +84,8 @@ public final class LeaderLink implements AutoCloseable {
   /**
    * Asks the leader for the read index, which a linearizable read must wait for.
    *
-   * @param lease trust the leader's lease instead of a quorum round
+   * @param lease whether the leader may rely on its lease instead of confirming its leadership with
+   *     a quorum
    * @return {@link ReadResult.Ready} with an index that this member may not have executed yet
    */
   public CompletableFuture<ReadResult> position(RaftMember member, boolean lease) {

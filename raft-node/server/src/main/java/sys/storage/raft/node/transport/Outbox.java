@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.websocket.api.Callback;
 
 /**
- * The sending side of a connection that many threads share. The thread that flushes a message
- * writes it. Messages that arrive during a write go into the next frame. Non-blocking.
+ * The sending side of a connection that many threads share. It has no thread of its own: the thread
+ * that calls {@link #flush} does the writing. Messages that are added during a write go into the
+ * next frame. Non-blocking.
  */
 final class Outbox {
 

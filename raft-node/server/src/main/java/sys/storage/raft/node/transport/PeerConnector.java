@@ -27,13 +27,19 @@ final class PeerConnector implements AutoCloseable {
 
   static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  /** TLS key exchange is slow while many members start at once and compete for CPU. */
+  /**
+   * The timeout with TLS. It is longer, because the key exchange is slow while many members start
+   * at once and compete for CPU.
+   */
   private static final Duration TIMEOUT_OF_TLS = Duration.ofSeconds(3);
 
   /** A peer that has not answered a ping for this long is considered dead. */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A response from the leader may contain everything that a transaction has read. */
+  /**
+   * The size limit of a received frame. It is high, because a response from the leader may contain
+   * everything that a transaction has read.
+   */
   private static final int MAX_ANSWER_BYTES = 64 << 20;
 
   private static final long PING_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -103,7 +109,8 @@ final class PeerConnector implements AutoCloseable {
   }
 
   /**
-   * Connects to a peer by its host name, and falls back to the address where it was last seen.
+   * Connects to a peer by its host name, and falls back to the IP address from which the peer last
+   * connected to this node.
    *
    * @param inbound receives what the peer sends
    * @throws IOException if the peer does not answer or refuses; the message says which
@@ -179,8 +186,8 @@ final class PeerConnector implements AutoCloseable {
     var opening = client.connect(pongs, request, answer);
     try {
       Session session = opening.get(2 * limit.toMillis(), TimeUnit.MILLISECONDS);
-      // The last seen address, or a name in another cluster's DNS, may lead to a copy of the
-      // member.
+      // The connection may have reached a process that runs on a copy of the peer's disk, through
+      // the fallback IP address or through a host name in another cluster's DNS.
       Optional<String> objection = locationCheck.objection(answer.place());
       if (objection.isPresent()) {
         session.disconnect();

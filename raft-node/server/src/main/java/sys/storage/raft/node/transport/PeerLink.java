@@ -22,8 +22,8 @@ import sys.storage.raft.core.message.Message;
  * other write is pending. All other messages go to a bounded queue. The link's own thread opens
  * connections and batches the queued messages into frames.
  *
- * <p>While the peer is unreachable, messages are dropped, because the protocol sends newer ones. An
- * idle link closes after a while.
+ * <p>While the peer is unreachable, messages are dropped, because Raft tolerates the loss and sends
+ * newer ones. An idle link closes after a while.
  */
 final class PeerLink implements AutoCloseable {
 
@@ -32,7 +32,10 @@ final class PeerLink implements AutoCloseable {
   private static final int QUEUE_MESSAGES = 2_048;
   private static final int FRAME_TARGET_BYTES = 256 << 10;
 
-  /** The most that a sender writes directly. Larger writes would delay the sender's own work. */
+  /**
+   * The largest frame that the calling thread writes itself instead of queueing the messages. A
+   * larger write would delay that thread's own work.
+   */
   private static final int MOST_AT_ONCE_BYTES = 64 << 10;
 
   private static final long IDLE_MILLIS = 15_000;

@@ -13,11 +13,13 @@ import sys.storage.raft.core.message.Message;
  * The links to all peers: one per peer, plus a second one while large entries or snapshots are
  * sent.
  *
- * <p>On busy CPUs, a heartbeat that is queued behind a one-megabyte value arrives too late, and the
- * followers elect another leader. etcd keeps two streams to each peer for the same reason.
+ * <p>The second link keeps large messages from delaying heartbeats. On busy CPUs, a heartbeat that
+ * is queued behind a one-megabyte value would arrive too late, and the followers would elect
+ * another leader. etcd keeps two streams to each peer for the same reason.
  *
- * <p>Entries must not overtake each other: a follower rejects entries that arrive early, and the
- * leader would then resend the large ones. So all entries use the second link until it closes.
+ * <p>While the second link is open, small entries use it too. On the first link they could overtake
+ * the large entries. The follower would then reject them as out of order, and the leader would
+ * resend the large entries.
  */
 final class PeerLinks implements AutoCloseable {
 

@@ -35,7 +35,7 @@ final class PeerListener {
 
   private static final Logger log = LoggerFactory.getLogger(PeerListener.class);
 
-  /** Longer than any pause between the heartbeats and pings of a live peer. */
+  /** The idle timeout. It exceeds any pause between the heartbeats and pings of a live peer. */
   private static final Duration IDLE = Duration.ofSeconds(60);
 
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -99,7 +99,7 @@ final class PeerListener {
                   message.closeSession(1007, "malformed frame");
                 }
               });
-          // The sender sees the broken connection as well, and opens another.
+          // No recovery is needed here, because the sender also sees the error and reconnects.
           ws.onError(
               error -> {
                 log.debug("a peer's connection broke: {}", error.error());
@@ -178,7 +178,10 @@ final class PeerListener {
     seen.saw(from, address);
   }
 
-  /** Logs a refusal at most once a minute, because a copy of a member retries constantly. */
+  /**
+   * Logs a refusal at most once a minute, because a refused process that runs on a copy of a
+   * member's disk keeps trying to connect.
+   */
   private void warn(String from, String address, String why) {
     long now = System.nanoTime();
     long next = nextWarningNanos.get();
@@ -188,8 +191,8 @@ final class PeerListener {
   }
 
   /**
-   * Returns why a certificate does not belong to the member that the caller claims to be, if so.
-   * Expiry is checked here because TLS skips that check when it resumes a session.
+   * Returns why the certificate is not valid for the member that the caller claims to be, or empty
+   * if it is valid. Expiry is checked here because TLS skips that check when it resumes a session.
    */
   private Optional<String> strangerIn(X509Certificate certificate, String from) {
     try {
@@ -222,7 +225,8 @@ final class PeerListener {
     try {
       return Long.parseLong(header(ctx, HandshakeHeaders.PROMISED));
     } catch (NumberFormatException e) {
-      // The peer promises nothing, for example because it runs an earlier release.
+      // The peer has not stated its election timeout, for example because it runs an earlier
+      // release.
       return 0;
     }
   }

@@ -38,8 +38,9 @@ public final class PeerTransport implements AutoCloseable {
    * @param promisedNanos how long after a heartbeat this member refuses to vote for another
    *     candidate
    * @param tls empty if the node does not use TLS
-   * @param clusterId the cluster that this node belongs to; empty while the node is blank
-   * @param member answers the requests that other members forward; empty while the node is blank
+   * @param clusterId the cluster that this node belongs to; empty until the node joins one
+   * @param member answers the requests that other members forward; empty until the node joins a
+   *     cluster
    * @param inbound receives each message on the thread that reads from all peers; nothing is read
    *     while it blocks
    * @param unreachable notified when messages to a peer were lost; must not block

@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
  * Tracks whether a peer answers the pings on a connection. The class is public because Jetty
  * requires that of listeners.
  *
- * <p>A connection may have been idle for a long time before a ping, so only the time spent waiting
- * for a pong counts.
+ * <p>It measures the time since the oldest unanswered ping rather than since the last pong, because
+ * no pings are sent while a connection is idle.
  */
 public class PongListener implements Session.Listener.AutoDemanding {
 

@@ -18,8 +18,9 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
- * The watches of one client stream. A new watch first catches up on its own. After that, each
- * change is read once for all watches. Not thread-safe.
+ * The watches of one client stream. A new watch first reads the past events that it needs,
+ * separately from the other watches. Once it has caught up, it shares their reads: each new change
+ * is read once and delivered to all matching watches. Not thread-safe.
  */
 public final class WatchMultiplexer {
 
@@ -37,8 +38,9 @@ public final class WatchMultiplexer {
   /**
    * Creates a stream without watches.
    *
-   * @param pieceBytes a response ends with the revision that reaches this size. If the client
-   *     accepts fragments, a response may also end in the middle of a revision
+   * @param pieceBytes a soft size limit: once it is reached, the response ends after the current
+   *     revision. If the client accepts fragments, a response may also end in the middle of a
+   *     revision
    */
   public WatchMultiplexer(KeyValueState state, WatchResponseSink client, int pieceBytes) {
     this.state = state;
@@ -104,9 +106,11 @@ public final class WatchMultiplexer {
     }
     long oldest = state.oldestRevision();
     long newest = state.revision();
-    // The revision of the empty store has no events.
+    // Start at internal revision 1 or later, because revision 0 is the empty store, which has no
+    // events.
     long start = Math.max(1, request.getStartRevision() - EtcdRangeReader.FIRST_REVISION);
-    // As in etcd, permission is checked only here: a watch continues if its user loses it.
+    // As in etcd, permission is checked only when a watch is created. The watch continues even if
+    // its user later loses the permission.
     Optional<String> refusal = client.refusal(Watcher.key(request), request.getRangeEnd());
     if (refusal.isPresent()) {
       refuse(refusal.get());
@@ -128,7 +132,9 @@ public final class WatchMultiplexer {
     watchers.put(id, watcher);
     client.send(response(id, newest).setCreated(true).build());
     if (request.getStartRevision() == EtcdRangeReader.FIRST_REVISION && oldest == start) {
-      // No event is missing here, but etcd cancels every watch from below the compacted revision.
+      // This watch would miss no event, because only the empty store's revision was compacted.
+      // Cancel it anyway, because etcd cancels every watch that starts below the compacted
+      // revision.
       cancelCompacted(watcher, start);
     } else {
       catchUp(watcher);
@@ -207,7 +213,8 @@ public final class WatchMultiplexer {
     for (ChangeEvent change : changes) {
       Optional<Event> event = watcher.event(change);
       if (event.isPresent()) {
-        // Flushes only before another event, as the last response must not be marked a fragment.
+        // Send a fragment only when another event follows, because the last response must not be
+        // marked as a fragment.
         if (watcher.takesFragments() && bytes > pieceBytes) {
           client.awaitReady();
           client.send(
@@ -225,7 +232,10 @@ public final class WatchMultiplexer {
     }
   }
 
-  /** Sends a progress notification to each watch that requested them and has begun. */
+  /**
+   * Sends a progress notification to each watch that requested such notifications and whose start
+   * revision has been reached.
+   */
   public void tellProgress() {
     for (Watcher watcher : watchers.values()) {
       if (watcher.wantsProgress() && hasBegun(watcher)) {

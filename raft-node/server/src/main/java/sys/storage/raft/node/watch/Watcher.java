@@ -66,7 +66,7 @@ final class Watcher {
   }
 
   /**
-   * Whether a revision has reached the watch's start revision.
+   * Whether the given revision is at or after the watch's start revision.
    *
    * @param revision an etcd revision, not an internal one
    */
@@ -78,7 +78,10 @@ final class Watcher {
     return request.getFragment();
   }
 
-  /** Whether this watch has yet to see a change. A watch can be ahead of its stream. */
+  /**
+   * Whether this watch has not processed the given change yet. A watch can be ahead of the other
+   * watches of its stream, for example if it starts at a future revision.
+   */
   private boolean isNew(ChangeEvent change) {
     return change.revision() >= next;
   }
@@ -103,7 +106,8 @@ final class Watcher {
                       .setKey(ByteString.copyFrom(key.bytes()))
                       .setModRevision(revision + EtcdRangeReader.FIRST_REVISION));
     }
-    // As in etcd, a compacted value is left out. Kubernetes then lists its objects again.
+    // As in etcd, the previous value is omitted if its revision has been compacted. Kubernetes
+    // reacts to the missing value by listing its objects again.
     if (request.getPrevKv() && change.revision() > oldest) {
       change.before().map(EtcdRangeReader::message).ifPresent(event::setPrevKv);
     }
