@@ -33,7 +33,10 @@ public final class ActionExecutor {
   private static final int CLIENT_ERRORS = 400;
   private static final int SERVER_ERRORS = 500;
 
-  /** Finds the epoch in the error text of an earlier release, which has no field for the epoch. */
+  /**
+   * Extracts the operator epoch that a member knows from the text of its refusal. Members of an
+   * earlier release report that epoch only in the text, not in a separate field.
+   */
   private static final Pattern KNOWN_EPOCH = Pattern.compile("is older than ([0-9]{1,18})");
 
   private final KubernetesWrites kubernetes;
@@ -43,7 +46,8 @@ public final class ActionExecutor {
   /**
    * Creates the executor.
    *
-   * @param epoch the operator epoch, by which members refuse a stale operator
+   * @param epoch the number that is sent with each admin call, so that members can refuse calls
+   *     from an operator instance that has been superseded
    */
   public ActionExecutor(KubernetesWrites kubernetes, AdminClients nodes, OperatorEpoch epoch) {
     this.kubernetes = kubernetes;
@@ -207,7 +211,10 @@ public final class ActionExecutor {
         () -> kubernetes.apply(cluster, piece, replicas, maxUnavailable, read.version(piece)));
   }
 
-  /** Advances the restore. The restore is finished only when the member is no longer blank. */
+  /**
+   * Runs the restore pod and checks it for problems. Never returns Done, because the restore is
+   * finished only when a later observation shows that the member has data.
+   */
   private Outcome restore(RaftCluster cluster, Action.Addressee node, MemberId member) {
     var troubles = new ArrayList<String>();
     Outcome written =
@@ -239,8 +246,9 @@ public final class ActionExecutor {
   }
 
   /**
-   * The change is finished when the leader or the operator knows that every reachable member has
-   * confirmed it.
+   * Returns the outcome of LeaveJoint. The step is complete once every reachable member knows the
+   * new configuration, according to either the leader's answer or the operator's own observation
+   * ({@code allKnow}).
    */
   private Outcome leave(boolean allKnow, Answer<AdminResult.LeaveProgress> answer) {
     return answer instanceof Answer.Ok<AdminResult.LeaveProgress>(var progress)
@@ -321,7 +329,10 @@ public final class ActionExecutor {
     }
   }
 
-  /** Whether the namespace is terminating. That is no failure: the RaftCluster is deleted too. */
+  /**
+   * Whether the write was refused because the namespace is being deleted. This is not reported as a
+   * failure, because the RaftCluster is about to be deleted too.
+   */
   private static boolean isOfDyingNamespace(KubernetesClientException e) {
     return e.getStatus() != null
         && e.getStatus().getDetails() != null

@@ -206,8 +206,8 @@ public final class ApiServerWrites implements KubernetesWrites {
   }
 
   /**
-   * Deletes by UID, because the name may now belong to another object. Deleting by name lost a live
-   * claim in pravega #312.
+   * Deletes by UID, because the name may now belong to another object. Pravega's operator lost a
+   * claim that was in use by deleting it by name (issue #312).
    */
   private void delete(RaftCluster cluster, String kind, String name, String uid) {
     delete(

@@ -48,9 +48,10 @@ public interface KubernetesWrites {
   }
 
   /**
-   * Runs a pod that sends the backup of {@code spec.restoreFrom} to a blank member. Idempotent.
+   * Runs a pod that sends the backup of {@code spec.restoreFrom} to a member that has no data yet.
+   * Idempotent.
    *
-   * @param node the member that was found blank
+   * @param node the member that was observed to have no data
    * @param clusterId the ID of the cluster that the member will create
    * @return the problem that blocks the restore, if one is known
    */
@@ -65,8 +66,9 @@ public interface KubernetesWrites {
   /**
    * Deletes the pod if it still has this UID. Otherwise does nothing.
    *
-   * @param keptClaim a claim that must survive. If the claim is missing or terminating, the call
-   *     fails with 409, whatever the informers show. Only the pod keeps a terminating claim alive.
+   * @param keptClaim a claim that must outlive the pod. If a fresh read, bypassing the informers,
+   *     shows that the claim is missing or terminating, the call fails with 409. Deleting the pod
+   *     would destroy a terminating claim, because Kubernetes keeps it only while the pod exists.
    */
   void deletePod(RaftCluster cluster, String name, String uid, Optional<String> keptClaim);
 
@@ -101,7 +103,7 @@ public interface KubernetesWrites {
   }
 
   /**
-   * Puts the cluster's label on a pod again, if it is still the one that was read.
+   * Restores the cluster's label on a pod, if the pod is unchanged since it was read.
    *
    * @param version the version of the pod that was read
    */

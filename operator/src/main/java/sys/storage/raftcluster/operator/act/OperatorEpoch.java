@@ -2,13 +2,18 @@ package sys.storage.raftcluster.operator.act;
 
 import java.util.function.LongSupplier;
 
-/** The number by which members refuse a stale operator. */
+/**
+ * A fencing token that the operator sends with each admin call that changes something. Members
+ * refuse a call whose epoch is lower than one they have seen, so that a superseded operator
+ * instance can no longer act.
+ */
 @FunctionalInterface
 public interface OperatorEpoch extends LongSupplier {
 
   /**
    * Raises the epoch above the one that the members know, if this operator is allowed to act. This
-   * is needed because a recreated or different Lease starts counting again.
+   * is needed because the epoch comes from the operator's leader-election Lease, and a recreated or
+   * different Lease starts counting from the beginning.
    *
    * @return whether the next call will carry a higher epoch
    */

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Texts for fields that the API server limits in bytes. */
+/** Shortens texts for fields whose length the API server limits in bytes. */
 final class Utf8 {
 
   private Utf8() {}

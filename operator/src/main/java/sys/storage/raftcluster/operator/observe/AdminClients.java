@@ -14,12 +14,12 @@ public interface AdminClients {
    */
   AdminApi at(String address);
 
-  /** Returns the same members, called over TLS where the given settings say so. */
+  /** Returns clients for the same members that use TLS where the given settings require it. */
   default AdminClients over(MemberTlsSettings access) {
     return this;
   }
 
-  /** Returns the same members, called with the given secrets. */
+  /** Returns clients for the same members that authenticate with the given secrets. */
   default AdminClients with(AdminSecrets secrets) {
     return this;
   }

@@ -10,8 +10,9 @@ import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raftcluster.operator.workload.AdminSecretContents;
 
 /**
- * Remembers each cluster's admin Secret as last read, and the secrets that it held earlier. A
- * running member learns of a new secret only a minute or two later.
+ * Remembers each cluster's admin Secret as last read, and its earlier values. The operator still
+ * needs the earlier values, because a running member sees a new value only a minute or two after
+ * the Secret has changed.
  */
 public final class AdminSecretCache {
 

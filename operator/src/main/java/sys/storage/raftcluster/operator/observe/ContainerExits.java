@@ -13,7 +13,8 @@ import sys.storage.raftcluster.operator.observe.PodProblem.Kind;
 
 /**
  * Reports how often a member's container has exited, since when, and why. A crash-looping container
- * cycles through waiting, running and terminated. The reported text changes only with each restart.
+ * cycles through the states waiting, running and terminated. The reported text changes only with
+ * each restart, not with each of these states, because every change causes a status write.
  */
 final class ContainerExits {
 
@@ -42,7 +43,8 @@ final class ContainerExits {
     return Optional.ofNullable(ended)
         // An old exit is ignored, because it does not explain why the member is not ready now.
         .or(() -> Optional.ofNullable(before).filter(end -> isNews(end, now)))
-        // A wrong image that is not a member may exit with 0 repeatedly.
+        // Exit code 0 is a problem too once the container has restarted: a wrong image, which does
+        // not run a member at all, may exit with 0 repeatedly.
         .filter(end -> end.getExitCode() != null)
         .filter(end -> end.getExitCode() != 0 || restarts(status) > 0)
         .map(
@@ -97,7 +99,7 @@ final class ContainerExits {
             CRASH_LOOP);
   }
 
-  /** The last error of a log, or else its last line, without the time. */
+  /** Returns the log's last ERROR line, or else its last line, without the timestamp. */
   private static String reason(String log) {
     List<String> lines = log.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
     return lines.stream()

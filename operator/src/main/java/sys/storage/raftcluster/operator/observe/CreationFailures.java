@@ -30,8 +30,9 @@ public final class CreationFailures {
   }
 
   /**
-   * Returns the newest failure, unless a pod was created after it. Events outlive their cause by an
-   * hour. A cause that persists produces a new event as soon as the StatefulSet has a new pod.
+   * Returns the message of the newest failure. Events older than the newest pod are ignored,
+   * because Kubernetes keeps events for an hour, even after the problem is fixed. If the problem
+   * remains, the next attempt to create a pod produces a new event.
    */
   static Optional<String> latest(
       Optional<StatefulSet> set, Collection<Pod> pods, Collection<Event> events) {

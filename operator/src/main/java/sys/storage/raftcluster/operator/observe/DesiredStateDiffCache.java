@@ -9,9 +9,9 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
- * Caches the last comparison of each object with its desired state. For an idle cluster, the
- * operator repeats the same comparison every two seconds. The comparison is the most expensive part
- * of a pass.
+ * Caches the last comparison of each object with its desired state. The comparison is the most
+ * expensive part of a reconcile pass, and for an idle cluster the operator would otherwise repeat
+ * it every two seconds with the same result.
  */
 public final class DesiredStateDiffCache {
 
@@ -30,7 +30,8 @@ public final class DesiredStateDiffCache {
   /**
    * Returns the difference. Compares again only if the version of an input has changed.
    *
-   * @param set the StatefulSet, from which other objects are partly copied
+   * @param set the StatefulSet, an input because the desired state of other objects partly depends
+   *     on it
    * @param certified whether new pods get a certificate
    */
   Optional<String> difference(

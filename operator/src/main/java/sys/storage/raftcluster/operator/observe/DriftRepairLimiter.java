@@ -34,7 +34,8 @@ public final class DriftRepairLimiter {
   /**
    * The recent repair attempts for one object.
    *
-   * @param generation the RaftCluster's generation; a new spec is a new reason to write the object
+   * @param generation the RaftCluster's generation; the count starts again when the spec changes,
+   *     because the object may then have to be written anyway
    * @param times the times of the latest attempts, oldest first
    * @param last the result of the last attempt
    */

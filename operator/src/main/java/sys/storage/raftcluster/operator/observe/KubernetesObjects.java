@@ -211,15 +211,16 @@ public record KubernetesObjects(
         : Drift.between(wanted, found);
   }
 
-  /** Empty when another writer has replaced it with a percentage or {@code minAvailable}. */
+  /** Empty if another writer has switched the budget to a percentage or {@code minAvailable}. */
   private static Optional<Integer> maxUnavailable(PodDisruptionBudget budget) {
     return Optional.ofNullable(budget.getSpec().getMaxUnavailable()).map(IntOrString::getIntVal);
   }
 
   /**
-   * Lists what a deleted RaftCluster or StatefulSet of the same name left for the garbage
-   * collector. Retained claims have no owner. A claim is this cluster's, whatever its owner, if its
-   * pod is in the current StatefulSet or has no owner (the next StatefulSet adopts that pod).
+   * Lists the objects of a deleted RaftCluster or StatefulSet of the same name that still await
+   * garbage collection. A retained claim has no owner, so it is not listed. A claim is not listed
+   * either, whatever its owner, if this cluster uses it: its pod is in the current StatefulSet, or
+   * the pod has no owner and the next StatefulSet will adopt it.
    */
   private static SortedSet<String> former(
       RaftCluster cluster,
@@ -304,7 +305,7 @@ public record KubernetesObjects(
     return result;
   }
 
-  /** Finds pods that lost their label. The StatefulSet releases them and cannot recreate them. */
+  /** Finds pods that lost their label, which the StatefulSet then disowns and cannot recreate. */
   private static Map<String, String> unlabelled(Names names, Collection<Pod> pods) {
     return pods.stream()
         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
@@ -386,7 +387,7 @@ public record KubernetesObjects(
     return result;
   }
 
-  /** Whether an older pod still uses the deleted claim. A newer pod waits for the next claim. */
+  /** Whether a pod predating the claim's deletion still uses it. Later pods await a new claim. */
   private static boolean isHeld(PersistentVolumeClaim claim, String pod, Collection<Pod> pods) {
     String deleted = claim.getMetadata().getDeletionTimestamp();
     return deleted != null

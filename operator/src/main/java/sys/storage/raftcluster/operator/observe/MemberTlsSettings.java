@@ -11,8 +11,8 @@ import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
  *
  * @param hosts the host name that each pod's certificate must cover, keyed by the pod's address; a
  *     pod that is not listed uses plain text
- * @param authorities the cluster's current and earlier authorities, because a running member learns
- *     of a new one only a minute or two later
+ * @param authorities the cluster's current and earlier certificate authorities. The earlier ones
+ *     are still trusted, because a running member sees a new certificate only after a minute or two
  * @param identity the certificate that the operator presents to members that require one
  */
 public record MemberTlsSettings(

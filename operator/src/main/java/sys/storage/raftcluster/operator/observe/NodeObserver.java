@@ -119,15 +119,16 @@ public final class NodeObserver {
       RecordedStatus recorded,
       SortedMap<Integer, ObservedPod> pods,
       SortedMap<Integer, LookupResult<NodeStatus>> answers) {
-    // A deposed leader may not know that yet. The one with the highest term must prove it leads.
+    // Several members may claim to be the leader, because a deposed leader may not have noticed
+    // yet. The one with the highest term is asked to confirm its leadership with a quorum.
     Optional<NodeStatus> claimant =
         answers.values().stream()
             .flatMap(answer -> answer.asOptional().stream())
             .filter(NodeStatus::isLeader)
             .filter(
                 node ->
-                    // Until the cluster is created, retained claims may hold a cluster with another
-                    // ID.
+                    // Accept any cluster ID until this cluster has been created, because retained
+                    // claims may hold an earlier cluster.
                     !recorded.born()
                         || recorded.clusterId().isEmpty()
                         || node.clusterId().equals(recorded.clusterId()))

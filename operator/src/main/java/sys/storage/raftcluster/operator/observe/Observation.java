@@ -18,7 +18,7 @@ import sys.storage.raft.core.configuration.MemberId;
  * @param claims by ordinal
  * @param nodes the status that each pod's member reports, by ordinal. The members are asked before
  *     the leader, so that the leader's view is never the older one.
- * @param leader the leader's status, confirmed by a quorum round
+ * @param leader the leader's status, read after a quorum has confirmed its leadership
  */
 public record Observation(
     RecordedStatus recorded,
@@ -73,7 +73,7 @@ public record Observation(
     return leader.asOptional().or(this::latest);
   }
 
-  /** The pod that runs a member, whatever the incarnation of its disk. */
+  /** Returns the pod with the member's name, even if that pod now has a different disk. */
   public Optional<ObservedPod> podOf(MemberId member) {
     return pods.values().stream().filter(pod -> pod.name().equals(member.name())).findFirst();
   }

@@ -6,9 +6,11 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 /**
  * What the operator knows about the primary in {@code spec.replicaOf}.
  *
- * @param access how members reach the primary, or why that is not known
- * @param failing the standby calls that keep failing, by the name of the pod that was to store or
- *     delete the access, or by {@link #ROLE}
+ * @param access the endpoints and credentials with which members connect to the primary, or why
+ *     they are unavailable
+ * @param failing the standby-related admin calls that keep failing. A call that stores or deletes
+ *     the access on a member is keyed by the name of that member's pod. A call that changes the
+ *     cluster's role is keyed by {@link #ROLE}
  */
 public record ObservedPrimary(LookupResult<PrimaryAccess> access, Map<String, Failure> failing) {
 

@@ -24,7 +24,7 @@ import sys.storage.raftcluster.operator.workload.Names;
 import sys.storage.raftcluster.operator.workload.TlsMount;
 
 /**
- * The progress of the members between plain text and TLS.
+ * The cluster's TLS state, including how far a switch to or from TLS has progressed.
  *
  * @param asked whether the resource requests TLS
  * @param renewed whether the operator renews the certificate itself

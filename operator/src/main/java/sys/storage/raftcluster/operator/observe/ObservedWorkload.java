@@ -17,16 +17,17 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *     pod or a claim
  * @param versions the {@code resourceVersion} of each object that exists
  * @param wrong the objects that are missing or differ from their desired state, each with the first
- *     difference; the two numbers above are not compared
+ *     difference; {@code replicas} and {@code maxUnavailable} are not compared
  * @param givenUp the objects that also differ, but whose repair is paused
  * @param taken foreign objects that occupy names that the cluster needs
  * @param unlabelled the pods that use the cluster's claims but have lost the label by which the
  *     operator finds them, with their versions
- * @param former the kinds and names of objects that an earlier resource of the same name left
- *     behind, and that are deleted with that resource
+ * @param former the kinds and names of objects that belong to a deleted RaftCluster of the same
+ *     name and have not been removed yet
  * @param adminSecrets the secrets for the members' admin API
- * @param tls the progress of the members between plain text and TLS
- * @param primary how a standby reaches its primary
+ * @param tls the cluster's TLS state
+ * @param primary the endpoints and credentials of a standby's primary, and the standby calls that
+ *     keep failing
  */
 public record ObservedWorkload(
     Optional<Integer> replicas,

@@ -51,9 +51,9 @@ public final class PodEvents {
   }
 
   /**
-   * Whether events may explain why a pod is not running. A new pod gets a short time to start,
-   * unless the cluster is already degraded. The reason is that the replacement of an evicted pod
-   * may be evicted at once too.
+   * Whether it is worth reading events to find out why a pod is not running. A new pod first gets a
+   * short time to start. That delay does not apply if the cluster is already degraded, because the
+   * replacement of an evicted pod may itself be evicted at once.
    */
   public static boolean mayTell(RaftCluster cluster, Pod pod, Instant now) {
     boolean degraded =
@@ -66,9 +66,7 @@ public final class PodEvents {
             || !Readiness.isRecent(pod.getMetadata().getCreationTimestamp(), USUAL_START, now));
   }
 
-  /**
-   * Returns Kubernetes' explanation of why the containers of the pod with this UID do not start.
-   */
+  /** Returns the newest warning about this pod that explains why its containers do not start. */
   Optional<String> notStarted(Pod pod) {
     return newest(
             event -> isOf(event, pod) && isWarning(event) && !NO_CAUSE.contains(event.getReason()))

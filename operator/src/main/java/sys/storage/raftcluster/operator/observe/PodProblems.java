@@ -28,7 +28,10 @@ final class PodProblems {
   private static final Set<String> CONFIGURATION =
       Set.of("CreateContainerConfigError", "CreateContainerError", "RunContainerError");
 
-  /** The reasons of an unscheduled pod. A gated pod waits for another controller to release it. */
+  /**
+   * The reasons that Kubernetes gives for not scheduling a pod. SchedulingGated means that the pod
+   * waits for another controller to remove a scheduling gate.
+   */
   private static final Set<String> NO_PLACE = Set.of("Unschedulable", "SchedulingGated");
 
   /** A new pod is unschedulable until its new claim has a volume, usually for a second. */
@@ -47,7 +50,7 @@ final class PodProblems {
   /**
    * Returns the pod's problem, if it has one.
    *
-   * @param now decides whether the pod has waited long enough for the wait to be a problem
+   * @param now the current time, used to tell whether the pod has been waiting for too long
    */
   static Optional<PodProblem> of(Pod pod, PodEvents events, Instant now) {
     if (pod.getMetadata().getDeletionTimestamp() != null) {
@@ -134,7 +137,8 @@ final class PodProblems {
   }
 
   /**
-   * Returns a hint for a tiny limit: {@code 512m} is half a byte, usually meant as {@code 512Mi}.
+   * Returns a hint if the memory limit is below one mebibyte, which usually means a wrong unit:
+   * {@code 512m} is about half a byte, where the user meant {@code 512Mi}.
    */
   private static String tinyMemory(Pod pod) {
     return pod.getSpec().getContainers().stream()
@@ -213,7 +217,8 @@ final class PodProblems {
                   .formatted(
                       status.getImage(),
                       pod.getName(),
-                      // The two reasons alternate with each attempt, so report only one.
+                      // ErrImagePull and ImagePullBackOff alternate with each attempt. Always
+                      // report the latter, so that the text stays the same.
                       waiting.equals("ErrImagePull") ? "ImagePullBackOff" : waiting,
                       pod.getNamespace(),
                       pod.getName())));
@@ -230,9 +235,13 @@ final class PodProblems {
         : ContainerExits.problem(whole, status, events, now);
   }
 
-  /** Reports a failing container that others have added. No change to the resource can fix it. */
+  /**
+   * Reports a failing container that the operator did not add, such as an injected sidecar. No
+   * change to the RaftCluster can fix such a container.
+   */
   private static Optional<PodProblem> added(ObjectMeta pod, ContainerStatus status, Instant now) {
-    // Between two crashes the container runs, and the pod is briefly ready.
+    // The current state alone would miss a crash loop, because between two crashes the container
+    // runs and the pod is briefly ready.
     String waiting = endsAgainAndAgain(status, now) ? ContainerExits.CRASH_LOOP : waiting(status);
     boolean pulls = IMAGE.contains(waiting);
     if (!pulls && !CONFIGURATION.contains(waiting) && !waiting.equals(ContainerExits.CRASH_LOOP)) {

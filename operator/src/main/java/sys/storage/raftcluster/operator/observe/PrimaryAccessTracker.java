@@ -9,18 +9,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.client.admin.PrimaryAccess;
 
 /**
- * The access to each cluster's primary as it was last read, and the standby calls that have failed
- * since. A call that keeps failing is postponed, so that it cannot block the operator's other work.
+ * Remembers the endpoints and credentials of each cluster's primary as last read, and the
+ * standby-related admin calls that have failed since they last changed. A call that keeps failing
+ * is postponed, so that it cannot block the operator's other work.
  */
 public final class PrimaryAccessTracker {
 
   /** This many temporary failures in a row count as a permanent failure. */
   private static final int AT_ONCE = 3;
 
-  /** Longer than it takes for calls to nine members to time out. */
+  /**
+   * The pause before a failing call to store or delete a member's access is retried. It is longer
+   * than calls to nine members take to time out, so that time remains for other work.
+   */
   private static final Duration ACCESS_PAUSE = Duration.ofSeconds(30);
 
-  /** Short, because clients may be waiting for a promotion. */
+  /**
+   * The pause before a failing role change is retried. It is short, because clients may be waiting
+   * for a promotion.
+   */
   private static final Duration ROLE_PAUSE = Duration.ofSeconds(5);
 
   private static final Duration FORGOTTEN = Duration.ofMinutes(2);
@@ -37,7 +44,10 @@ public final class PrimaryAccessTracker {
     }
   }
 
-  /** Records a fresh read. A change of the spec or of the Secret makes every call due again. */
+  /**
+   * Records a fresh read. If the spec or the Secret has changed, earlier failures are forgotten, so
+   * that postponed calls are retried at once.
+   */
   public void saw(String cluster, long generation, LookupResult<PrimaryAccess> access) {
     known.compute(
         cluster,

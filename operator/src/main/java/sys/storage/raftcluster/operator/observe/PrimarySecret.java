@@ -9,7 +9,10 @@ import sys.storage.raftcluster.api.ReplicaOfSpec;
 import sys.storage.raftcluster.operator.workload.Digest;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
-/** Builds the access to a primary from {@code spec.replicaOf} and the Secret that it names. */
+/**
+ * Builds the {@link PrimaryAccess}, the primary's endpoints and credentials, from {@code
+ * spec.replicaOf} and the Secret that it names.
+ */
 public final class PrimarySecret {
 
   private PrimarySecret() {}
@@ -41,7 +44,8 @@ public final class PrimarySecret {
               secret.flatMap(it -> text(it, "tls.crt")),
               secret.flatMap(it -> text(it, "tls.key"))));
     } catch (IllegalArgumentException e) {
-      // The API server's rule is less strict about IPv6 addresses.
+      // An invalid endpoint can get this far, because the CRD's validation is less strict about
+      // IPv6 addresses than PrimaryAccess is.
       return new LookupResult.Unreachable<>(
           "each of spec.replicaOf.endpoints must have the form https://HOST:PORT or"
               + " http://HOST:PORT");
@@ -76,7 +80,7 @@ public final class PrimarySecret {
         .flatMap(user -> line(secret, "password").map(password -> new Login(user, password)));
   }
 
-  /** A value that comes from a file or from {@code echo} usually ends with a newline. */
+  /** Reads a value and drops the trailing newline that a file or {@code echo} usually adds. */
   private static Optional<String> line(Secret secret, String key) {
     return SecretTexts.read(secret, key)
         .map(text -> text.replaceFirst("\\r?\\n\\z", ""))
@@ -88,8 +92,10 @@ public final class PrimarySecret {
   }
 
   /**
-   * Members publish the version, so it does not depend on the credentials. It depends on the
-   * cluster ID because a stored access is bound to that ID, which a recovery changes.
+   * Returns a digest by which the operator tells whether a member has stored the current access.
+   * Members publish the digest, so it covers the Secret's UID and resource version instead of the
+   * credentials. It also covers the cluster ID, because a stored access is bound to that ID and
+   * must be stored again after a recovery has changed the ID.
    */
   private static String version(RaftCluster cluster, Optional<Secret> secret) {
     return Digest.of(

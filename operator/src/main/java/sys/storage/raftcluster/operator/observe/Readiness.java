@@ -20,7 +20,7 @@ public enum Readiness {
   OVERDUE,
   /** The member is running, and the pod was ready earlier but is not ready now. */
   LOST,
-  /** The pod is ready, but a container that others have added may still crash. */
+  /** The pod is ready, but an added container, such as an injected sidecar, may still crash. */
   READY,
   /** The pod is ready, and nothing suggests that this will change. */
   STEADY;
@@ -31,8 +31,10 @@ public enum Readiness {
   private static final Duration FIRST_STATUS = Duration.ofSeconds(3);
 
   /**
-   * How long a pod with added containers must be ready to count as steady. A container without a
-   * readiness probe is ready from its start, however soon it crashes. The member has a probe.
+   * How long a pod with added containers must be ready to count as steady. The wait is needed
+   * because a container without a readiness probe counts as ready from its start, even if it
+   * crashes moments later. The member's own container has a probe, so a pod without added
+   * containers is steady at once.
    */
   private static final Duration PROVES_ITSELF = Duration.ofSeconds(10);
 
@@ -97,7 +99,10 @@ public enum Readiness {
     return last == null ? null : last.getFinishedAt();
   }
 
-  /** Whether a time is within the limit of now, in either direction: either clock may be wrong. */
+  /**
+   * Whether {@code time} is less than {@code limit} before or after {@code now}. A future time
+   * counts too, because the clock that recorded it may be ahead of the operator's clock.
+   */
   static boolean isRecent(@Nullable String time, Duration limit, Instant now) {
     return time != null && Duration.between(Instant.parse(time), now).abs().compareTo(limit) < 0;
   }

@@ -7,18 +7,19 @@ import java.util.UUID;
 import sys.storage.raftcluster.api.ReconfigStep;
 
 /**
- * What the status already records. The status never holds the progress of a membership change. Only
- * Raft's committed configuration does.
+ * What the RaftCluster's status records from earlier passes. The progress of a membership change is
+ * read from Raft's committed configuration, not from the status.
  *
  * @param clusterId generated before the cluster is created
- * @param born whether the operator has seen a configuration of this cluster
+ * @param born whether the Raft cluster has been created, that is, whether the operator has ever
+ *     seen one of its configurations
  * @param lastStart when the last membership change started
  * @param shownStep the step that the status shows. It ensures that the steps that leave no trace in
  *     the configuration (CatchUp, LeaveJoint) are not skipped when they finish between two passes.
  * @param growthRefused whether the API server refused to grow a claim, which delays the next
  *     attempt
- * @param members the names of the members under the last leader, which tell which disks are needed
- *     while no member answers
+ * @param members the names of the members as the last known leader reported them. While no member
+ *     answers, these names tell the operator which claims need a pod
  */
 public record RecordedStatus(
     Optional<UUID> clusterId,

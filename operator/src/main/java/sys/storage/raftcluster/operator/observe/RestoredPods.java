@@ -4,7 +4,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 import sys.storage.raftcluster.operator.workload.PeerNamespaceCheck;
 
-/** Detects pods that were restored into another namespace from a backup of an earlier release. */
+/**
+ * Detects pods that were restored from a backup into a different namespace, but still look for
+ * their peers in the original one. This affects pods that an earlier release of the operator
+ * created, because its pod template named the namespace literally.
+ */
 final class RestoredPods {
 
   private RestoredPods() {}

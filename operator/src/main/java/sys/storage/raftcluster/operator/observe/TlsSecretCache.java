@@ -10,8 +10,8 @@ import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 
 /**
- * Remembers each cluster's TLS Secrets as last read, and the authorities that the members were
- * given earlier.
+ * Remembers each cluster's TLS Secrets as last read, and the certificate authorities that the
+ * members were given earlier.
  */
 public final class TlsSecretCache {
 

@@ -226,7 +226,7 @@ public sealed interface Action {
   }
 
   /**
-   * Gives a member the endpoints and credentials with which it reaches the primary cluster.
+   * Gives a member the endpoints and credentials with which it connects to the primary cluster.
    *
    * @param access empty to delete the endpoints and credentials that the member has stored
    */

@@ -63,8 +63,8 @@ final class ChangePreconditions {
    * longest log. If all voters of the next configuration are new, there is no target yet, so the
    * leader completes the change and then steps down.
    *
-   * <p>Other operators had bugs here: tidb-operator #3341 hard-coded the target, and coreos
-   * etcd-operator #1191 had no transfer.
+   * <p>Other operators had bugs here: tidb-operator hard-coded the target (issue #3341), and the
+   * CoreOS etcd-operator did not transfer leadership at all (issue #1191).
    */
   static Optional<Action> transferLeader(Situation situation, SortedSet<MemberId> next) {
     var staying = new TreeSet<>(next);

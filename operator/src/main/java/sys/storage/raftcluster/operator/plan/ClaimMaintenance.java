@@ -12,7 +12,8 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
  *
  * <p>Claims at ordinals that no current or future member uses are left alone. For example, if a
  * user scales the StatefulSet of three members to thirty pods, the 27 surplus disks must not grow.
- * Such a claim needs no owner either if it is about to be deleted.
+ * Such a claim is marked as belonging to the RaftCluster only if {@code retainStorage} is set,
+ * because it is otherwise about to be deleted.
  */
 final class ClaimMaintenance {
 

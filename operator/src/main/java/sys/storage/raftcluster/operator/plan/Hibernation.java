@@ -48,8 +48,8 @@ public final class Hibernation {
   }
 
   /**
-   * Stops all pods, unless a voter's claim is being deleted. Only the pod still keeps such a claim
-   * alive, so stopping the pod would destroy the voter's disk.
+   * Stops all pods, unless a voter's claim is being deleted. Kubernetes removes such a claim as
+   * soon as its pod is gone, so stopping the pod would destroy the voter's disk.
    */
   private static Action stop(Observation seen) {
     return seen.pods().values().stream()

@@ -28,7 +28,7 @@ final class MemberPodLifecycle {
   /**
    * Whether deleting the pod would destroy a voter's disk. That is the case when the claim is
    * terminating, because Kubernetes removes such a claim as soon as its pod is gone. {@link
-   * MemberReplacement} then decides by quorum arithmetic whether the pod may be deleted.
+   * MemberReplacement} then deletes the pod only if the other voters still form a majority.
    */
   static boolean endsItsDisk(Observation seen, ObservedPod pod) {
     ObservedClaim claim = seen.claims().get(pod.ordinal());

@@ -30,12 +30,12 @@ final class MemberReplacement {
   /**
    * The annotation that records which disk is being replaced.
    *
-   * @param prefix the text that precedes the disk in the annotation's value
+   * @param prefix the text that precedes the disk's identifiers in the annotation's value
    * @param end the value once the disk is replaced; empty to remove the annotation
    */
   private record Note(String annotation, String prefix, Optional<String> end) {
 
-    /** For a replacement that a user requested: the disk is added to the user's annotation. */
+    /** Records the disk's identifiers in the replace-member annotation itself. */
     static final Note REQUEST = new Note(Annotations.REPLACE_MEMBER, "", Optional.empty());
   }
 
@@ -103,8 +103,9 @@ final class MemberReplacement {
   }
 
   /**
-   * Returns the note for replacing a lost disk while a completed request is still in the manifest.
-   * The note keeps that request's text, so that the request is not carried out a second time.
+   * Returns where to record the replacement of a lost disk while the manifest still contains an
+   * earlier, completed request. The progress annotation keeps the text of that request as a prefix,
+   * because the request would otherwise look new and be carried out a second time.
    */
   private static Note beside(String request) {
     return new Note(Annotations.REPLACEMENT, request + " ", Optional.of(request));
@@ -238,8 +239,8 @@ final class MemberReplacement {
   }
 
   /**
-   * Whether the member's pod now runs on a different disk. The sign is a running node or a learner
-   * with the member's name and a different disk ID (incarnation).
+   * Whether the member's pod now runs on a different disk. That is the case if a running node or a
+   * learner has the member's name, but a different disk ID (incarnation).
    */
   private static boolean hasLostItsDisk(Situation situation, MemberId member) {
     boolean anotherAnswers =

@@ -42,7 +42,7 @@ final class MembershipChange {
         switch (shown) {
           case COMMIT_NEW, LEAVE_JOINT, UNSAFE_CONFIGURATION -> true;
           case NONE, ADD_LEARNER, CATCH_UP, LEADER_TRANSFER, ENTER_JOINT, UNSAFE_PEERS ->
-              // A node that reports outdated voters normally calls for LeaveJoint. Mode
+              // LeaveJoint is also due if a node still reports outdated voters. Mode
               // unsafe-early-vote is the exception, because there the nodes learn the voters from
               // the operator and not from the log.
               !unaware.isEmpty() && !situation.goesByLists();

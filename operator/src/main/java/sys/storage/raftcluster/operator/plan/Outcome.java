@@ -3,7 +3,7 @@ package sys.storage.raftcluster.operator.plan;
 /** The result of an {@link Action}. It is only reported to users; the planner never reads it. */
 public sealed interface Outcome {
 
-  /** The action was not carried out, because there was nothing to do yet. */
+  /** The action has not been carried out yet, or needs no call at all, as when waiting. */
   record Pending() implements Outcome {}
 
   /**

@@ -151,9 +151,10 @@ public final class Planner {
   }
 
   /**
-   * Reports why a recovery or replacement is waiting, while the status still shows the right step
-   * of the membership change. The reason and text therefore come from {@code hold}, the waiting
-   * request. The step comes from {@code rest}, the action that would apply without that request.
+   * Combines two actions, so that the status explains why a recovery or replacement is waiting and
+   * still shows the right step of the membership change. The reason and text come from {@code
+   * hold}, the waiting request. The step comes from {@code rest}, the action that would apply
+   * without that request.
    */
   private static Action inPlaceOf(Action rest, Action hold) {
     return hold instanceof Action.Hold(HoldReason reason, String text, var _)

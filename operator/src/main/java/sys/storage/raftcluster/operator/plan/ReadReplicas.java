@@ -82,7 +82,8 @@ final class ReadReplicas {
         .flatMap(replica -> replica.node().asOptional().stream())
         .filter(node -> node.state().equals(NodeStatus.BLANK))
         .map(node -> node.member().id())
-        // A node stays blank until the leader contacts it, so it may have been added already.
+        // Skip a node that was already added: it keeps reporting that it has no data until the
+        // leader first contacts it.
         .filter(member -> !situation.configuration().contains(member))
         .findFirst()
         .map(member -> new Action.AddReadReplica(situation.addressee(), member));

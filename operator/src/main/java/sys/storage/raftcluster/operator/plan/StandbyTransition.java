@@ -48,9 +48,9 @@ public final class StandbyTransition {
       Action.Addressee first,
       NodeStatus blank) {
     if (!desired.standby()) {
-      // If the node has stored an access, spec.replicaOf was removed before the bootstrap. Delete
-      // the access, or the empty cluster would start as a standby and then take over from the
-      // primary.
+      // If the node has stored a primary's endpoints and credentials, then spec.replicaOf was
+      // removed before the bootstrap. Delete them, or the empty cluster would start as a standby
+      // and then take over from the primary.
       return accessVersion(blank).map(_ -> new Action.SetPrimaryAccess(first, Optional.empty()));
     }
     if (!knowsStandbys(blank) && pod.outdated()) {
@@ -70,7 +70,8 @@ public final class StandbyTransition {
 
   /**
    * Waits while the members finish a promotion or make their first copy of the primary's data. The
-   * members need no help with either. The operator waits only so that it reports the end promptly.
+   * members do both without the operator. It waits, instead of treating the cluster as settled,
+   * only so that it notices and reports the completion promptly.
    */
   static Optional<Action> awaited(DesiredState desired, Observation seen) {
     StandbyStatus status =
@@ -114,7 +115,7 @@ public final class StandbyTransition {
                 .findFirst());
   }
 
-  /** Returns a hold that explains the error if this admin call has failed repeatedly. */
+  /** If this admin call keeps failing, returns an {@link Action.Hold} that explains the error. */
   public static Optional<Action.Hold> failure(Observation seen, Action.StandbyCall call) {
     String task =
         switch (call) {
@@ -187,8 +188,9 @@ public final class StandbyTransition {
   }
 
   /**
-   * Only a standby is promoted. A fenced cluster, which is a former primary whose standby has taken
-   * over, also lacks {@code spec.replicaOf}. Promoting that cluster would create a second primary.
+   * Whether the cluster is a standby, the only role that may be promoted. A missing {@code
+   * spec.replicaOf} is not enough, because a fenced cluster (a former primary whose standby has
+   * taken over) lacks the field too. Promoting that cluster would create a second primary.
    */
   private static boolean mayBePromoted(StandbyStatus status) {
     return status.role().equals(StandbyStatus.STANDBY);

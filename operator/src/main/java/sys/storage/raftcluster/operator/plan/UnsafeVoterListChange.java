@@ -51,9 +51,9 @@ final class UnsafeVoterListChange {
   }
 
   /**
-   * Continues a change that has begun, even without a leader. While the nodes disagree about the
-   * voters, they may be unable to elect one. The operator needs no leader to update the remaining
-   * nodes.
+   * Continues a change that has begun, even without a leader. This is necessary because the nodes
+   * may be unable to elect a leader while they disagree about the voters. It is possible because
+   * the operator sends the list to each remaining node directly.
    */
   static Optional<Action> goOnWithoutLeader(DesiredState desired, Observation seen, Instant now) {
     return seen.active()

@@ -19,14 +19,18 @@ public final class ClusterEvents {
   private ClusterEvents() {}
 
   /**
-   * Returns the events for an annotation that the operator wrote. That write changed the resource's
-   * version, so the status is written only in the next pass.
+   * Returns the events for an annotation that the operator wrote. These events are published
+   * without a status update: writing the annotation changed the resource's version, so the status
+   * can be written only in the next pass.
    */
   public static List<ClusterEvent> ofAnnotation(ReportInputs it) {
     return deed(it).stream().toList();
   }
 
-  /** Whether a refusal of this write was already reported. The write is then retried silently. */
+  /**
+   * Whether a failure of this action was already reported. If so, retries are logged only at debug
+   * level.
+   */
   public static boolean isKnown(ReportInputs it) {
     return ((it.action() instanceof Action.Apply || it.action() instanceof Action.KeepCertificates)
             && HealthDiagnosis.wasRefused(it))
@@ -41,7 +45,8 @@ public final class ClusterEvents {
     trouble(it.before(), after).ifPresent(notices::add);
     unsafe(it.before(), after).ifPresent(notices::add);
     violations(it.before(), after).forEach(notices::add);
-    // A fenced cluster is also reported as a new problem with the same text.
+    // Skip duplicates: when a cluster is fenced, the Degraded condition has already produced the
+    // same event above.
     StandbyEvents.of(it.before(), after)
         .filter(notice -> !notices.contains(notice))
         .forEach(notices::add);
@@ -49,8 +54,8 @@ public final class ClusterEvents {
   }
 
   /**
-   * Reports a step when it begins, before it is carried out. Repetitions are not reported. Adding a
-   * learner is reported as an action instead, once per learner.
+   * Reports a step when it begins, before it is carried out. Repetitions are not reported. The step
+   * AddLearner is left out here, because each added learner gets its own event afterwards.
    */
   private static Optional<ClusterEvent> step(ReportInputs it) {
     ReconfigStep step = it.step();

@@ -52,8 +52,9 @@ final class Conditions {
                 condition(it, DEGRADED, degraded(it, phase)),
                 condition(it, SAFETY_MODE, safetyMode(it.desired().safetyMode()))),
             TlsCondition.of(it).map(verdict -> condition(it, ENCRYPTED, verdict)).stream(),
-            // Also a separate condition, because a worse problem may replace it in Degraded. Later
-            // passes read the refusal from this condition.
+            // A refused volume expansion also gets its own condition, because Degraded shows only
+            // the worst problem, and later passes must still be able to read the refusal from the
+            // status.
             HealthDiagnosis.growthRefused(it)
                 .map(trouble -> new Verdict(false, trouble.reason(), trouble.text()))
                 .map(verdict -> condition(it, VOLUMES_GROWN, verdict))
@@ -155,7 +156,11 @@ final class Conditions {
     };
   }
 
-  /** A write that is refused repeatedly is not progress, and does not change the condition. */
+  /**
+   * Returns the Progressing condition for a refused write, which does not count as progress. A
+   * refused volume expansion sets the condition to false. Any other refusal that was already
+   * reported leaves the condition as it was.
+   */
   private static Optional<Verdict> refused(ReportInputs it) {
     if (it.outcome() instanceof Outcome.Failed(String reason, String why)
         && reason.equals(StatusReader.GROWTH_REFUSED)) {
@@ -211,7 +216,8 @@ final class Conditions {
   }
 
   /**
-   * Names the silent members without the causes, which change constantly and are in Progressing.
+   * Names the members that do not answer. The individual causes are left out, because they change
+   * constantly and the Progressing condition already shows them.
    */
   private static String quorumLost(ReportInputs it) {
     String silent = silent(it).mapToObj(it.desired().names()::pod).collect(joining(", "));
@@ -230,7 +236,10 @@ final class Conditions {
         .filter(ordinal -> it.seen().node(ordinal).isEmpty());
   }
 
-  /** Whether Kubernetes runs or is starting all silent members' pods, so that no user must act. */
+  /**
+   * Whether every unresponsive member has a pod that is running or starting. If so, the user does
+   * not need to intervene.
+   */
   private static boolean silentPodsRun(ReportInputs it) {
     return silent(it)
         .mapToObj(ordinal -> Optional.ofNullable(it.seen().pods().get(ordinal)))
@@ -238,7 +247,9 @@ final class Conditions {
   }
 
   /**
-   * Lists where the logs of the answering members end. Without a leader, the logs do not change.
+   * Points to the recovery guide, and lists the last log entry of each answering member so that the
+   * user can choose one to recover from. These numbers cause no repeated status writes, because the
+   * logs do not grow without a leader.
    */
   private static String lastResort(ReportInputs it) {
     String ends =

@@ -55,7 +55,10 @@ final class HealthDiagnosis {
         .or(() -> certificateRefused(it));
   }
 
-  /** The least severe impairment, because the members continue with their current certificate. */
+  /**
+   * Reports a certificate that the operator refuses to give to the members. This is the least
+   * severe impairment, because the members continue with their current certificate.
+   */
   private static Optional<Trouble> certificateRefused(ReportInputs it) {
     return it.seen()
         .workload()
@@ -65,9 +68,9 @@ final class HealthDiagnosis {
   }
 
   /**
-   * Reports a failed action. A refused write of an object is reported with the other refused
-   * repairs instead. A standby call that fails does not impair the members: see {@link
-   * StandbyReport#trouble}.
+   * Reports a failed action. Two kinds of failure are reported elsewhere: a refused write of an
+   * object by {@link #repairsRefused}, and a failed standby call, which does not impair the
+   * members, by {@link StandbyReport#trouble}.
    */
   private static Optional<Trouble> failed(ReportInputs it) {
     return it.outcome() instanceof Outcome.Failed(String reason, String why)
@@ -101,7 +104,10 @@ final class HealthDiagnosis {
         .map(condition -> new Trouble(condition.getReason(), condition.getMessage()));
   }
 
-  /** Reports a hold that needs a user. Adds any pod problem, which may be why a member is down. */
+  /**
+   * Reports that the operator is waiting for something that only a user can fix. Appends any pod
+   * problem, because that problem may be the reason why a member is down.
+   */
   private static Optional<Trouble> held(ReportInputs it) {
     return it.action() instanceof Action.Hold(var reason, String text, var _)
             && reason.needsPerson()
@@ -117,8 +123,9 @@ final class HealthDiagnosis {
   }
 
   /**
-   * Reports the first refused object in the order of writing. The objects are retried in turn, so
-   * reporting the latest refusal would make the message cycle.
+   * Reports an object that the API server refuses to change. If there are several, picks the first
+   * in the order in which the operator writes them. The objects are retried in turn, so reporting
+   * the latest refusal would make the message change all the time.
    */
   private static Optional<Trouble> repairsRefused(ReportInputs it) {
     var refused = new HashMap<String, String>();
@@ -220,7 +227,10 @@ final class HealthDiagnosis {
         .map(problem -> new Trouble(problem.kind().reason(), problem.text()));
   }
 
-  /** Reports a full cluster. Only the leader's state counts, because it accepts all writes. */
+  /**
+   * Reports that the cluster has no room for new data. Only the leader's state counts, because all
+   * writes go through the leader.
+   */
   private static Optional<Trouble> full(ReportInputs it) {
     return it.situation()
         .flatMap(situation -> situation.leader().full())

@@ -2,7 +2,10 @@ package sys.storage.raftcluster.operator.report;
 
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 
-/** Reports the minimum size of the members' volumes. A user may not request a smaller size. */
+/**
+ * Computes {@code status.storageSize}, the size of the members' smallest volume. The CRD rejects a
+ * change of the spec to a smaller size, because volumes cannot shrink.
+ */
 final class MinimumVolumeSize {
 
   /** Ki, Mi, Gi and so on. */

@@ -45,7 +45,8 @@ final class Phases {
   }
 
   /**
-   * Whether the cluster is waking from hibernation. Silent pods and an election are then normal.
+   * Whether the cluster is waking from hibernation. During that time, it is normal that members do
+   * not answer yet or have no leader.
    */
   private static boolean isWakingUp(ReportInputs it) {
     int replicas = it.seen().workload().replicas().orElse(0);
@@ -58,7 +59,8 @@ final class Phases {
   }
 
   /**
-   * Whether a majority answers. If so, an election is brief; a lost majority needs intervention.
+   * Whether a majority of the voters answers. If so, the lack of a leader is probably just a brief
+   * election. If not, the majority is lost and a user may have to intervene.
    */
   static boolean majorityAnswers(ReportInputs it) {
     var alive = it.seen().active().map(node -> node.member().id()).collect(Collectors.toSet());

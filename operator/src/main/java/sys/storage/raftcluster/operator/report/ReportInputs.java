@@ -61,8 +61,8 @@ public record ReportInputs(
   }
 
   /**
-   * Whether the spec requests other members than the running change will produce. The operator
-   * starts on that request when the running change has finished.
+   * Whether the spec requests different members from those that the membership change in progress
+   * will produce. The operator starts on that request when the current change has finished.
    */
   boolean deferred() {
     return situation()

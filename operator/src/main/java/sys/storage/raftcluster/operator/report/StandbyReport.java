@@ -18,9 +18,9 @@ import sys.storage.raftcluster.operator.plan.StandbyTransition;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 
 /**
- * The field {@code status.standby} and the condition {@code Replicating}. The delay and the
- * leader's message can differ in every pass, and each status write triggers a pass. They are
- * therefore refreshed at a limited rate. Every other change is reported at once.
+ * The field {@code status.standby} and the condition {@code Replicating}. The replication delay and
+ * the leader's message are refreshed at a limited rate, because they can differ in every pass and
+ * each status write triggers another pass. Every other change is reported at once.
  */
 record StandbyReport(StandbyState state, Optional<Condition> condition) {
 
@@ -52,7 +52,10 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
             state(it, it.now().truncatedTo(ChronoUnit.SECONDS).toString()), condition);
   }
 
-  /** Returns what a person has to fix. None of it keeps the members from serving reads. */
+  /**
+   * Returns a standby problem that a user has to fix. No such problem keeps the members from
+   * serving reads.
+   */
   static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {
     return obstacle(it)
         .map(hold -> new HealthDiagnosis.Trouble(hold.reason().text(), hold.text()))
@@ -75,7 +78,10 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
         : Optional.empty();
   }
 
-  /** Before the bootstrap there is no leader, so only the action shows that a call is failing. */
+  /**
+   * Returns what blocks the next standby step. Also checks this pass's action, because before the
+   * bootstrap there is no leader, and only the action then shows that a call keeps failing.
+   */
   private static Optional<Action.Hold> obstacle(ReportInputs it) {
     return StandbyTransition.obstacle(it.desired(), it.seen())
         .or(() -> repeatedFailure(it))
@@ -138,7 +144,8 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
     if (!it.desired().standby()) {
       return state.role().equals(StandbyStatus.FENCED) ? Optional.of(fenced(it)) : Optional.empty();
     }
-    // A leader that follows with an earlier access may be copying another primary.
+    // Use the leader's replication state only if it has the current endpoints and credentials. With
+    // earlier ones, it may be copying a different primary.
     Optional<Verdict> copying =
         StandbyTransition.leader(it.seen())
             .filter(leader -> StandbyTransition.hasAccess(it.seen(), leader))

@@ -26,7 +26,8 @@ final class SwitchoverConditions {
       return Optional.of(Conditions.condition(it, PROMOTED, promoting(role)));
     }
     if (leader.isEmpty()) {
-      // The condition keeps its old generation, because no leader confirms it for the current one.
+      // Keep the previous condition with its old observedGeneration, because there is no leader to
+      // confirm that the condition still applies to the current generation.
       return Conditions.find(it.before(), PROMOTED);
     }
     return leader
@@ -70,7 +71,8 @@ final class SwitchoverConditions {
             .filter(node -> node.clusterId().equals(it.seen().recorded().clusterId()))
             .flatMap(node -> discarded(it, node).stream())
             .findFirst();
-    // The only member that has the file may be restarting.
+    // Clear the condition only when all members answer, because the only member that has the file
+    // with the discarded writes may be restarting.
     boolean allAnswer =
         it.seen().leader().asOptional().isPresent()
             && it.seen().answering().count() >= it.desired().replicas();

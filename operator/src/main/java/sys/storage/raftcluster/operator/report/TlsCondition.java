@@ -29,7 +29,11 @@ final class TlsCondition {
         : Optional.empty();
   }
 
-  /** A kubelet needs up to two minutes to update the files from which a member reads its mode. */
+  /**
+   * Returns the members that still accept plain text. They may do so for up to two minutes after
+   * the Secret requires TLS, because the kubelet takes that long to update the mounted files from
+   * which a member reads its TLS mode.
+   */
   private static List<String> acceptingPlainText(Observation seen) {
     return Stream.concat(
             seen.answering(),
