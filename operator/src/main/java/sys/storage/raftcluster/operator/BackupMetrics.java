@@ -12,7 +12,10 @@ import sys.storage.raftcluster.operator.backup.BackupGauges;
 /** Exports the backup metrics of each cluster. Thread-safe. */
 final class BackupMetrics implements BackupGauges {
 
-  /** A metric that is not updated for this long is removed. Existing clusters update more often. */
+  /**
+   * A metric that is not updated for this long is removed. Its cluster must have been deleted,
+   * because the metrics of an existing cluster are updated more often.
+   */
   private static final Duration DELETED_AFTER = Duration.ofMinutes(30);
 
   private final Map<Key, Known> known = new ConcurrentHashMap<>();

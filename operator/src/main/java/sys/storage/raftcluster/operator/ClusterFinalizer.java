@@ -17,10 +17,11 @@ import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
- * Cleans up before a deleted RaftCluster disappears. The claims are deleted, unless the spec
- * currently sets {@code retainStorage} or the deletion was not requested by a user. This also
- * applies to a hibernating or paused cluster. The garbage collector deletes the other objects. It
- * never deletes a claim, because claims have no owner.
+ * Cleans up before a deleted RaftCluster disappears. This class deletes the PersistentVolumeClaims,
+ * even those of a hibernating or paused cluster. It keeps them if the spec currently sets {@code
+ * retainStorage}, or if no user asked to delete the cluster (see {@link DeletionCause}). The
+ * garbage collector deletes the other objects, but never a claim, because claims have no owner
+ * reference.
  */
 final class ClusterFinalizer {
 
@@ -29,7 +30,10 @@ final class ClusterFinalizer {
   private static final int CLIENT_ERRORS = 400;
   private static final int SERVER_ERRORS = 500;
 
-  /** The wait before claims are deleted. By then every API server knows if the CRD was deleted. */
+  /**
+   * How long after the RaftCluster's deletion its claims are deleted. The claims must be kept if
+   * the CRD was deleted, and this delay gives every API server time to learn of that.
+   */
   private static final Duration REFLECTION = Duration.ofSeconds(2);
 
   private final KubernetesWrites kubernetes;
@@ -92,7 +96,8 @@ final class ClusterFinalizer {
   }
 
   /**
-   * Scales the StatefulSet to zero first. Otherwise it could create claims that are left behind.
+   * Scales the StatefulSet to zero before the claims are deleted. Otherwise the StatefulSet
+   * controller could create new claims, which would be left behind.
    */
   private boolean stopsPods(RaftCluster cluster, ObservedWorkload workload) {
     Optional<String> version = workload.version(ManagedObject.STATEFUL_SET);

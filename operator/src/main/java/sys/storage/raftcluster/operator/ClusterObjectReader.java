@@ -51,7 +51,8 @@ record ClusterObjectReader(
 
   /**
    * Reads the objects that decisions depend on from the API server. These are the pods, their
-   * claims and the disruption budget, which must be low enough before a joint change begins.
+   * claims and the disruption budget. The budget is among them because its {@code maxUnavailable}
+   * must be low enough before a joint-consensus change begins.
    *
    * <p>The other objects may come from the cache. They are written with the cached resource
    * version, so a stale write is rejected. An object that is missing from the cache is read from
@@ -186,7 +187,8 @@ record ClusterObjectReader(
     var names = new Names(cluster.getMetadata().getName());
     Map<ManagedObject, HasMetadata> pieces = new EnumMap<>(ManagedObject.class);
     for (ManagedObject piece : ManagedObject.values()) {
-      // Most clusters have no read replicas. The cache shows leftover objects soon enough.
+      // Most clusters have no read replicas, so avoid asking the API server for those objects. If
+      // any are left over from an earlier spec, they appear in the cache soon enough.
       boolean leftOver = piece.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
       Finder how = leftOver ? this::cached : finder;
       how.find(typeOf(piece), names.of(piece)).ifPresent(object -> pieces.put(piece, object));

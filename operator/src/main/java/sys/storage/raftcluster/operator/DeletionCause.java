@@ -49,9 +49,9 @@ enum DeletionCause {
   }
 
   /**
-   * Whether the CRD is being deleted. During that time, API discovery lists no create verb for the
-   * resource. Every user may read the discovery data, but reading the CRD needs cluster-wide
-   * rights.
+   * Whether the CRD is being deleted. This is detected through API discovery, which lists no create
+   * verb for the resource during the deletion. Discovery is used because every user may read it,
+   * whereas reading the CRD itself needs cluster-wide rights.
    */
   private static boolean isDefinitionDeleted(KubernetesClient client) {
     APIResourceList resources =

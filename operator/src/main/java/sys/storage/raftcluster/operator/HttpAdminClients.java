@@ -23,7 +23,10 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
 
-  /** An HTTP client that is idle for longer than this belongs to a replaced certificate. */
+  /**
+   * An HTTP client that is idle for longer than this may be closed, because its certificate has
+   * presumably been replaced.
+   */
   private static final Duration IDLE = Duration.ofMinutes(5);
 
   private final HttpClient http = builder().build();

@@ -49,9 +49,9 @@ public final class KubeClients {
 
   /**
    * Creates a client whose requests fail quickly, because a failed pass is repeated with fresh
-   * data. By default the client retries a request for two minutes, including the renewal of the
-   * Lease. A disconnected operator would believe for that long that it holds the Lease. A few
-   * retries are still needed, because the API server responds with 429 for a second after a CRD is
+   * data. By default the client retries every request for two minutes, even a Lease renewal, so a
+   * disconnected operator would believe for that long that it still holds the Lease. A few retries
+   * are still needed, because the API server responds with 429 for a second after a CRD is
    * installed.
    */
   static KubernetesClient impatient(Config config) {
@@ -62,8 +62,9 @@ public final class KubeClients {
 
   /**
    * Removes wildcards from the no-proxy list. The client refuses to start if an entry has a
-   * wildcard, although curl and other tools accept wildcards. The client treats {@code
-   * .corp.example} as {@code *.corp.example}.
+   * wildcard, although curl and other tools accept wildcards. An entry such as {@code
+   * *.corp.example} keeps its meaning, because the client matches the same hosts for {@code
+   * .corp.example}.
    */
   private static Config withPlainExceptions(Config config) {
     if (config.getNoProxy() == null) {

@@ -13,16 +13,19 @@ import sys.storage.raftcluster.operator.act.OperatorEpoch;
  * leader. A process that loses the Lease exits. An operator that was paused while another took over
  * therefore has the older epoch, and members refuse its calls.
  *
- * <p>A recreated Lease, or a Lease in another namespace, starts counting again. The holder of the
- * Lease then raises its epoch above the one that the members know. A process that wrongly believes
- * it holds the Lease does not raise its epoch.
+ * <p>The count starts again if the Lease is recreated or moved to another namespace, so the members
+ * may already know a higher epoch. This process then raises its epoch above theirs. It first checks
+ * that it really holds the Lease, so that a former leader cannot do the same.
  */
 final class LeaseOperatorEpoch implements OperatorEpoch {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaseOperatorEpoch.class);
   private static final long UNKNOWN = 0;
 
-  /** Without a limit, two operators with separate Leases would raise their epochs forever. */
+  /**
+   * How often this process may raise its epoch. Without a limit, two operators with separate Leases
+   * would keep raising their epochs above each other's.
+   */
   private static final int MOST_RAISES = 5;
 
   private final KubernetesClient client;

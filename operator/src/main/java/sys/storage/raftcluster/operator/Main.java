@@ -53,7 +53,10 @@ public final class Main implements Callable<Integer> {
   private static final String UNKNOWN =
       "the RaftCluster CRD is not installed: run kubectl apply --server-side -k manifests/crd";
 
-  /** Shorter than the time that the startup probe in the manifests allows. */
+  /**
+   * How long to wait for the API server at startup. This is shorter than the time that the startup
+   * probe in the manifests allows.
+   */
   private static final Duration API_PATIENCE = Duration.ofSeconds(50);
 
   @Option(
@@ -179,7 +182,7 @@ public final class Main implements Callable<Integer> {
           command.commandLine(),
           "--health-port %d is outside 0..%d".formatted(healthPort, MAX_PORT));
     }
-    // Logging is set up before the flags are parsed.
+    // The log format has no flag, because logging is set up before the flags are parsed.
     String logFormat = System.getenv().getOrDefault(LOG_FORMAT, "text");
     if (!List.of(SettingLimits.LOG_FORMATS.split(", ")).contains(logFormat)) {
       throw new ParameterException(
@@ -257,7 +260,7 @@ public final class Main implements Callable<Integer> {
           .list(new ListOptionsBuilder().withLimit(1L).build());
     } catch (KubernetesClientException e) {
       if (e.getCode() != 403) {
-        throw e; // Forbidden may only mean that not all namespaces may be listed.
+        throw e; // A 403 is ignored: the operator may have rights in only some namespaces.
       }
     }
   }

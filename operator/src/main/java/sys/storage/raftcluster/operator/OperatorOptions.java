@@ -5,10 +5,10 @@ import java.util.Set;
 /**
  * How the operator runs.
  *
- * @param namespaces to watch; empty: all
- * @param leaseName name of the leader-election Lease; empty: no leader election
+ * @param namespaces the namespaces to watch; empty means all
+ * @param leaseName the name of the leader-election Lease; empty disables leader election
  * @param leaseNamespace where that Lease lives
- * @param epoch operator epoch without leader election
+ * @param epoch the operator epoch to use when leader election is disabled
  */
 public record OperatorOptions(
     Set<String> namespaces, String leaseName, String leaseNamespace, long epoch) {

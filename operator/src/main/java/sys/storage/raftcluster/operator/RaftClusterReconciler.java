@@ -56,8 +56,8 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
   private static final Duration CONTROLLERS = Duration.ofMillis(200);
 
   /**
-   * The seconds of each minute during which a pass bypasses the caches. An idle cluster has a pass
-   * every two seconds.
+   * For this many seconds of each minute, passes bypass the caches. An idle cluster has a pass
+   * every two seconds, so one of its passes falls into this window.
    */
   private static final int FRESH_SECONDS = 3;
 
@@ -133,7 +133,10 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
     return UpdateControl.<RaftCluster>noUpdate().rescheduleAfter(pass(cluster, context));
   }
 
-  /** Whether this pass must bypass the caches. The UID spreads the clusters over the minute. */
+  /**
+   * Whether this pass must bypass the caches. The time window depends on the cluster's UID, so that
+   * the clusters do not all query the API server in the same second.
+   */
   private boolean mustReadAfresh(RaftCluster cluster) {
     long second = clock.instant().getEpochSecond() + cluster.getMetadata().getUid().hashCode();
     return Math.floorMod(second, 60) < FRESH_SECONDS;
@@ -217,7 +220,8 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
   }
 
   /**
-   * Releases the resource once its claims match its current spec, even if the cluster is paused.
+   * Removes the finalizer once the claims have been deleted or kept, as the current spec requires.
+   * This also happens if the cluster is paused.
    */
   @Override
   public DeleteControl cleanup(RaftCluster cached, Context<RaftCluster> context) {

@@ -42,7 +42,10 @@ public final class RaftOperator implements AutoCloseable {
   private static final double RETRY_FACTOR = 2;
   private static final long LEASE_LOOK_SECONDS = 2;
 
-  /** Shorter than what remains of the manifests' grace period after {@link #STOP_TIMEOUT}. */
+  /**
+   * The time limit for removing finalizers at shutdown. Together with {@link #STOP_TIMEOUT}, it
+   * must be shorter than the pod's termination grace period in the manifests.
+   */
   private static final long LAST_DEED_SECONDS = 3;
 
   /** The identity by which this process holds the Lease. */
@@ -184,7 +187,8 @@ public final class RaftOperator implements AutoCloseable {
           LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(options.leaseName())
               .withLeaseNamespace(options.leaseNamespace())
               .withIdentity(identity)
-              // The SDK would also exit during a shutdown, before finalizers are released.
+              // The SDK would exit even when the Lease is given up in a normal shutdown, before
+              // close() has removed the finalizers. leadsNoMore() exits instead.
               .withExitOnStopLeading(false)
               .withLeaderCallbacks(new LeaderCallbacks(() -> {}, this::leadsNoMore, _ -> {}))
               .build());

@@ -116,7 +116,8 @@ public final class Reconciliation {
 
   /**
    * Records in the status why a pass failed, unless the status already says so. The rest of the
-   * status is not updated, and its observed generation shows that.
+   * status is left as it is, including the observed generation, so that readers can tell that it
+   * may be outdated.
    */
   public void confess(RaftCluster cluster, RuntimeException failure) {
     RaftClusterStatus before = statusOf(cluster);

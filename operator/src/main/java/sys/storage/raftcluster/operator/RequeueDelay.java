@@ -17,10 +17,10 @@ final class RequeueDelay {
   private static final Duration AT_REST = Duration.ofSeconds(2);
 
   /**
-   * The delay is the elapsed time of the change divided by this number, because a long change can
-   * tolerate a little more delay. Polling is the largest CPU cost of the operator and the API
-   * server. Without this back-off, many clusters created at once on a small machine would never
-   * finish starting.
+   * While a change is waiting, the delay is the change's duration so far divided by this number,
+   * because extra delay matters little to a change that is already slow. This back-off is needed
+   * because polling is the largest CPU cost of the operator and the API server. Without it, many
+   * clusters created at once on a small machine would never finish starting.
    */
   private static final int WAITED_PART = 16;
 

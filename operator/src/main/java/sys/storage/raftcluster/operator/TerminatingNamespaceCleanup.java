@@ -18,8 +18,9 @@ import sys.storage.raftcluster.api.RaftCluster;
 /**
  * Removes finalizers in terminating namespaces when the operator shuts down. The operator may be
  * deleted together with the namespace of its clusters. No other operator starts then, so the
- * finalizers would block the namespace forever. Kubernetes deletes pods first, so the operator can
- * still remove the finalizers. The disks are deleted with the namespace in any case.
+ * finalizers would block the namespace forever. Kubernetes deletes a namespace's pods before its
+ * other objects, so the operator still has its permissions while it shuts down. Skipping the usual
+ * cleanup is safe, because the disks are deleted with the namespace in any case.
  */
 record TerminatingNamespaceCleanup(KubernetesClient client, Set<String> watched, String finalizer) {
 

@@ -25,7 +25,7 @@ record BackupPodClient(KubernetesClient client) {
   }
 
   /**
-   * Whether any cluster has a drill pod.
+   * Whether any cluster has a drill pod, which restores a backup as a test.
    *
    * @param namespaces the namespaces that the operator may read; empty means all
    */

@@ -16,7 +16,8 @@ record DrillResult(boolean good, String text) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Parses the result of a drill. Returns empty if the message only says why there is no result.
+   * Parses the result of a drill. Returns empty if the message is not a JSON result but, for
+   * example, an error that prevented the test.
    *
    * @param words the termination message of the drill pod
    */

@@ -6,8 +6,9 @@ import java.util.Optional;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * The time of a RaftCluster's last drill, and the RaftBackup that the drill tested. Both are stored
- * on the RaftCluster, because the RaftBackup may be deleted.
+ * The time of a RaftCluster's last drill (a test restore, see {@link RestoreDrills}), and the
+ * RaftBackup that the drill tested. Both are stored on the RaftCluster, because the RaftBackup may
+ * be deleted.
  */
 record LastDrill(Instant at, String backup) {
 
@@ -17,7 +18,8 @@ record LastDrill(Instant at, String backup) {
   /**
    * Reads the annotation of a cluster.
    *
-   * @param now the current time. A later time is ignored, because a clock that was ahead wrote it.
+   * @param now the current time. If the annotation's time is later than this, the annotation is
+   *     ignored, because it was written while a clock was ahead.
    */
   static Optional<LastDrill> of(RaftCluster cluster, Instant now) {
     return Optional.ofNullable(cluster.getMetadata().getAnnotations())

@@ -20,13 +20,17 @@ import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
  * Maintains the pod that archives the log of a cluster. The condition {@code LogArchived} reports
- * whether archiving works. The pod exits after failing for half a minute.
+ * whether archiving works. A failure becomes visible because the pod's container exits once
+ * archiving has failed for half a minute.
  */
 final class LogArchivePodManager {
 
   private static final String MANAGER = "raftcluster-archive";
 
-  /** A pod that cannot archive exits sooner than this. */
+  /**
+   * Archiving counts as working once the container has run for this long, because a container that
+   * cannot archive exits sooner.
+   */
   private static final Duration STEADY = Duration.ofMinutes(1);
 
   private static final Duration NEXT_LOOK = Duration.ofSeconds(20);
@@ -70,7 +74,10 @@ final class LogArchivePodManager {
     return Optional.of(clock.instant().plus(NEXT_LOOK));
   }
 
-  /** The image and arguments. Other fields are not compared, because others may add to them. */
+  /**
+   * Returns the image and the arguments, which decide whether the pod must be replaced. Other
+   * fields are not compared, because the API server or a webhook may add to them.
+   */
   private static List<String> does(Pod pod) {
     Container container = pod.getSpec().getContainers().getFirst();
     return Stream.concat(Stream.of(container.getImage()), container.getArgs().stream()).toList();

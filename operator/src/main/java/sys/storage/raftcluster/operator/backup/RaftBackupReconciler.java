@@ -38,9 +38,9 @@ import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Ownership;
 
 /**
- * Runs a pod that takes the backup for each RaftBackup. The pod's name and the contents of the
- * store record the progress. An operator that is killed at any point therefore never takes a second
- * backup.
+ * Runs a pod that takes the backup for each RaftBackup. Even if the operator is killed at any
+ * point, no backup is taken twice, because the pod has a fixed name and checks whether the store
+ * already has its backup.
  */
 public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
 
@@ -55,7 +55,10 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
   private static final Duration AT_ONCE = Duration.ofMillis(1);
 
-  /** With its restart back-off, the kubelet takes about five minutes for this many attempts. */
+  /**
+   * The backup fails after this many failed attempts of its container. With the kubelet's restart
+   * back-off, they take about five minutes.
+   */
   private static final int TRIES = 6;
 
   private static final PatchContext APPLY =

@@ -45,7 +45,10 @@ final class RestoreDrills {
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(30);
   private static final Duration SOON = Duration.ofSeconds(5);
 
-  /** With its restart back-off, the kubelet takes about five minutes for this many attempts. */
+  /**
+   * The drill fails after this many failed attempts of its container. With the kubelet's restart
+   * back-off, they take about five minutes.
+   */
   private static final int TRIES = 6;
 
   private final BackupPodClient pods;

@@ -14,9 +14,9 @@ import sys.storage.raftcluster.api.RestoreSpec;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
- * Runs a pod that sends a backup to the first member of a new cluster. Only the member records the
- * progress, and it accepts no backup once it has data. The next pass can therefore continue after
- * the operator, the pod or the member stops at any point.
+ * Runs a pod that sends a backup to the first member of a new cluster. The operator, the pod or the
+ * member may stop at any point, and the next pass continues the restore. This is safe because the
+ * progress is recorded only by the member, which accepts no backup once it has data.
  */
 public final class RestorePodManager {
 
@@ -33,7 +33,8 @@ public final class RestorePodManager {
   /**
    * Creates or replaces the restore pod as needed. Idempotent.
    *
-   * @param node the member that was found blank; a pod that targets another disk is replaced
+   * @param node the member to restore into, which belongs to no cluster yet. Its ID also identifies
+   *     its disk, and a restore pod that was created for another disk is replaced.
    * @param clusterId the ID of the cluster that the member will create
    * @return the problem that blocks the restore, if one is known
    */
@@ -72,8 +73,8 @@ public final class RestorePodManager {
         pods.delete(pod);
         yield Optional.of(why);
       }
-      // The member is still blank. Either the pod targets another disk, or the member has lost the
-      // restored data.
+      // The member still has no data, and this pod will not provide it. Either the pod targets
+      // another disk or backup, or it has finished and the member has lost the restored data.
       case PodProgress.Done _, PodProgress.Trying _ -> {
         pods.delete(pod);
         yield Optional.empty();

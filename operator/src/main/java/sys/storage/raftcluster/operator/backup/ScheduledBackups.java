@@ -50,7 +50,10 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   /** The controller's name. */
   public static final String NAME = "raftcluster-backups";
 
-  /** Annotation with the time up to which the schedule was handled. Later backups are still due. */
+  /**
+   * Annotation with the time up to which the schedule has been processed. Backups that are
+   * scheduled after that time have not been created yet.
+   */
   static final String SEEN_TO = "storage.sys/backups-seen-to";
 
   private static final DateTimeFormatter STAMP =
@@ -163,8 +166,9 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   }
 
   /**
-   * Returns when the first backup after the newest successful one is due. No backup is overdue
-   * before the schedule's first attempt.
+   * Returns when the first backup after the newest successful one is due. The result is never
+   * earlier than the first scheduled RaftBackup, so that a newly added schedule does not appear
+   * overdue.
    */
   private static Optional<Instant> due(
       Schedule schedule, Optional<Instant> newest, List<RaftBackup> backups, Instant now) {
@@ -213,8 +217,8 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   }
 
   /**
-   * Creates the latest backup that is due, and skips earlier ones that were missed. A new schedule
-   * starts at the current time.
+   * Creates the latest backup that is due, and skips earlier ones that were missed. For a new
+   * schedule, only times after the current time count as due.
    */
   private void makeDue(RaftCluster cluster, Schedule schedule, Instant now) {
     Optional<Instant> seenTo = seenTo(cluster).filter(time -> !time.isAfter(now));
@@ -227,8 +231,9 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   }
 
   /**
-   * Reads the time up to which the schedule was handled. The caller ignores a future time, which a
-   * clock that was ahead has written. Otherwise no backup would be due until that time.
+   * Reads the time up to which the schedule has been processed. That time is in the future if it
+   * was written while a clock was ahead. The caller then ignores it, because otherwise no backup
+   * would be due until that time.
    */
   private static Optional<Instant> seenTo(RaftCluster cluster) {
     try {

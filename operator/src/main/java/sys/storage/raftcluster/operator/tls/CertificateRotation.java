@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The files that the members hold, and the steps that replace them. Members see new files at
- * different times, up to two minutes apart. All members must therefore trust a new authority before
- * any member presents a certificate from it. They keep trusting the old authority until no member
- * presents a certificate from it.
+ * The members' current TLS files, and the steps by which those files are replaced. Members see new
+ * files at different times, up to two minutes apart. All members must therefore trust a new
+ * authority before any member presents a certificate from it. They keep trusting the old authority
+ * until no member presents a certificate from it.
  *
- * @param since when the authorities were changed; empty once every member knows them
+ * @param since when the trusted authorities were last changed; empty once every member has loaded
+ *     that change
  */
 record CertificateRotation(MemberKeyMaterial files, Optional<Instant> since) {
 
@@ -25,7 +26,7 @@ record CertificateRotation(MemberKeyMaterial files, Optional<Instant> since) {
     return new CertificateRotation(files, Optional.empty());
   }
 
-  /** Returns what the members should hold now; the same object when nothing changes. */
+  /** Returns the next state of the rotation, or this object if the files should not change now. */
   CertificateRotation next(CertificateSource source, Instant now) {
     if (!files.notAfter().isAfter(now)) {
       return begin(source.next()); // No member trusts an expired certificate.

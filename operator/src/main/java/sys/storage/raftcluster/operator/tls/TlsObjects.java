@@ -13,7 +13,7 @@ import sys.storage.raftcluster.operator.workload.Ownership;
  * The Secrets that the members' certificate depends on, as read from the API server.
  *
  * @param given the user's Secret, which the resource names
- * @param taken foreign Secrets that occupy names that the cluster needs
+ * @param taken the Secrets that have a name that the cluster needs, but do not belong to it
  */
 public record TlsObjects(
     Optional<Secret> authority,

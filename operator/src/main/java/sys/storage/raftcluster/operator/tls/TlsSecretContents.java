@@ -75,7 +75,8 @@ public final class TlsSecretContents {
   }
 
   /**
-   * Parses the stage. An invalid value means that members accept both modes, so none is cut off.
+   * Parses the stage. An invalid value is read as {@link TlsStage#BOTH}, because members then
+   * accept both TLS and plain text, so that no member is cut off.
    */
   private static TlsStage stage(Secret members) {
     String text = members.getMetadata().getAnnotations().getOrDefault(STAGE, "");
@@ -117,7 +118,7 @@ public final class TlsSecretContents {
   /** Describes how a Secret differs from its desired state, without revealing its contents. */
   public Optional<String> difference(TlsSecret which, TlsStage stage) {
     if (!found.taken().isEmpty()) {
-      return Optional.empty(); // Nothing is written then.
+      return Optional.empty(); // No Secret is written until the name conflict is resolved.
     }
     Optional<Secret> wanted = wanted(which, stage);
     Optional<Secret> present = found.get(which);
@@ -146,7 +147,7 @@ public final class TlsSecretContents {
   private Optional<CertificateAuthority> authority(TlsStage stage) {
     Optional<CertificateAuthority> present = found.authority().flatMap(CertificateAuthority::of);
     if (!asked.asked() && stage != TlsStage.OFF) {
-      return present; // The user may request TLS again before the cluster has left it.
+      return present; // Keep it until TLS is fully off, in case the user turns TLS on again.
     }
     return asked.selfSigned()
         ? present.filter(it -> it.mayGoOn(now)).or(() -> Optional.of(draw()))

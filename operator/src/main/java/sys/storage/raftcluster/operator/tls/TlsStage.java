@@ -78,7 +78,8 @@ public enum TlsStage {
       case OFF ->
           asked
               ? template != Template.PLAIN && allHaveCertificates ? REQUIRED : BOTH
-              // The Secret was deleted too early, and pods are waiting for it.
+              // If the template still mounts the Secret, the Secret was deleted too early. Recreate
+              // it, because pods are waiting for it.
               : template == Template.WITH_CERTIFICATE ? BOTH : OFF;
       case BOTH ->
           asked
@@ -89,8 +90,8 @@ public enum TlsStage {
       case REQUIRED ->
           asked
               ? allHaveCertificates ? REQUIRED : BOTH
-              // A member that has not seen "required" yet could switch to it after reporting
-              // "both".
+              // Wait until every member has switched to "required". Otherwise a late member could
+              // report "both" and only then load the outdated "required".
               : haveLeft(Speech.BOTH, pods) ? BOTH : REQUIRED;
       case LEAVING ->
           asked

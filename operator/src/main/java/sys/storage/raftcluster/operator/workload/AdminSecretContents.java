@@ -24,13 +24,14 @@ public final class AdminSecretContents {
   /** The key that members read: all accepted secrets, one per line, the current one first. */
   static final String ACCEPTED = "accepted";
 
-  /** Annotation with the rotation request for which the secret was last replaced. */
+  /** Annotation with the last rotation request that was carried out, so it is not repeated. */
   private static final String ORDER = "storage.sys/rotation";
 
   private static final String SINCE = "storage.sys/rotated-at";
 
   /**
-   * How long the old secret stays valid. A running pod sees a new secret within about 2 minutes.
+   * How long the old secret stays valid after a rotation. This leaves a margin over the roughly 2
+   * minutes that a running pod may need to see the new secret.
    */
   private static final Duration OVERLAP = Duration.ofMinutes(10);
 

@@ -132,10 +132,10 @@ public final class BackupPods {
   }
 
   /**
-   * The pod that sends a backup to a blank member.
+   * The pod that sends a backup to a member that belongs to no cluster yet.
    *
    * @param backup the name of the backup in the destination
-   * @param node the member that was found blank
+   * @param node the member that receives the backup
    * @param clusterId the ID of the cluster that the member will create
    */
   public Pod toRestore(String backup, MemberId node, UUID clusterId, long operatorEpoch) {
@@ -182,8 +182,9 @@ public final class BackupPods {
   private record Needs(boolean callsMembers, ResourceRequirements resources, List<EnvVar> memory) {}
 
   /**
-   * Requests a tenth of a member's CPU at most, and none where members request none. A busy
-   * Kubernetes node divides its CPU by these requests, and clients wait only for the members.
+   * Lowers the pod's CPU request to at most a tenth of a member's, or removes it if members request
+   * no CPU. A busy Kubernetes node shares its CPU in proportion to the requests, and the members
+   * should get most of it, because clients are waiting for them.
    */
   private Needs inBackground(Needs needs) {
     ResourceRequirements members = cluster.getSpec().resources();
@@ -258,8 +259,8 @@ public final class BackupPods {
 
   private Pod pod(String name, HasMetadata owner, List<String> words, Needs needs) {
     var labels = new LinkedHashMap<>(cluster.getSpec().labels());
-    // Use the members' name label, which a network policy may require. Omit the label that the
-    // Services select.
+    // Set the same app.kubernetes.io/name as on the members, because a network policy may require
+    // it. Omit the cluster label, so that the Services do not select this pod.
     labels.put("app.kubernetes.io/name", "raft-node");
     labels.put("app.kubernetes.io/managed-by", "raftcluster-operator");
     labels.put(LABEL, owner.getMetadata().getName());

@@ -12,9 +12,10 @@ import sys.storage.raftcluster.api.RaftCluster;
 
 /**
  * Records which RaftCluster a claim belongs to. An annotation is used, never an owner reference, so
- * that only the operator deletes claims. The garbage collector would delete an owned claim in a
- * foreground deletion, before the operator has read whether the user wants to keep the claim. The
- * garbage collector would also delete the claim when the CRD is deleted.
+ * that only the operator deletes claims. With an owner reference, a foreground deletion of the
+ * RaftCluster would make the garbage collector delete the claim before the operator could check
+ * whether the user wants to keep it. The garbage collector would also delete the claim when the CRD
+ * is deleted.
  */
 public final class ClaimOwner {
 

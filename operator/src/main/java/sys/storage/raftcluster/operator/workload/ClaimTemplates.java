@@ -44,7 +44,9 @@ public final class ClaimTemplates {
     }
     String wanted = cluster.getSpec().storageClassName();
     return wanted.isEmpty()
-        // The API server has filled in the default class, so only the claim's age can tell.
+        // The spec names no class, but the API server has put the default class into the claim, so
+        // the two cannot be compared. Check instead whether the claim is older than the
+        // StatefulSet.
         ? set.map(found -> found.getMetadata().getCreationTimestamp())
             .filter(made -> claim.getMetadata().getCreationTimestamp().compareTo(made) < 0)
             .isPresent()

@@ -22,7 +22,10 @@ import sys.storage.raftcluster.api.RaftCluster;
 /** Builds the Kubernetes objects that make up one cluster. */
 public final class DesiredObjects {
 
-  /** Annotation with the digest of the desired object, excluding its size. */
+  /**
+   * Annotation with the digest of the desired object, computed without the replica count and {@code
+   * maxUnavailable}.
+   */
   public static final String DIGEST = "storage.sys/digest";
 
   /**
@@ -82,9 +85,9 @@ public final class DesiredObjects {
   }
 
   /**
-   * Returns the desired admin Secret, including its secrets.
+   * Returns the desired admin Secret, including its data.
    *
-   * @param found the existing Secret, so that the secrets that members know stay valid
+   * @param found the existing Secret, whose values are kept because the members already use them
    */
   public Secret adminSecret(Optional<Secret> found, Instant now) {
     var secret = (Secret) build(ManagedObject.ADMIN_SECRET, 0, 0);

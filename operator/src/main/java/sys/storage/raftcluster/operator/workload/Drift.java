@@ -25,7 +25,10 @@ public final class Drift {
   /** Fields in which extra entries count as drift, because they change what is selected. */
   private static final Set<String> SELECTORS = Set.of("selector", "matchLabels");
 
-  /** The fields by which the API server identifies list items. Other lists have a single owner. */
+  /**
+   * For each list, the fields by which the API server identifies its items. Any other list is owned
+   * as a whole by one field manager, so its items are compared by position.
+   */
   private static final Map<String, List<String>> KEYS =
       Map.of(
           "ownerReferences", List.of("uid"),
@@ -92,8 +95,9 @@ public final class Drift {
   }
 
   /**
-   * Counts the entries that affect a selector. An empty string counts, because pods may lack that
-   * value. Empty lists and maps require nothing, so they do not count.
+   * Counts the entries that affect a selector. An entry with an empty string counts, because it
+   * selects only pods whose label has that empty value. Empty lists and maps do not restrict the
+   * selection, so they do not count.
    */
   private static long size(Object found) {
     return found instanceof Map<?, ?> map

@@ -19,7 +19,8 @@ final class JvmMemoryBudget {
   static final String DATA = "RAFT_DIRECT_MEMORY";
 
   /**
-   * The variable that the image's {@code java} reads. {@code bin/raft-node} reads the two above.
+   * The variable that passes the memory sizes to an image that starts {@code java} directly. It is
+   * needed because only the script {@code bin/raft-node} reads {@link #HEAP} and {@link #DATA}.
    */
   static final String JVM = "JDK_JAVA_OPTIONS";
 

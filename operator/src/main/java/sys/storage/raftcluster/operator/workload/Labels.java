@@ -20,7 +20,10 @@ public final class Labels {
    */
   public static final String INSTANCE = "app.kubernetes.io/instance";
 
-  /** The label of pods whose members use TLS. Prometheus can see labels, but not volumes. */
+  /**
+   * The label of pods whose members use TLS. Prometheus needs the label to recognize these pods,
+   * because it cannot see their volumes.
+   */
   static final String TLS = "storage.sys/tls";
 
   private Labels() {}
@@ -62,7 +65,10 @@ public final class Labels {
     return labels;
   }
 
-  /** The labels of a claim. A claim may outlive its cluster, so it has no label for pruning. */
+  /**
+   * The labels of a claim. They omit {@link #INSTANCE}, because a claim may outlive its cluster and
+   * Argo CD must not delete it.
+   */
   static Map<String, String> ofClaim(String cluster) {
     var labels = new LinkedHashMap<String, String>();
     labels.put("app", "raft-kv");

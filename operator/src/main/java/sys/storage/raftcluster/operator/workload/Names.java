@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /** Builds the names of one cluster's objects, and parses ordinals from pod and claim names. */
 public record Names(String cluster) {
 
-  /** The member's container. Any other container in the pod was added by others. */
+  /** The name of the member's container, which is the only container that the operator adds. */
   public static final String CONTAINER = "raft-node";
 
   private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,8}");
@@ -62,7 +62,7 @@ public record Names(String cluster) {
     return ordinal(cluster, pod);
   }
 
-  /** The ordinal of a read replica; empty when the name is not that of one of this cluster's. */
+  /** The ordinal of a read replica; empty when the pod is not a read replica of this cluster. */
   public OptionalInt readOrdinal(String pod) {
     return ordinal(readReplicas(), pod);
   }

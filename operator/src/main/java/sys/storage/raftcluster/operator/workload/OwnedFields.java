@@ -69,7 +69,7 @@ record OwnedFields(Map<?, ?> tree) {
 
   private Object part(Object value) {
     if (tree.isEmpty()) {
-      return value; // Set as a whole.
+      return value; // No subfields are listed, so the manager set the whole value.
     }
     return switch (value) {
       case Map<?, ?> map -> of(map);
@@ -96,7 +96,10 @@ record OwnedFields(Map<?, ?> tree) {
     return items;
   }
 
-  /** Whether another manager has set a field of the object that is not among these fields. */
+  /**
+   * Whether {@code object} has a field that is listed in {@code others}, the fields of another
+   * manager, but not in these fields.
+   */
   boolean lacks(OwnedFields others, Object object) {
     return !tree.isEmpty()
         && others.tree.entrySet().stream()

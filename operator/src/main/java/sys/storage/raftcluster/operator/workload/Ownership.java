@@ -15,9 +15,11 @@ public final class Ownership {
   private Ownership() {}
 
   /**
-   * Whether the object has a name that the cluster needs but does not belong to the cluster. Any
-   * one of the operator's marks is enough, because the others may have been removed. For example,
-   * an object that was restored from a backup has no owner.
+   * Whether the object has a name that the cluster needs but does not belong to the cluster. An
+   * object counts as the cluster's own if a RaftCluster owns it, or if it has no other controller
+   * and has the cluster label or the digest annotation. One of these marks is enough, because the
+   * others may have been removed. For example, an object that was restored from a backup has no
+   * owner.
    */
   public static boolean isForeign(RaftCluster cluster, HasMetadata object) {
     ObjectMeta metadata = object.getMetadata();

@@ -11,9 +11,9 @@ import sys.storage.raftcluster.api.RaftCluster;
 /**
  * The pod template that members currently use. A new operator release may build a different
  * template from the same resource. Writing that template would restart every member of every
- * cluster without a user's request, and the new image would then restart them again. The template
- * therefore stays unchanged until the user causes a rolling update. That update includes the
- * operator's own changes.
+ * cluster without a user's request, and the members would restart again when the user sets the new
+ * release's image. The template therefore stays unchanged until the user causes a rolling update,
+ * which then also applies the new operator's changes to the template.
  *
  * @param template the template from which new pods are created
  * @param wish the digest of the template that this operator would build
@@ -21,7 +21,10 @@ import sys.storage.raftcluster.api.RaftCluster;
  */
 record PinnedPodTemplate(PodTemplateSpec template, String wish, Optional<String> former) {
 
-  /** Annotation with the digest of the template that the writing operator would have built. */
+  /**
+   * Annotation with the digest of the template that the operator would have built when it last
+   * wrote the StatefulSet. The template actually in use may be an older one.
+   */
   static final String WISH = "storage.sys/pod-template-wish";
 
   /**
@@ -54,8 +57,9 @@ record PinnedPodTemplate(PodTemplateSpec template, String wish, Optional<String>
   }
 
   /**
-   * Whether the user has requested no other template since the StatefulSet was written. That holds
-   * if this operator would build the same template, or the resource's generation is unchanged.
+   * Whether the user has requested no other template since the StatefulSet was written. This is the
+   * case if the template that this operator would build matches {@link #WISH}, or if the resource's
+   * generation is unchanged.
    */
   private static boolean isWanted(RaftCluster cluster, StatefulSet set, String wish) {
     Map<String, String> annotations = set.getMetadata().getAnnotations();

@@ -30,7 +30,7 @@ final class PodTemplates {
   /** How long a probe waits for a member on a busy Kubernetes node to answer. */
   private static final int SLOW_ANSWER_SECONDS = 5;
 
-  /** Name of the volume, and with it the prefix of the claims. */
+  /** The name of the data volume, which is also the prefix of the claims' names. */
   static final String DATA = "data";
 
   /** The variable with the pattern of the members' host names. */
@@ -41,7 +41,10 @@ final class PodTemplates {
   /** The volume for the JVM's temporary files, through which JDK tools find the process. */
   private static final String TEMPORARY = "tmp";
 
-  /** Tells the cluster autoscaler that the volume does not tie the pod to its Kubernetes node. */
+  /**
+   * The annotation that tells the cluster autoscaler that it may evict the pod despite the pod's
+   * local temporary volume.
+   */
   private static final String SCRATCH_VOLUMES =
       "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
@@ -136,7 +139,8 @@ final class PodTemplates {
         .withMountPath(ADMIN_DIRECTORY)
         .withReadOnly(true)
         .endVolumeMount()
-        // Recovering a long log takes time. A member is not restarted as long as it is alive.
+        // The startup probe is generous and checks only liveness, because a member may take a long
+        // time to recover a long log and should not be restarted meanwhile.
         .withStartupProbe(probe("/health/live", 1, SLOW_ANSWER_SECONDS, 600))
         .withLivenessProbe(probe("/health/live", 10, 10, 30))
         .withReadinessProbe(probe("/health/ready", 1, SLOW_ANSWER_SECONDS, 2))

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * Builds the StatefulSet of the read replicas. Their pods differ from the voters' pods only in
- * being replaceable. Each volume is created and deleted with its pod, and Kubernetes performs the
- * rolling updates.
+ * Builds the StatefulSet of the read replicas. Their pods are like the voters' pods, except that
+ * they can be replaced at any time. Each volume is therefore created and deleted with its pod, and
+ * Kubernetes, not the operator, performs the rolling updates.
  */
 final class ReadReplicaSets {
 

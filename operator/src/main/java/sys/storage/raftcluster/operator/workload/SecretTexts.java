@@ -18,7 +18,7 @@ public final class SecretTexts {
           .map(data -> data.get(key))
           .map(value -> new String(Base64.getDecoder().decode(value), UTF_8));
     } catch (IllegalArgumentException e) {
-      return Optional.empty(); // The API server accepts only Base64.
+      return Optional.empty(); // Not expected, because the API server accepts only Base64.
     }
   }
 

@@ -26,7 +26,10 @@ public final class TlsMount {
                     && names.tlsSecret().equals(volume.getSecret().getSecretName()));
   }
 
-  /** The Secret is not optional: without it, a member would start in plain text. */
+  /**
+   * Mounts the members' Secret in the pod. The volume is not marked optional, because a member
+   * would start in plain text if the Secret were missing.
+   */
   static PodSpec addTo(PodSpec pod, Names names) {
     return new PodSpecBuilder(pod)
         .withContainers(addTo(pod.getContainers().getFirst()))

@@ -53,7 +53,8 @@ final class ArchiveFiles {
   void add(ArchivedLog.Draft draft) throws IOException {
     ArchivedLog file = draft.write(store, ArchivedLog.folder(folder));
     if (!small.isEmpty() && small.getLast().last() + 1 != file.first()) {
-      small.clear(); // A large file or a backup lies between them.
+      // A large file or a backup lies between the two files, so they cannot be merged.
+      small.clear();
     }
     if (draft.sizeBytes() <= SMALL_BYTES) {
       small.add(file);
@@ -63,7 +64,10 @@ final class ArchiveFiles {
     }
   }
 
-  /** A failure here loses no entry, so archiving continues. */
+  /**
+   * Merges small files and deletes obsolete ones. A failure is only logged, because it loses no
+   * entry.
+   */
   private void tidy() {
     try {
       if (small.size() > 1) {

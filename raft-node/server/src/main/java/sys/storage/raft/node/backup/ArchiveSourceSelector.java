@@ -53,7 +53,10 @@ final class ArchiveSourceSelector {
     failed.clear();
   }
 
-  /** The leader is busy with clients, so it is chosen only over followers that have failed. */
+  /**
+   * Chooses a follower if possible, because the leader is busy with clients. The leader is still
+   * preferred to a follower that has failed before.
+   */
   private Source choose() throws IOException, InterruptedException {
     Optional<Source> leader = Optional.empty();
     var problems = new ArrayList<String>();

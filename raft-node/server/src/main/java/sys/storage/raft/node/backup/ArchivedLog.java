@@ -88,7 +88,8 @@ record ArchivedLog(String name, long first, long last) {
       } else {
         long newest = records.getLong();
         for (Entry entry : waiting) {
-          // Log time tells how much older this entry is than the last one of its group.
+          // The time record applies to the last entry before it. The time of each earlier entry
+          // follows from the difference between the two entries' log times.
           long earlier = waiting.getLast().logTimeMillis() - entry.logTimeMillis();
           if (!taker.take(entry, Instant.ofEpochMilli(newest - earlier))) {
             return false;

@@ -31,7 +31,10 @@ final class BackupCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger(BackupCommand.class);
   private static final int FAILED = 1;
 
-  /** More names would not fit into the termination message of a container. */
+  /**
+   * The maximum number of deleted backups that the result names. More names would not fit into the
+   * termination message of a container.
+   */
   private static final int MOST_NAMES = 30;
 
   @Spec private CommandSpec spec;

@@ -14,8 +14,9 @@ import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /**
- * Sends a backup to a blank member, which creates a new cluster from it. An interrupted restore can
- * always be repeated, because only the member records the progress.
+ * Sends a backup to a member that belongs to no cluster yet. The member creates a new cluster from
+ * the backup. An interrupted restore can always be repeated, because only the member records the
+ * progress.
  */
 final class BackupSender {
 
@@ -31,7 +32,8 @@ final class BackupSender {
    * Prepares a restore.
    *
    * @param moment the point in time to recover; if none is given, the time of the backup
-   * @param directory a working directory; if a moment is given, it needs room for twice the state
+   * @param directory a working directory; if a point in time is given, it needs free space of twice
+   *     the size of the state
    */
   BackupSender(
       MemberAdminClient calls, BackupStore store, PointInTimeOptions moment, Path directory) {

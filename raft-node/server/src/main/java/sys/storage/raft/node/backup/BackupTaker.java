@@ -88,7 +88,8 @@ final class BackupTaker {
 
   private Manifest copy(Order order, String name, Source source, TransferThrottle pace)
       throws IOException {
-    // Rounded up: a restore to an earlier time must not begin with this backup.
+    // Round the time up, so that a restore to a slightly earlier time never starts from this
+    // backup, which may contain later writes.
     Instant taken = clock.instant().plusMillis(1).truncatedTo(ChronoUnit.MILLIS);
     MessageDigest whole = EtcdctlSnapshotFormat.newHash();
     var parts = new ArrayList<String>();

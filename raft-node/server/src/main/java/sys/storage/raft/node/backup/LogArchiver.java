@@ -19,8 +19,10 @@ import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /**
  * Writes the committed log of a cluster to a store, a few seconds behind the cluster. After a
- * restart, the archive continues after its last file. The archive takes a backup when the store has
- * none, and when the members have compacted entries that the store lacks. Not thread-safe.
+ * restart, archiving continues after the last stored file. New entries are collected in memory, in
+ * an {@link ArchivedLog.Draft}, until they are written as one file. The archiver also takes a
+ * backup when the store has none, and when the members have compacted entries that were not
+ * archived yet. Not thread-safe.
  */
 final class LogArchiver {
 
@@ -81,7 +83,7 @@ final class LogArchiver {
    * @throws IOException when members or store fail; the next call continues
    */
   boolean work() throws IOException, InterruptedException {
-    writeIfDue(); // Bounds the draft while the store refuses it.
+    writeIfDue(); // Write before reading, so the draft stops growing while the store fails.
     boolean more;
     try {
       more = read();
@@ -164,7 +166,8 @@ final class LogArchiver {
     clusterId = Optional.empty();
     OptionalLong archived = files.open(BackupTaker.folder(options.cluster, id));
     OptionalLong backup = files.newestBackup();
-    // Continuing after a newer backup would leave a gap in the log before that backup.
+    // Continue after the last archived entry even if a backup is newer. Skipping ahead to that
+    // backup would leave a gap in the archived log.
     position =
         backup.isPresent()
             ? archived.orElse(backup.getAsLong())

@@ -35,7 +35,7 @@ final class MemberAdminClient implements AutoCloseable {
 
   private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
 
-  /** Larger than the largest log entry. Jetty's default of 2 MiB is not. */
+  /** The response size limit. Jetty's default of 2 MiB is too small for the largest log entry. */
   private static final int LONGEST_ANSWER_BYTES = 32 << 20;
 
   private static final int TRIES = 5;
@@ -172,7 +172,7 @@ final class MemberAdminClient implements AutoCloseable {
     } catch (ExecutionException e) {
       tls.ifPresent(node -> node.failed(uri));
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      // Jetty's message for an early end is a dump of the whole connection.
+      // If the connection closed early, avoid Jetty's message, which dumps the connection's state.
       String why = cause instanceof EOFException ? "the connection was closed" : cause.toString();
       throw new IOException("%s does not answer: %s".formatted(uri, why), e);
     }

@@ -16,7 +16,7 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 
-/** Restores a backup to a running blank member. */
+/** Restores a backup to a running member that belongs to no cluster yet. */
 @Command(
     name = "send-backup",
     mixinStandardHelpOptions = true,

@@ -29,8 +29,8 @@ import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.storage.WriteResult;
 
 /**
- * A temporary member without ports. The member starts blank, and then becomes the only voter of a
- * cluster that exists only for the trial.
+ * A temporary member without ports. The member starts with an empty data directory, and then
+ * becomes the only voter of a cluster that exists only for the trial.
  */
 final class TrialMember implements AutoCloseable {
 

@@ -21,7 +21,8 @@ import sys.storage.raft.core.configuration.MemberId;
  * @param members the members that have a pod, in order
  * @param sides the groups of pods that can reach each other; a single group if there is no
  *     partition
- * @param claims for each side, the members that lead or could be elected, with their majorities
+ * @param claims for each group in {@code sides}, the members that lead or could be elected, with
+ *     the majorities that they need
  */
 public record ClusterDisplayFrame(
     long atNanos,
@@ -62,7 +63,7 @@ public record ClusterDisplayFrame(
   /**
    * One member.
    *
-   * @param term 0 while the member is blank
+   * @param term 0 while the member belongs to no cluster
    * @param commitIndex the last index that the member knows to be committed
    * @param log the member's last entries; for a member that is down, the last entries on its disk
    */
@@ -113,7 +114,8 @@ public record ClusterDisplayFrame(
   }
 
   /**
-   * A leader, or a member that could be elected on a side that has no leader.
+   * A member's claim to leadership. The member is either a leader, or could be elected on a side of
+   * a network partition that has no leader.
    *
    * @param leads whether the member is a leader
    * @param majorities all majorities that the member needs for a decision under its current

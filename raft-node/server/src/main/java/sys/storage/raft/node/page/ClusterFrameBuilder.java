@@ -40,8 +40,8 @@ final class ClusterFrameBuilder {
   private final Map<String, Integer> numbers;
 
   /**
-   * This member's own state. Its log supplies the keys that other members hide from their reports
-   * while authentication is enabled.
+   * This member's own state. While authentication is enabled, other members omit the keys from the
+   * log entries that they report, so the keys are looked up in this member's log.
    */
   private final MemberObservation self;
 
@@ -196,7 +196,8 @@ final class ClusterFrameBuilder {
   }
 
   /**
-   * Returns one claim per leader, plus one for the voters that have no leader, if there are any.
+   * Returns one {@link Claim} per leader. If some voters have no leader, adds one for the voter
+   * among them that has the most up-to-date log.
    */
   private List<Claim> claims() {
     List<NodeStatus> present =

@@ -28,7 +28,7 @@ final class ClusterStateAggregator {
   private final Map<String, MemberObservation> seen = new HashMap<>();
   private final Set<String> silent = new TreeSet<>();
 
-  /** The thread that follows each member, by member name. */
+  /** The thread that reads each member's reports, by member name. */
   private final Map<String, Thread> threads = new ConcurrentHashMap<>();
 
   private volatile boolean ended;
@@ -62,7 +62,7 @@ final class ClusterStateAggregator {
     }
   }
 
-  /** Returns whether the calling thread should keep following the member. */
+  /** Returns whether the calling thread should keep reading the member's reports. */
   private boolean isWanted(String name) {
     return !ended && Thread.currentThread().equals(threads.get(name));
   }
@@ -110,8 +110,8 @@ final class ClusterStateAggregator {
   }
 
   /**
-   * Follows exactly those peers that appear in the configuration of some other responding member.
-   * Stops following all other peers.
+   * Starts and stops the threads that read the peers' reports. A peer has such a thread as long as
+   * some responding member, other than the peer itself, has the peer in its configuration.
    */
   private void followAll() {
     Map<String, MemberId> named =

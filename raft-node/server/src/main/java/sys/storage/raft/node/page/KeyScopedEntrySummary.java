@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A log entry as this member knows it.
+ * The summary of a log entry, together with the key that is needed to check read permission.
  *
  * @param key the key that determines who may read {@code line}; empty if the entry has no key, or
  *     was reported by another member

@@ -27,7 +27,8 @@ import sys.storage.raft.node.telemetry.RaftNoticeLogger;
 public final class MemberFeed extends Feed<MemberObservation> implements MemberListener {
 
   /**
-   * The queue's capacity. Notices beyond it are dropped, because no viewer could follow so many.
+   * The capacity of the queue of unpublished notices. Further notices are dropped while it is full,
+   * because no viewer could read that many.
    */
   private static final int MAX_WAITING = 64;
 

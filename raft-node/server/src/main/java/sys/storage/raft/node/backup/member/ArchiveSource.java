@@ -70,7 +70,10 @@ public final class ArchiveSource implements MemberListener {
             entries));
   }
 
-  /** Notes the archive's progress. Members export it, because the archive's pod may be gone. */
+  /**
+   * Records the progress that the archiver reports. The member exports this as a metric, so that
+   * the metric is available even when the archiver's pod is gone.
+   */
   public void archivedUntil(long epochMillis) {
     archivedUntilMillis = epochMillis;
   }

@@ -21,7 +21,8 @@ public final class BackupSnapshotTaker {
 
   /**
    * Saves a snapshot that includes every write acknowledged before this call. If no leader can
-   * confirm that, the snapshot holds this member's current state, which may be the only copy left.
+   * confirm that this member is up to date, the member's current state is saved anyway, because it
+   * may be the only copy of the data that is left.
    *
    * @param mebibytesPerSecond the rate limit for writing the snapshot, or {@link
    *     TransferThrottle#UNLIMITED}

@@ -7,10 +7,11 @@ import sys.storage.raft.core.log.Entry;
 /**
  * Estimates how long ago the leader created an entry. Thread-safe.
  *
- * <p>Entries carry log time, which skips the time between two terms. Within a term, log time and
- * this member's monotonic clock differ by a constant. The entry that arrived fastest gives the best
- * estimate of that constant. The estimate errs toward too young, so a restore to a time includes no
- * later write.
+ * <p>Each entry is stamped with the log time, a clock that runs only while the cluster has a
+ * leader. Within one term, log time and this member's monotonic clock therefore differ by a
+ * constant offset. The offset is estimated from the entry that arrived with the least delay. The
+ * remaining delay makes entries appear younger than they are, never older, so a restore to a given
+ * time includes no write from after that time.
  */
 final class EntryAgeEstimator {
 
@@ -35,7 +36,11 @@ final class EntryAgeEstimator {
     }
   }
 
-  /** A term from before the member's start takes the offset of the next term, which is larger. */
+  /**
+   * Returns the estimated age of an entry. If its term has no offset because it ended before this
+   * member started, the next known term's offset is used. That offset is larger, so the entry again
+   * appears younger than it is.
+   */
   synchronized long ageMillis(Entry entry, long nowMillis) {
     Map.Entry<Long, Offset> known = offsets.ceilingEntry(entry.term());
     return known == null

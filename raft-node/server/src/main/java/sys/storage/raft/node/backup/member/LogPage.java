@@ -16,8 +16,8 @@ import sys.storage.raft.core.log.Entry;
  * <p>Layout, big endian: cluster id (16), {@code complete} (1), {@code confirmed} (1), {@code
  * lastCreated} in milliseconds since 1970 (8), then each entry, preceded by its length (4).
  *
- * @param complete the member has no committed entries after these
- * @param confirmed the leader has confirmed that the member has every acknowledged write
+ * @param complete whether the member has no committed entries after these
+ * @param confirmed whether the leader has confirmed that the member has every acknowledged write
  * @param lastCreated when the leader created the last entry; unused if there are no entries
  */
 public record LogPage(

@@ -45,7 +45,7 @@ public final class OpenSnapshotRegistry {
    * Reads a part of a snapshot.
    *
    * @param index the log index of the snapshot
-   * @return empty when the snapshot was never held or has been closed
+   * @return empty when the snapshot was never registered or has been closed
    */
   public synchronized Optional<byte[]> read(long index, long offset, int length)
       throws IOException {

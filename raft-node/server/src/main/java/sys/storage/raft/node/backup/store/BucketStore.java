@@ -125,7 +125,8 @@ public final class BucketStore implements BackupStore {
             return OptionalLong.of(
                 s3.headObject(it -> it.bucket(bucket).key(prefix + name)).contentLength());
           } catch (S3Exception e) {
-            // A missing bucket also returns 404. Listing the bucket fails only in that case.
+            // A 404 can mean a missing object or a missing bucket. List the bucket to tell them
+            // apart: the listing throws if the bucket is missing.
             if (e.statusCode() == NOT_FOUND) {
               var unused = s3.listObjectsV2(it -> it.bucket(bucket).prefix(prefix).maxKeys(1));
               return OptionalLong.empty();
@@ -227,7 +228,10 @@ public final class BucketStore implements BackupStore {
       parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
     }
 
-    /** Aborts earlier uploads of this key. A killed process leaves parts that cost money. */
+    /**
+     * Aborts unfinished uploads of this key, because the parts that a killed process left behind
+     * still incur storage costs.
+     */
     private void forgetUnfinished() throws StoreException {
       List<MultipartUpload> found =
           told(() -> s3.listMultipartUploads(it -> it.bucket(bucket).prefix(key)).uploads());

@@ -21,10 +21,16 @@ public final class VolumeStore implements BackupStore {
 
   private static final Logger log = LoggerFactory.getLogger(VolumeStore.class);
 
-  /** The suffix of a file that is being written. A leftover of a killed process is overwritten. */
+  /**
+   * The suffix of a file that is being written. If a killed process left such a file behind, the
+   * next upload of the same name overwrites it.
+   */
   private static final String PARTIAL = ".partial";
 
-  /** One fsync of a whole backup would hold up the log of a member on the same disk. */
+  /**
+   * The file is synced after every write of this many bytes, because a single fsync of a whole
+   * backup would delay the log writes of a member on the same disk.
+   */
   private static final int SYNC_BYTES = 256 << 10;
 
   private final Path root;
