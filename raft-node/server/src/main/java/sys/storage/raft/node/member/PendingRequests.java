@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Refusal;
@@ -24,7 +25,13 @@ public final class PendingRequests {
 
   private final AtomicLong nextRequest = new AtomicLong(1);
   private final Map<Long, Waiting> requests = new ConcurrentHashMap<>();
-  private final Map<Long, InLog> commands = new ConcurrentHashMap<>();
+
+  /**
+   * The commands that wait at each index. There are several if this member led again and reused the
+   * index of an entry that was truncated from its log. The earlier command must keep waiting,
+   * because another member may still hold its entry and commit it.
+   */
+  private final Map<Long, List<InLog>> commands = new ConcurrentHashMap<>();
 
   /** The thread that is currently answering commands; null if there is none. */
   private volatile @Nullable Thread answering;
@@ -85,11 +92,10 @@ public final class PendingRequests {
   }
 
   private void inLog(long index, long term, CompletableFuture<ProposalResult> outcome) {
-    InLog before = commands.put(index, new InLog(term, outcome));
-    if (before != null) {
-      // This node leads again and reuses the index of an earlier entry that was truncated.
-      before.outcome().complete(new ProposalResult.Superseded(index));
-    }
+    commands.merge(
+        index,
+        List.of(new InLog(term, outcome)),
+        (earlier, later) -> Stream.concat(earlier.stream(), later.stream()).toList());
   }
 
   /** Answers the commands of the executed entries. Only one thread at a time may call this. */
@@ -117,12 +123,15 @@ public final class PendingRequests {
   }
 
   private void executed(ApplyResult result) {
-    InLog waiting = commands.remove(result.index());
-    if (waiting != null) {
-      waiting
+    List<InLog> waiting = commands.remove(result.index());
+    if (waiting == null) {
+      return;
+    }
+    for (InLog command : waiting) {
+      command
           .outcome()
           .complete(
-              waiting.term() == result.term()
+              command.term() == result.term()
                   ? new ProposalResult.Applied(result.index(), result.reply())
                   : new ProposalResult.Superseded(result.index()));
     }
@@ -139,12 +148,9 @@ public final class PendingRequests {
             entry -> {
               boolean gone = entry.getKey() <= toIndex;
               if (gone) {
-                entry
-                    .getValue()
-                    .outcome()
-                    .complete(
-                        new ProposalResult.Unknown(
-                            "this member fell behind and received a snapshot instead of the entry"));
+                unknown(
+                    entry.getValue(),
+                    "this member fell behind and received a snapshot instead of the entry");
               }
               return gone;
             });
@@ -173,7 +179,11 @@ public final class PendingRequests {
             case Waiting.ForReply(CompletableFuture<Reply> reply) -> reply.cancel(false);
           }
         });
-    commands.values().forEach(c -> c.outcome().complete(new ProposalResult.Unknown(reason)));
+    commands.values().forEach(waiting -> unknown(waiting, reason));
     commands.clear();
+  }
+
+  private static void unknown(List<InLog> waiting, String reason) {
+    waiting.forEach(command -> command.outcome().complete(new ProposalResult.Unknown(reason)));
   }
 }

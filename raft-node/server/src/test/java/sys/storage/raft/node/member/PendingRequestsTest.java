@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.log.Entry;
@@ -64,5 +68,43 @@ class PendingRequestsTest {
     pending.answer(new Reply.Proposed(command.id(), index, 1));
     var unused =
         command.answer().thenAccept(_ -> told.add("%d %s".formatted(index, pending.answersOne())));
+  }
+
+  /** Another member may still hold the truncated entry, and commit it as a later leader. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void commandsAtAReusedIndexAreDecidedByTheEntryThatIsExecutedThere(long executedTerm) {
+    Map<Long, CompletableFuture<ProposalResult>> byTerm = Map.of(1L, at(5, 1), 3L, at(5, 3));
+    assertThat(byTerm.values()).noneMatch(CompletableFuture::isDone);
+
+    pending.executed(List.of(new ApplyResult(5, executedTerm, new byte[0])));
+
+    byTerm.forEach(
+        (term, outcome) ->
+            assertThat(outcome.resultNow())
+                .isInstanceOf(
+                    term == executedTerm
+                        ? ProposalResult.Applied.class
+                        : ProposalResult.Superseded.class));
+    assertThat(pending.size()).isZero();
+  }
+
+  @Test
+  void aSnapshotOrAStopLeavesEveryCommandAtAReusedIndexUnknown() {
+    List<CompletableFuture<ProposalResult>> skipped = List.of(at(5, 1), at(5, 3));
+    List<CompletableFuture<ProposalResult>> abandoned = List.of(at(6, 1), at(6, 3));
+
+    pending.skipped(5);
+    assertThat(skipped).allMatch(it -> it.resultNow() instanceof ProposalResult.Unknown);
+    assertThat(abandoned).noneMatch(CompletableFuture::isDone);
+    pending.abandon("the member stops");
+    assertThat(abandoned).allMatch(it -> it.resultNow() instanceof ProposalResult.Unknown);
+  }
+
+  private CompletableFuture<ProposalResult> at(long index, long term) {
+    PendingRequests.Numbered<Event.Propose, ProposalResult> command =
+        pending.command(Entry.Kind.COMMAND, new byte[0], false);
+    pending.answer(new Reply.Proposed(command.id(), index, term));
+    return command.answer();
   }
 }

@@ -54,6 +54,9 @@ public abstract class Invariant {
   /** A copy of a member's disk was started in another place. */
   protected void copied(MemberId original, boolean takesPart) {}
 
+  /** A member told a client that its command at this index will never take effect. */
+  protected void superseded(MemberHistory member, long index) {}
+
   /** Whether this invariant overrides the event method with the given name. */
   final boolean looksAt(String event) {
     return LOOKED_AT.get(getClass()).contains(event);

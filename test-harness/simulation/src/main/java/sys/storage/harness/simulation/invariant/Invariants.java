@@ -86,6 +86,7 @@ public final class Invariants implements Probe {
             new SnapshotEqualsReplay(history),
             new SnapshotCoversCompacted(),
             new SessionsApplyOnce(),
+            new SupersededIsFinal(history),
             new LogTimeAdvances());
     all =
         options.safetyMode() == SafetyMode.SAFE
@@ -200,5 +201,10 @@ public final class Invariants implements Probe {
           MemberHistory member = history.member(id);
           all.forEach(invariant -> invariant.saved(member, snapshot));
         });
+  }
+
+  @Override
+  public void superseded(MemberId id, long index) {
+    findings.look(() -> all.forEach(invariant -> invariant.superseded(history.member(id), index)));
   }
 }

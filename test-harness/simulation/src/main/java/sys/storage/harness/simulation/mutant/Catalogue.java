@@ -14,7 +14,8 @@ public final class Catalogue {
           "nobody learns a higher term from an answer",
           "whom an uncommitted configuration leaves out does not campaign",
           "a joint configuration whose voters do not answer",
-          "the lease takes no account of the drift of clocks");
+          "the lease takes no account of the drift of clocks",
+          "a command is declared lost when its index is reused");
 
   private Catalogue() {}
 

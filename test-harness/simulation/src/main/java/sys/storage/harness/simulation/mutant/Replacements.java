@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import sys.storage.raft.client.ConfigurationView;
@@ -30,8 +31,10 @@ import sys.storage.raft.core.quorum.MajorityQuorum;
 import sys.storage.raft.core.quorum.Quorum;
 import sys.storage.raft.core.replication.Progress;
 import sys.storage.raft.etcd.api.WatchResponse;
+import sys.storage.raft.node.member.PendingRequests;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.standby.CommittedLogReader;
+import sys.storage.raft.node.state.ApplyResult;
 import sys.storage.raft.node.state.lineage.ClusterRoleState;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -251,5 +254,20 @@ public final class Replacements {
                 .filter(situation::isReadReplica)
                 .map(replica -> new MemberJoinState.Ready(Integer.MAX_VALUE, replica)))
         .toList();
+  }
+
+  // Pending commands.
+
+  /** Ends the commands that already wait at the index, as if another entry had been executed. */
+  public static Object supersedeEarlier(
+      Map<Object, Object> commands,
+      Object index,
+      Object later,
+      BiFunction<Object, Object, Object> merge,
+      PendingRequests pending) {
+    if (commands.containsKey(index)) {
+      pending.executed(List.of(new ApplyResult((Long) index, 0, new byte[0])));
+    }
+    return commands.merge(index, later, merge);
   }
 }

@@ -3,6 +3,7 @@ package sys.storage.harness.simulation.mutant;
 import static sys.storage.harness.mutation.Mutant.killedBy;
 import static sys.storage.harness.mutation.Mutant.mutant;
 import static sys.storage.harness.simulation.mutant.Changes.core;
+import static sys.storage.harness.simulation.mutant.Changes.server;
 
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,13 @@ final class ReplicationMutants {
             "a term begins without a blank entry",
             "Its leader would not know what is committed until somebody writes (section 6.4).",
             killedBy("BlankEntryFirst"),
-            core("Leader", new CallGives("start", "append", Optional.empty()))));
+            core("Leader", new CallGives("start", "append", Optional.empty()))),
+        mutant(
+            "a command is declared lost when its index is reused",
+            "Another member may still hold the command and commit it (section 3.6.2, figure 3.7).",
+            killedBy("SupersededIsFinal"),
+            server(
+                "member.PendingRequests",
+                new CallReplaced("inLog", "merge", "supersedeEarlier", "this"))));
   }
 }

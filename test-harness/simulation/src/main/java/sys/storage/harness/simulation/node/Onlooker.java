@@ -97,6 +97,11 @@ final class Onlooker implements MemberListener {
     }
   }
 
+  /** Reports in a separate event, because the caller's future would swallow a violation. */
+  void superseded(long index) {
+    life.after(0, () -> probe.superseded(member, index));
+  }
+
   void ended() {
     if (core.isPresent()) {
       probe.ended(member, unconfirmed);

@@ -53,6 +53,9 @@ public interface Probe {
    */
   default void copied(MemberId member, boolean takesPart) {}
 
+  /** The member has told a client that its command at this index will never take effect. */
+  default void superseded(MemberId member, long index) {}
+
   /** The member's own snapshot is durable. */
   default void saved(MemberId member, SnapshotMetadata snapshot) {}
 }

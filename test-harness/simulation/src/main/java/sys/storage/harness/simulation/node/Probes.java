@@ -58,6 +58,12 @@ public record Probes(Probe first, Probe second) implements Probe {
   }
 
   @Override
+  public void superseded(MemberId member, long index) {
+    first.superseded(member, index);
+    second.superseded(member, index);
+  }
+
+  @Override
   public void copied(MemberId member, boolean takesPart) {
     first.copied(member, takesPart);
     second.copied(member, takesPart);

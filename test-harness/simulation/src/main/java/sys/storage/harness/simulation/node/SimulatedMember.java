@@ -52,7 +52,16 @@ public final class SimulatedMember {
 
   /** Replicates and executes a command. */
   public void propose(byte[] payload, Consumer<ProposalResult> answer) {
-    var unused = member.propose(payload).thenAccept(answer);
+    var unused =
+        member
+            .propose(payload)
+            .thenAccept(
+                result -> {
+                  if (result instanceof ProposalResult.Superseded(long index)) {
+                    onlooker.superseded(index);
+                  }
+                  answer.accept(result);
+                });
   }
 
   /** Waits until {@link #state} may be read. */

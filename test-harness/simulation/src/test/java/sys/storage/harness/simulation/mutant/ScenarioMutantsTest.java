@@ -63,6 +63,8 @@ final class ScenarioMutantsTest {
         new Pair("snapshot-during-joint", "a snapshot has no configuration"),
         new Pair("empty-follower-of-an-idle-cluster", "a lost append is never noticed"),
         new Pair("joint-with-the-lost", "a joint configuration whose voters do not answer"),
+        new Pair(
+            "truncated-and-still-committed", "a command is declared lost when its index is reused"),
         new Pair("learner-must-vote", "votes are refused whatever the log"));
   }
 
