@@ -13,15 +13,18 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.HashKVRequest;
+import sys.storage.raft.etcd.api.HashKVResponse;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseGrantResponse;
 import sys.storage.raft.etcd.api.LeaseGrpc;
@@ -91,6 +94,23 @@ class EtcdFollowerTest {
     assertThat(inbox.next().getHeader().getRevision()).isEqualTo(revision);
     client.put("own", "news");
     assertThat(inbox.next().getEvents(0).getKv().getValue()).isEqualTo(bytes("news"));
+  }
+
+  /** Tools compare the hashes of members by revision, and report a difference as corruption. */
+  @Test
+  void aHashBelongsToTheRevisionThatIsReportedWithIt() {
+    var maintenance = MaintenanceGrpc.newBlockingStub(client.channel());
+    var revisionsByHash = new HashMap<Integer, Long>();
+    var writer =
+        CompletableFuture.runAsync(
+            () -> IntStream.range(0, 5 * WRITES).forEach(i -> client.put("own", "" + i)));
+    do {
+      HashKVResponse response = maintenance.hashKV(HashKVRequest.getDefaultInstance());
+      long revision = response.getHashRevision();
+      assertThat(revisionsByHash.computeIfAbsent(response.getHash(), _ -> revision))
+          .isEqualTo(revision);
+    } while (!writer.isDone());
+    writer.join();
   }
 
   @Test

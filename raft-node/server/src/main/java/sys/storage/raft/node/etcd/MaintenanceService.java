@@ -29,6 +29,7 @@ import sys.storage.raft.etcd.api.StatusResponse;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.RevisionHash;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.store.Store;
 
@@ -127,7 +128,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> out) {
     RaftMember member = self.present();
-    long revision = state.revision() + EtcdRangeReader.FIRST_REVISION;
+    RevisionHash newest = state.revisionHash();
+    long revision = newest.revision() + EtcdRangeReader.FIRST_REVISION;
     if (request.getRevision() != 0 && request.getRevision() != revision) {
       out.onError(
           Status.OUT_OF_RANGE
@@ -140,7 +142,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     out.onNext(
         HashKVResponse.newBuilder()
             .setHeader(ResponseHeaders.of(member, revision))
-            .setHash((int) state.hash().hash())
+            .setHash((int) newest.hash())
             .setHashRevision(revision)
             .setCompactRevision(
                 state.oldestRevision() == 0

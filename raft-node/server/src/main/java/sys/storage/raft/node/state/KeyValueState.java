@@ -256,6 +256,10 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return read(() -> new StateHash(keyspace.hash(), applied.index()));
   }
 
+  public RevisionHash revisionHash() {
+    return read(() -> new RevisionHash(keyspace.hash(), keyspace.revision()));
+  }
+
   /** Reads a key at the newest revision. */
   public StateReadResult.Found<Optional<KeyValue>> get(Key key) {
     return read(
