@@ -20,24 +20,30 @@ public final class ReconcileErrorStatus {
     String message = text(failure);
     List<Condition> conditions =
         before.conditions().stream()
-            .map(old -> old.getType().equals(Conditions.DEGRADED) ? degraded(old, message) : old)
+            .map(
+                old ->
+                    old.getType().equals(Conditions.DEGRADED) ? degraded(old, message, now) : old)
             .toList();
     boolean known = conditions.stream().anyMatch(it -> it.getType().equals(Conditions.DEGRADED));
-    return before.withConditions(known ? conditions : List.of(degraded(first(now), message)));
+    return before.withConditions(known ? conditions : List.of(degraded(first(), message, now)));
   }
 
-  private static Condition first(Instant now) {
+  private static Condition first() {
     return new ConditionBuilder()
         .withType(Conditions.DEGRADED)
         .withStatus("False")
         .withObservedGeneration(0L)
-        .withLastTransitionTime(now.truncatedTo(ChronoUnit.SECONDS).toString())
         .build();
   }
 
-  private static Condition degraded(Condition old, String message) {
+  private static Condition degraded(Condition old, String message, Instant now) {
+    String since =
+        "True".equals(old.getStatus())
+            ? old.getLastTransitionTime()
+            : now.truncatedTo(ChronoUnit.SECONDS).toString();
     return new ConditionBuilder(old)
         .withStatus("True")
+        .withLastTransitionTime(since)
         .withReason(REASON)
         .withMessage(message)
         .build();
