@@ -15,8 +15,9 @@ final class DeclaredAnnotations {
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   /**
-   * Helm and the programs that embed Helm set this annotation on every object of a chart. Each uses
-   * its own field manager name, and only some use server-side apply.
+   * Helm and the programs that embed Helm set this annotation on every object of a chart. The
+   * managed fields cannot identify these programs, because their manager names differ and only some
+   * of them use server-side apply.
    */
   private static final String HELM_RELEASE = "meta.helm.sh/release-name";
 

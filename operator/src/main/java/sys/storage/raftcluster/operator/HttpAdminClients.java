@@ -51,7 +51,7 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
     }
   }
 
-  private record Client(HttpClient http, MemberTrustManager trust, long used) {}
+  private record Client(HttpClient http, MemberCertificateVerifier trust, long used) {}
 
   private static HttpClient.Builder builder() {
     return HttpClient.newBuilder()
@@ -120,7 +120,7 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
 
   private static Client make(MemberTlsSettings access, long now) {
     try {
-      var trust = new MemberTrustManager(access.authorities());
+      var trust = new MemberCertificateVerifier(access.authorities());
       return new Client(builder().sslContext(trust.context(access)).build(), trust, now);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("the members' certificates cannot be used", e);

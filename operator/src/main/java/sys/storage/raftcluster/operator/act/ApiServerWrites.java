@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
-import sys.storage.raftcluster.operator.backup.RestorePodManager;
+import sys.storage.raftcluster.operator.backup.RestorePodRunner;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.tls.TlsObjects;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
@@ -152,7 +152,7 @@ public final class ApiServerWrites implements KubernetesWrites {
   @Override
   public Optional<String> restore(
       RaftCluster cluster, MemberId node, UUID clusterId, long operatorEpoch) {
-    return new RestorePodManager(client).work(cluster, node, clusterId, operatorEpoch);
+    return new RestorePodRunner(client).work(cluster, node, clusterId, operatorEpoch);
   }
 
   private Optional<Secret> adminSecret(RaftCluster cluster) {

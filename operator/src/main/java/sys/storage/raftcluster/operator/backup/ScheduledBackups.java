@@ -67,7 +67,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   private final BackupPodClient pods;
   private final BackupWrites writes;
   private final RestoreDrills drills;
-  private final LogArchivePodManager archive;
+  private final LogArchivePodReconciler archive;
   private final BackupGauges figures;
   private final InstantSource clock;
 
@@ -87,7 +87,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
     this.pods = new BackupPodClient(client);
     this.writes = new BackupWrites(client, clock);
     this.drills = new RestoreDrills(pods, writes, namespaces, events, figures, clock);
-    this.archive = new LogArchivePodManager(pods, writes, clock);
+    this.archive = new LogArchivePodReconciler(pods, writes, clock);
     this.figures = figures;
     this.clock = clock;
   }

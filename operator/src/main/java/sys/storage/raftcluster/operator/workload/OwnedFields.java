@@ -97,8 +97,9 @@ record OwnedFields(Map<?, ?> tree) {
   }
 
   /**
-   * Whether {@code object} has a field that is listed in {@code others}, the fields of another
-   * manager, but not in these fields.
+   * Whether {@code object} has a field that another manager owns and this manager does not.
+   *
+   * @param others the fields that the other manager owns
    */
   boolean lacks(OwnedFields others, Object object) {
     return !tree.isEmpty()

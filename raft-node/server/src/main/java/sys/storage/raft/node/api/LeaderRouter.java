@@ -121,8 +121,11 @@ final class LeaderRouter {
   }
 
   /**
+   * Runs the operation on the leader.
+   *
    * @param body the request body, which has already been read
-   * @param changesState whether a lost response leaves the outcome unknown
+   * @param changesState whether the request is a write. If the response to a write is lost, the
+   *     outcome of the write is unknown
    */
   void route(Context ctx, byte[] body, boolean changesState, Operation operation) {
     if (!slots.tryAcquire()) {

@@ -24,7 +24,7 @@ final class ConditionsTest {
       List.of(
           "report",
           "plan",
-          "backup/LogArchivePodManager.java",
+          "backup/LogArchivePodReconciler.java",
           "observe/PodProblem.java",
           "observe/StatusReader.java",
           "act/ActionExecutor.java");

@@ -122,7 +122,7 @@ public final class AccountChanges {
     return permissions;
   }
 
-  /** Protects root while auth is enabled, because only an administrator can change the accounts. */
+  /** Refuses to remove root while auth is enabled, because no administrator might be left. */
   private void requireNotRoot(String name) throws EtcdFailure {
     if (before.enabled() && name.equals(Accounts.ROOT)) {
       throw new EtcdFailure(Reason.INVALID_AUTH_MANAGEMENT);

@@ -18,12 +18,12 @@ import sys.storage.raftcluster.operator.workload.BackupPods;
  * member may stop at any point, and the next pass continues the restore. This is safe because the
  * progress is recorded only by the member, which accepts no backup once it has data.
  */
-public final class RestorePodManager {
+public final class RestorePodRunner {
 
   private final KubernetesClient client;
   private final BackupPodClient pods;
 
-  public RestorePodManager(KubernetesClient client) {
+  public RestorePodRunner(KubernetesClient client) {
     this.client = client;
     this.pods = new BackupPodClient(client);
   }

@@ -23,7 +23,7 @@ import sys.storage.raftcluster.operator.workload.BackupPods;
  * whether archiving works. A failure becomes visible because the pod's container exits once
  * archiving has failed for half a minute.
  */
-final class LogArchivePodManager {
+final class LogArchivePodReconciler {
 
   private static final String MANAGER = "raftcluster-archive";
 
@@ -39,7 +39,7 @@ final class LogArchivePodManager {
   private final BackupWrites writes;
   private final InstantSource clock;
 
-  LogArchivePodManager(BackupPodClient pods, BackupWrites writes, InstantSource clock) {
+  LogArchivePodReconciler(BackupPodClient pods, BackupWrites writes, InstantSource clock) {
     this.pods = pods;
     this.writes = writes;
     this.clock = clock;

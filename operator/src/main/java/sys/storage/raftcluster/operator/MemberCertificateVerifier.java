@@ -28,12 +28,12 @@ import sys.storage.raftcluster.operator.tls.TrustStores;
  * Trusts the authorities of one cluster, and verifies each member against its own host name. The
  * operator calls pods by IP address, which no certificate covers.
  */
-final class MemberTrustManager extends X509ExtendedTrustManager {
+final class MemberCertificateVerifier extends X509ExtendedTrustManager {
 
   private final X509TrustManager authorities;
   private volatile Map<InetAddress, String> hosts = Map.of();
 
-  MemberTrustManager(List<X509Certificate> authorities) throws GeneralSecurityException {
+  MemberCertificateVerifier(List<X509Certificate> authorities) throws GeneralSecurityException {
     var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     factory.init(TrustStores.of(authorities));
     this.authorities =
