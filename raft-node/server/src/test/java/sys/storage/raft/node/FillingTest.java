@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import sys.storage.harness.disk.MemoryDisk;
@@ -109,6 +110,30 @@ class FillingTest {
   void aVolumeThatIsFullHealsAfterDeletions(Way way) throws Exception {
     try (TestNode node = start(TestNode.options(AMPLE), SMALL)) {
       fillAndHeal(node, way, "volume");
+    }
+  }
+
+  /** The volume is empty, so no snapshot can make room, and a retry can never succeed. */
+  @Test
+  void aWriteThatCanNeverFitIsRefusedAsFullWhileSmallerOnesAreAccepted() throws Exception {
+    try (TestNode node = start(TestNode.options(AMPLE), 2 << 20)) {
+      await("the volume is measured")
+          .atMost(PATIENCE)
+          .until(
+              () -> node.process().node().member().filter(it -> it.volumeRoom() > 0).isPresent());
+
+      HttpResponse<String> refused =
+          await("a final answer")
+              .atMost(PATIENCE)
+              .until(
+                  () -> write(node, Way.LARGE_VALUES.operations(0)),
+                  response -> response.statusCode() != 503);
+
+      assertThat(refused.statusCode()).as(refused.body()).isEqualTo(507);
+      assertThat(refused.body()).contains("volume", "elete keys");
+      await("a small write is accepted")
+          .atMost(PATIENCE)
+          .until(() -> write(node, Way.MANY_SMALL_KEYS.operations(0)).statusCode() == 200);
     }
   }
 

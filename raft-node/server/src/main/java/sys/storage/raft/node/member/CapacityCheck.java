@@ -32,7 +32,18 @@ final class CapacityCheck {
   private record Allowance(
       AtomicLong bytes, Why why, Supplier<String> refusal, AtomicBoolean refused) {}
 
+  /** The size above which a command will not fit on the volume, however long its client waits. */
+  record SizeLimit(long bytes, Supplier<String> refusal) {
+    static final SizeLimit NONE = new SizeLimit(Long.MAX_VALUE, () -> "");
+  }
+
   private final Map<Resource, Allowance> allowances = new ConcurrentHashMap<>();
+  private volatile SizeLimit sizeLimit = SizeLimit.NONE;
+
+  /** Refuses larger commands as {@link Why#FULL}, which tells their clients not to retry. */
+  void limitSize(SizeLimit limit) {
+    sizeLimit = limit;
+  }
 
   /**
    * Replaces the last measurement. A resource that was never measured is unlimited.
@@ -65,6 +76,12 @@ final class CapacityCheck {
 
   /** Admits an encoded command, or returns the reason for refusing it. */
   Optional<NodeBusyException> refusal(byte[] command) {
+    SizeLimit limit = sizeLimit;
+    if (command.length > limit.bytes && writesValues(command)) {
+      // The refusal triggers a snapshot, which shows whether deletions have freed space.
+      Optional.ofNullable(allowances.get(Resource.VOLUME)).ifPresent(it -> it.refused.set(true));
+      return Optional.of(new NodeBusyException(Why.FULL, limit.refusal.get()));
+    }
     for (Allowance allowance : allowances.values()) {
       if (allowance.bytes.addAndGet(-command.length) < 0 && writesValues(command)) {
         allowance.refused.set(true);

@@ -34,6 +34,9 @@ final class DiskSpaceMonitor {
   /** The last entry that the core was told to drop. */
   private long givenUp;
 
+  /** Whether the previous measurement found no space that a snapshot or compaction could free. */
+  private boolean nothingToFree;
+
   private boolean full;
   private boolean unreadable;
   private boolean shortOfRoom;
@@ -65,7 +68,9 @@ final class DiskSpaceMonitor {
         // A last resort, because a peer that is receiving an older snapshot has to start over.
         storage.keepNewestSnapshot();
       }
-      judge(use, logShrinks, snapshotsFail);
+      boolean snapshotHelps = !snapshotsFail && use.unsavedBytes() > use.capacityBytes() / USED_UP;
+      judge(use, logShrinks, snapshotHelps);
+      limitSize(use, surplus > 0 || snapshotHelps);
       unreadable = false;
     } catch (IOException e) {
       if (!unreadable) {
@@ -75,10 +80,9 @@ final class DiskSpaceMonitor {
     }
   }
 
-  private void judge(VolumeUse use, boolean logShrinks, boolean snapshotsFail) {
+  private void judge(VolumeUse use, boolean logShrinks, boolean snapshotHelps) {
     long capacity = use.capacityBytes();
     boolean usedUp = use.roomBytes() < capacity / (full ? BACK : USED_UP);
-    boolean snapshotHelps = !snapshotsFail && use.unsavedBytes() > capacity / USED_UP;
     boolean nowFull = usedUp && (full || !(logShrinks || snapshotHelps));
     // Only half of the remaining space is granted, because each byte is written twice: to the log,
     // and to the next snapshot.
@@ -104,6 +108,24 @@ final class DiskSpaceMonitor {
     shortOfRoom = usedUp || refused;
     unsavedBytes = use.unsavedBytes();
     logIsLong = use.unsavedBytes() > use.shareBytes() || (usedUp && snapshotHelps);
+  }
+
+  /**
+   * Tells the clients of large writes not to retry once no more space can be freed. The limit takes
+   * effect at the second such measurement, because the first one still counts the older snapshots
+   * that are deleted right after it.
+   */
+  private void limitSize(VolumeUse use, boolean freesSpace) {
+    long bytes = use.roomBytes() / 2;
+    room.limitSize(
+        nothingToFree && !freesSpace && !full
+            ? new CapacityCheck.SizeLimit(
+                bytes,
+                () ->
+                    "the volume of %s has room only for writes of up to %s. Delete keys, or enlarge the volume"
+                        .formatted(member, text(bytes)))
+            : CapacityCheck.SizeLimit.NONE);
+    nothingToFree = !freesSpace;
   }
 
   private String refusal(VolumeUse use) {
