@@ -128,6 +128,8 @@ final class TestCluster implements AutoCloseable {
                         node ->
                             ok(node.admin().status(false)).featureLevel().orElseThrow().present()
                                 >= KeyValueState.HIGHEST_FEATURE_LEVEL));
+    // A node opens its etcd port a moment after it has become a member.
+    await().atMost(PATIENCE).until(() -> nodes().stream().allMatch(TestNode::listensForEtcd));
   }
 
   TestNode start(String name) throws IOException {

@@ -1,6 +1,8 @@
 package sys.storage.raft.node;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -169,6 +171,14 @@ final class TestNode implements AutoCloseable {
   /** {@code 127.0.0.1:port} of the etcd API. */
   String etcd() {
     return "127.0.0.1:" + process.etcdPort().orElseThrow();
+  }
+
+  boolean listensForEtcd() {
+    try (var _ = new Socket(InetAddress.getLoopbackAddress(), process.etcdPort().orElseThrow())) {
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
   }
 
   MemberId id() {
