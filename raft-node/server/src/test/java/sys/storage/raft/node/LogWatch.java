@@ -18,6 +18,11 @@ final class LogWatch implements AutoCloseable {
   /** After the first node of the test, which sets the log up. */
   LogWatch() {
     root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+    // The level is shared by all tests of this JVM, and an earlier test may have raised it.
+    var product = (Logger) LoggerFactory.getLogger("sys.storage");
+    if (!product.isWarnEnabled()) {
+      product.setLevel(Level.WARN);
+    }
     events.start();
     root.addAppender(events);
   }

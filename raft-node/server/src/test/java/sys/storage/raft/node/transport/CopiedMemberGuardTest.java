@@ -31,7 +31,7 @@ import sys.storage.raft.node.telemetry.LogSetup;
 class CopiedMemberGuardTest {
 
   static {
-    LogSetup.configure("error", "text");
+    LogSetup.configure("warn", "text");
   }
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
