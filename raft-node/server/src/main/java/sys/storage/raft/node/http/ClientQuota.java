@@ -23,9 +23,8 @@ public final class ClientQuota {
   private static final Logger log = LoggerFactory.getLogger(ClientQuota.class);
 
   /**
-   * By default, one address may use all but an eighth of the slots; this constant is the divisor.
-   * The part that is reserved for other addresses is small, because one address may be a proxy for
-   * thousands of clients.
+   * The default quota of an address leaves one slot in eight for other addresses. That share is
+   * small, because one address may be a proxy for thousands of clients.
    */
   private static final int ONE_FOR_OTHERS_IN = 8;
 

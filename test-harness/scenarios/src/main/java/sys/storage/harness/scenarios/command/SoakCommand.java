@@ -49,7 +49,7 @@ final class SoakCommand implements Callable<Integer> {
       paramLabel = "DURATION",
       defaultValue = "5m",
       converter = FaultOptions.DurationConverter.class,
-      description = "Duration of the run, 10s to 1h. Default: ${DEFAULT-VALUE}.")
+      description = "Minimum duration of the run, 10s to 1h. Default: ${DEFAULT-VALUE}.")
   private Duration duration = SoakOptions.FULL;
 
   @Option(
