@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.client.ClientWatch;
+import sys.storage.harness.simulation.fault.Endings;
 import sys.storage.harness.simulation.fault.Fault;
 import sys.storage.harness.simulation.fault.FaultInjector;
 import sys.storage.harness.simulation.fault.Operators;
@@ -37,7 +38,8 @@ import sys.storage.raft.core.SafetyMode;
 
 /**
  * One random run in two phases. The first phase injects faults and checks that nothing is lost
- * (safety). The second injects no faults and checks that all pending work completes (liveness).
+ * (safety). The second checks that all pending work completes (liveness). It injects no faults,
+ * except for one of the {@link Endings} in some runs.
  *
  * <p>The run is a {@link Scenario} that is generated while it is played. Replaying the recorded
  * scenario with the same seed produces exactly the same events.
@@ -199,6 +201,10 @@ public final class SeedRun {
       // A rollout seldom gets far during the fault phase, so run one now.
       perform(new OperatorStep.ChangeTemplate());
       perform(new Until(new Fact.Settled(), SETTLED_BOUND));
+    }
+    if (setting.safetyMode() == SafetyMode.SAFE) {
+      new Endings(world.cluster(), world::nameOf, Choices.of(seed).of("ending"), this::perform)
+          .play(world.hasLeases());
     }
     perform(new StopClients());
     perform(new Until(new Fact.ClientsIdle(), SETTLED_BOUND));

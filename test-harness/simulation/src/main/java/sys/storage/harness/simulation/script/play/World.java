@@ -282,6 +282,11 @@ public final class World {
     return members.knows(member) ? Optional.of(members.name(member)) : Optional.empty();
   }
 
+  /** Whether some clients of this run hold leases. */
+  public boolean hasLeases() {
+    return leases.isPresent();
+  }
+
   /** Records that all faults have ended. */
   void noteCalm() {
     writesAtCalm = acknowledgements.written();
