@@ -68,6 +68,16 @@ class KeyValueApiTest {
   }
 
   @Test
+  void jsonWithoutAContentTypeIsAcceptedForAnyKey() throws Exception {
+    // Only the first key qualifies for the fast path.
+    for (String path : List.of("/kv/undeclared", "/kv/undeclared%20too")) {
+      HttpResponse<String> written = Http.send(leader(path), "PUT", " {\"value\":\"v\"}");
+      assertThat(written.statusCode()).as(written.body()).isEqualTo(200);
+      assertThat(json(Http.get(leader(path))).path("value").asText()).isEqualTo("v");
+    }
+  }
+
+  @Test
   void aLocalReadSaysThatItMayBeStale() throws Exception {
     Http.put(leader("/kv/local"), "v");
     URI follower = follower("/kv/local?consistency=local");

@@ -1,5 +1,7 @@
 package sys.storage.raft.node.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.util.Base64;
@@ -78,7 +80,11 @@ final class KvRoutes {
   }
 
   private static Value value(Context ctx, byte[] body) {
-    return switch (RequestBodyReader.mediaType(ctx)) {
+    String declared = RequestBodyReader.mediaType(ctx);
+    // The fast path accepts a JSON object without a Content-Type, so this path must accept it too.
+    boolean undeclaredJson =
+        declared.isEmpty() && new String(body, UTF_8).stripLeading().startsWith("{");
+    return switch (undeclaredJson ? RequestBodyReader.JSON : declared) {
       case RequestBodyReader.BYTES -> checked(body);
       case RequestBodyReader.JSON, CURL_DEFAULT -> {
         PutBody json = RequestBodyReader.parse(body, PutBody.class);
@@ -87,10 +93,7 @@ final class KvRoutes {
       default ->
           throw ProblemException.unsupportedMediaType(
               "Content-Type is '%s', but a value must be sent as %s {\"value\":\"…\"} or as %s"
-                  .formatted(
-                      RequestBodyReader.mediaType(ctx),
-                      RequestBodyReader.JSON,
-                      RequestBodyReader.BYTES));
+                  .formatted(declared, RequestBodyReader.JSON, RequestBodyReader.BYTES));
     };
   }
 
