@@ -107,6 +107,8 @@ class UsersTest {
       expect(401, Http.put(api.resolve("/kv/a/1"), "v"));
       expect(401, Http.put(api.resolve("/kv/a/1"), "v", "Authorization", "Basic nonsense"));
       expect(401, Http.put(api.resolve("/kv/a/1"), "v", "Authorization", "Bearer nonsense"));
+      String otherScheme = ALICE.replace("Basic ", "Token ");
+      expect(401, Http.put(api.resolve("/kv/a/1"), "v", "Authorization", otherScheme));
       expect(
           401,
           Http.put(

@@ -170,6 +170,9 @@ final class RequestAuth {
           .check(accounts, shown.substring(BEARER.length()), false)
           .orElseThrow(() -> new EtcdFailure(Reason.INVALID_AUTH_TOKEN));
     }
+    if (!shown.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+      throw new EtcdFailure(Reason.AUTH_FAILED);
+    }
     return byPassword(accounts, shown);
   }
 
