@@ -31,12 +31,6 @@ final class BackupCommand implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger(BackupCommand.class);
   private static final int FAILED = 1;
 
-  /**
-   * The maximum number of deleted backups that the result names. More names would not fit into the
-   * termination message of a container.
-   */
-  private static final int MOST_NAMES = 30;
-
   @Spec private CommandSpec spec;
   @Mixin private BackupStoreOptions destination;
   @Mixin private AdminApiOptions access;
@@ -144,7 +138,7 @@ final class BackupCommand implements Callable<Integer> {
               made.sizeBytes(),
               made.sha256(),
               made.takenAt(),
-              deleted.subList(0, Math.min(deleted.size(), MOST_NAMES))),
+              deleted),
           "%s holds %s: revision %d, %d bytes, taken from %s"
               .formatted(
                   store.describe(), made.name(), made.revision(), made.sizeBytes(), made.member()));

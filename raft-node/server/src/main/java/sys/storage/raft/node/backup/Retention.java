@@ -17,13 +17,20 @@ import sys.storage.raft.node.backup.store.BackupStore;
  */
 record Retention(int last, int days) {
 
+  /**
+   * The operator deletes a RaftBackup only if the run's result names it. More names would not fit
+   * into the termination message of a container.
+   */
+  private static final int MOST_DELETED_PER_RUN = 30;
+
   /** Whether both rules are disabled, in which case no backup is ever deleted. */
   boolean isForEver() {
     return last == 0 && days == 0;
   }
 
   /**
-   * Deletes the expired backups in the folder of a backup that was just taken.
+   * Deletes the expired backups in the folder of a backup that was just taken. If there are too
+   * many for one run, deletes the oldest ones.
    *
    * @param newest the new backup, which is never deleted
    * @return the names of the deleted backups
@@ -38,7 +45,9 @@ record Retention(int last, int days) {
             .filter(it -> it.scheduled() && !it.name().equals(newest.name()))
             .toList();
     var gone = new ArrayList<String>();
-    for (Manifest one : expired(found, newest.taken())) {
+    List<Manifest> expired = expired(found, newest.taken());
+    int postponed = Math.max(0, expired.size() - MOST_DELETED_PER_RUN);
+    for (Manifest one : expired.subList(postponed, expired.size())) {
       // Delete the data first. After an interruption, the next run finds the manifest and retries.
       store.delete(one.name() + Manifest.DATA);
       store.delete(Manifest.file(one.name()));

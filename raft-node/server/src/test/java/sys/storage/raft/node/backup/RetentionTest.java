@@ -75,4 +75,17 @@ class RetentionTest {
     assertThat(new Retention(1, 0).apply(store, newest)).isEmpty();
     assertThat(store.list("demo-1")).hasSize(2);
   }
+
+  @Test
+  void oneRunDeletesNoMoreBackupsThanItsResultCanName() throws IOException {
+    for (int day = 1; day < 34; day++) {
+      backup(day, true);
+    }
+    Manifest newest = backup(34, true);
+    var keepOne = new Retention(1, 0);
+
+    assertThat(keepOne.apply(store, newest)).hasSize(30).contains("demo-1/day-01");
+    assertThat(keepOne.apply(store, newest))
+        .containsExactly("demo-1/day-33", "demo-1/day-32", "demo-1/day-31");
+  }
 }
