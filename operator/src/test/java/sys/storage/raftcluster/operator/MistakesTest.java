@@ -25,6 +25,7 @@ class MistakesTest {
   private static ResourceTypes types;
 
   private HastyUser user;
+  private boolean volumesCanGrow;
 
   @BeforeAll
   static void readTheDefinition() throws IOException {
@@ -45,13 +46,13 @@ class MistakesTest {
                         clock)));
   }
 
-  private static KubernetesWrites withVolumesThatCannotGrow(KubernetesWrites whole) {
+  private KubernetesWrites withVolumesThatCannotGrow(KubernetesWrites whole) {
     return (KubernetesWrites)
         Proxy.newProxyInstance(
             KubernetesWrites.class.getClassLoader(),
             new Class<?>[] {KubernetesWrites.class},
             (_, method, arguments) -> {
-              if (method.getName().equals("growClaim")) {
+              if (method.getName().equals("growClaim") && !volumesCanGrow) {
                 throw new KubernetesClientException(CANNOT_GROW, 403, null);
               }
               try {
@@ -104,5 +105,23 @@ class MistakesTest {
     assertThat(user.warnings())
         .filteredOn(warning -> warning.startsWith("StorageGrowthRefused"))
         .hasSize(1);
+  }
+
+  @Test
+  void aRetainedClaimDoesNotProlongARefusalThatWasTakenBack() throws InterruptedException {
+    volumesCanGrow = true;
+    user.create("{\"storageSize\": \"1Gi\", \"retainStorage\": true, \"replicas\": 4}");
+    user.waits(90);
+    user.correct("{\"replicas\": 3}");
+    user.waits(60);
+    user.correct("{\"storageSize\": \"2Gi\"}");
+    user.waits(40);
+    volumesCanGrow = false;
+    user.correct("{\"storageSize\": \"3Gi\"}");
+    user.waits(40);
+    assertThat(user.reads("VolumesGrown")).contains("False StorageGrowthRefused");
+    user.correct("{\"storageSize\": \"2Gi\"}");
+    user.waits(40);
+    assertThat(user.reads("VolumesGrown")).isEmpty();
   }
 }

@@ -1,6 +1,7 @@
 package sys.storage.raftcluster.operator.plan;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
@@ -15,7 +16,7 @@ import sys.storage.raftcluster.operator.observe.ObservedClaim;
  * Such a claim is marked as belonging to the RaftCluster only if {@code retainStorage} is set,
  * because it is otherwise about to be deleted.
  */
-final class ClaimMaintenance {
+public final class ClaimMaintenance {
 
   private ClaimMaintenance() {}
 
@@ -30,10 +31,16 @@ final class ClaimMaintenance {
         .or(() -> seen.recorded().growthRefused() ? Optional.empty() : grow(desired, seen));
   }
 
-  static Optional<Action> grow(DesiredState desired, Observation seen) {
+  /** Returns the claims of current or future members that are smaller than the spec requests. */
+  public static List<ObservedClaim> tooSmall(DesiredState desired, Observation seen) {
     return seen.claims().headMap(used(desired, seen)).values().stream()
-        .filter(claim -> claim.bound() && !claim.terminating())
         .filter(claim -> claim.bytes() < desired.storageBytes())
+        .toList();
+  }
+
+  static Optional<Action> grow(DesiredState desired, Observation seen) {
+    return tooSmall(desired, seen).stream()
+        .filter(claim -> claim.bound() && !claim.terminating())
         .min(Comparator.comparingInt(ObservedClaim::ordinal))
         .map(claim -> new Action.GrowClaim(claim.name(), claim.version(), desired.storageBytes()));
   }

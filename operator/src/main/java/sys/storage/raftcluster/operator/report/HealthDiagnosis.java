@@ -14,6 +14,7 @@ import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.RepairPause;
 import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.plan.ClaimMaintenance;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.QuorumLossRecovery;
@@ -90,9 +91,7 @@ final class HealthDiagnosis {
         && reason.equals(StatusReader.GROWTH_REFUSED)) {
       return Optional.of(new Trouble(reason, why));
     }
-    boolean small =
-        it.seen().claims().values().stream()
-            .anyMatch(claim -> claim.bytes() < it.desired().storageBytes());
+    boolean small = !ClaimMaintenance.tooSmall(it.desired(), it.seen()).isEmpty();
     return it.before().conditions().stream()
         .filter(
             _ ->
