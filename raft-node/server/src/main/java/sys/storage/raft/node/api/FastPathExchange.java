@@ -135,7 +135,7 @@ final class FastPathExchange {
   private void write(RaftMember member, Operation operation) {
     var command = new Command(Optional.empty(), List.of(), List.of(operation));
     then(
-        route.store().execute(CommandCodec.encode(command), WhenBehind.ANSWER),
+        route.store().execute(CommandCodec.encode(command), WhenBehind.ANSWER, route.answers()),
         written -> (member.answersOne() ? DIRECT : route.answers()).execute(written),
         this::answer);
   }

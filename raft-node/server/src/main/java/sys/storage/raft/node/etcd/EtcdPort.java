@@ -91,7 +91,8 @@ public final class EtcdPort implements AutoCloseable {
     var self = new LocalMember(node);
     Optional<OptionalTlsNegotiator> channels = tls.map(OptionalTlsNegotiator::new);
     var credentials = new CallerAuthenticator(state, channels);
-    var leader = new EtcdRequestRouter(node, addresses, store, tls, credentials);
+    EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    var leader = new EtcdRequestRouter(node, addresses, store, tls, credentials, threads);
     var fresh = new LinearizableQueryExecutor(self, leader, store, () -> store.readable(false));
     // A standby cluster refuses linearizable reads, but users must still be able to log in there
     // for serializable reads and watches. Queries about users and roles therefore wait only for
@@ -102,7 +103,6 @@ public final class EtcdPort implements AutoCloseable {
     var watches = new WatchService(state, self, credentials);
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     var line = new LockQueue(state, keys, leases);
-    EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     var inboundLimiter = new InboundRequestLimiter();
     var calls = new InFlightCallTracker();
     ClientQuota quota =

@@ -67,16 +67,20 @@ final class EtcdRequestRouter implements AutoCloseable {
   private final LeaderChannel channel;
   private final CallerAuthenticator credentials;
   private final Metadata mark;
+  private final Executor eventLoop;
 
   /**
    * @param tls empty if the node does not use TLS
+   * @param eventLoop the thread that reads the clients' requests
    */
   EtcdRequestRouter(
       RaftNode node,
       PeerAddresses addresses,
       Store store,
       Optional<NodeTls> tls,
-      CallerAuthenticator credentials) {
+      CallerAuthenticator credentials,
+      Executor eventLoop) {
+    this.eventLoop = eventLoop;
     this.node = node;
     this.addresses = addresses;
     this.store = store;
@@ -260,7 +264,7 @@ final class EtcdRequestRouter implements AutoCloseable {
     CompletableFuture<CommandResult> result =
         caller.equals(Caller.CLUSTER)
             ? member.executeForCluster(command)
-            : store.execute(command, WhenBehind.FAIL);
+            : store.execute(command, WhenBehind.FAIL, eventLoop);
     return result.thenApply(end -> response(member, forwarded, end, parser));
   }
 

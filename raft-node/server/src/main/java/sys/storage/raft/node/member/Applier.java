@@ -204,6 +204,8 @@ final class Applier implements Work {
         passed.add(readers.remove());
       }
     }
-    passed.forEach(reader -> reader.passed().complete(appliedIndex));
+    // A follower answers forwarded writes here, so their responses can share a frame as on a
+    // leader.
+    pending.answerTogether(passed, reader -> reader.passed().complete(appliedIndex));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +101,17 @@ public final class PendingRequests {
 
   /** Answers the commands of the executed entries. Only one thread at a time may call this. */
   public void executed(List<ApplyResult> results) {
-    answersOne = results.size() == 1;
+    answerTogether(results, this::executed);
+  }
+
+  /**
+   * Gives a batch of answers, and then runs the actions that they passed to {@link #afterAnswers}.
+   * Only one thread at a time may call this.
+   */
+  <T> void answerTogether(List<T> batch, Consumer<T> answer) {
+    answersOne = batch.size() == 1;
     answering = Thread.currentThread();
-    results.forEach(this::executed);
+    batch.forEach(answer);
     answering = null;
     afterwards.forEach(Runnable::run);
     afterwards.clear();

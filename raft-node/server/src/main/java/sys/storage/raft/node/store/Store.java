@@ -3,6 +3,7 @@ package sys.storage.raft.node.store;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import sys.storage.raft.core.Role;
@@ -72,12 +73,24 @@ public final class Store implements AutoCloseable {
    * @param command the encoded command, which must name its user if authentication is enabled
    */
   public CompletableFuture<CommandResult> execute(byte[] command, WhenBehind whenBehind) {
+    return execute(command, whenBehind, Runnable::run);
+  }
+
+  /**
+   * Has the leader execute a command that an event loop has read from a client.
+   *
+   * @param eventLoop a follower sends the command to the leader in a task of this loop. The loop
+   *     first reads the other requests that have arrived, so they all share one system call and one
+   *     wake-up of the leader
+   */
+  public CompletableFuture<CommandResult> execute(
+      byte[] command, WhenBehind whenBehind, Executor eventLoop) {
     if (node.member().isEmpty()) {
       return CompletableFuture.completedFuture(noMember());
     }
     RaftMember member = node.member().get();
     boolean leads = member.status().role() == Role.LEADER;
-    CompletableFuture<CommandResult> result = leader.execute(member, command);
+    CompletableFuture<CommandResult> result = leader.execute(member, command, eventLoop);
     limit.watch(result);
     CompletableFuture<CommandResult> inTime = result.exceptionally(Store::late);
     return leads

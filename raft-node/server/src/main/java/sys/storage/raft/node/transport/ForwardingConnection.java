@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
@@ -44,15 +45,17 @@ public final class ForwardingConnection extends PongListener {
   /**
    * Sends a request to the leader.
    *
+   * @param sender runs the write to the connection; all requests queued by then share a frame
    * @return the response, which has the status {@link ForwardedResponse.Status#UNKNOWN} if the
    *     connection breaks first
    */
-  CompletableFuture<ForwardedResponse> ask(ForwardedRequest.Kind kind, byte[] payload) {
+  CompletableFuture<ForwardedResponse> ask(
+      ForwardedRequest.Kind kind, byte[] payload, Executor sender) {
     long id = nextId.incrementAndGet();
     var answer = new CompletableFuture<ForwardedResponse>();
     asked.put(id, answer);
     outbox.add(ForwardingCodec.encode(new ForwardedRequest(id, kind, payload)));
-    outbox.flush();
+    outbox.flushOn(sender);
     if (closed) {
       lose();
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.CoreStatus;
@@ -60,8 +61,10 @@ public final class LeaderLink implements AutoCloseable {
    * Has the leader replicate and execute a command.
    *
    * @param command includes its user if authentication is enabled
+   * @param sender runs the write to a remote leader; all commands queued by then share a frame
    */
-  public CompletableFuture<CommandResult> execute(RaftMember member, byte[] command) {
+  public CompletableFuture<CommandResult> execute(
+      RaftMember member, byte[] command, Executor sender) {
     CoreStatus status = member.status();
     return status.role() == Role.LEADER
         ? member.execute(command)
@@ -69,7 +72,7 @@ public final class LeaderLink implements AutoCloseable {
             .map(
                 leader ->
                     leader
-                        .ask(ForwardedRequest.Kind.EXECUTE, command)
+                        .ask(ForwardedRequest.Kind.EXECUTE, command, sender)
                         .thenApply(answer -> result(member, answer)))
             .orElseGet(() -> CompletableFuture.completedFuture(UNREACHABLE));
   }
@@ -92,7 +95,8 @@ public final class LeaderLink implements AutoCloseable {
     ForwardedRequest.Kind kind =
         lease ? ForwardedRequest.Kind.POSITION_BY_LEASE : ForwardedRequest.Kind.POSITION;
     return to(member, member.status())
-        .map(leader -> leader.ask(kind, NOTHING).thenApply(ForwardedResponse::toRead))
+        .map(
+            leader -> leader.ask(kind, NOTHING, Runnable::run).thenApply(ForwardedResponse::toRead))
         .orElseGet(() -> CompletableFuture.completedFuture(UNREACHABLE));
   }
 

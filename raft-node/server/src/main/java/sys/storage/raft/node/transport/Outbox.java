@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.websocket.api.Callback;
 
@@ -45,6 +47,15 @@ final class Outbox {
   /** Adds a message without sending it. */
   void add(byte[] message) {
     waiting.add(message);
+  }
+
+  /** Has the executor send the queued messages. Sends them now if the executor has shut down. */
+  void flushOn(Executor sender) {
+    try {
+      sender.execute(this::flush);
+    } catch (RejectedExecutionException _) {
+      flush();
+    }
   }
 
   /** Sends all queued messages, unless another thread is already sending. */

@@ -100,4 +100,37 @@ class OutboxTest {
     assertThat(frames).hasValue(1);
     assertThat(broken).hasValue(1);
   }
+
+  @Test
+  void messagesOfOneRoundOfAnEventLoopShareAFrame() {
+    Outbox outbox = countingOutbox();
+    var tasks = new ArrayList<Runnable>();
+    for (int i = 0; i < 3; i++) {
+      outbox.add(message(i));
+      outbox.flushOn(tasks::add);
+    }
+    tasks.forEach(Runnable::run);
+    assertThat(arrived).containsExactly(0, 1, 2);
+    assertThat(frames).hasValue(1);
+  }
+
+  @Test
+  void aMessageIsSentEvenIfTheEventLoopHasShutDown() {
+    Outbox outbox = countingOutbox();
+    ExecutorService eventLoop = Executors.newSingleThreadExecutor();
+    eventLoop.shutdown();
+    outbox.add(message(7));
+    outbox.flushOn(eventLoop);
+    assertThat(arrived).containsExactly(7);
+  }
+
+  private Outbox countingOutbox() {
+    return new Outbox(
+        (frame, written) -> {
+          frames.incrementAndGet();
+          arrive(frame);
+          written.succeed();
+        },
+        () -> {});
+  }
 }
