@@ -57,6 +57,11 @@ public final class UnreliableStream {
     return stream("Sec-WebSocket-Protocol: " + StreamCodec.WITH_READS + "\r\n", script);
   }
 
+  /** A stream of a member that forwards operations to the leader. */
+  public static Reaction forwardingStream(Script script) {
+    return stream("Sec-WebSocket-Protocol: " + StreamCodec.FORWARDING + "\r\n", script);
+  }
+
   private static Reaction stream(String header, Script script) {
     return (request, client) -> {
       client.getOutputStream().write(accepted(request, header).getBytes(ISO_8859_1));

@@ -2,11 +2,13 @@ package sys.storage.raft.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.WebSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -120,6 +122,36 @@ class StreamTest {
 
     assertThat(reply(replies, 7).status()).isEqualTo(Status.NOT_LEADER);
     assertThat(new String(reply(replies, 7).payload(), UTF_8)).isEqualTo(leader);
+  }
+
+  @Test
+  void aFollowerForwardsOnAStreamThatAsksForIt() throws Exception {
+    URI follower = started.orElseThrow().follower().api();
+    Duration patience = TestCluster.PATIENCE;
+    try (StreamClient client =
+        StreamClient.connectForwarding(TestNode.HTTP, follower, Optional.empty(), patience)) {
+      assertThat(client.forwards()).isTrue();
+      // The follower refuses until it has connected to the leader.
+      await()
+          .atMost(patience)
+          .until(
+              () ->
+                  client.ask(
+                      id -> new StreamRequest.Put(id, CLIENT, 0, key("via"), key("a")), patience),
+              reply -> reply.status() == Status.OK);
+      exchange(leader(), List.of(new StreamRequest.Put(1, CLIENT, 0, key("via"), key("b"))));
+
+      StreamReply read =
+          await()
+              .atMost(patience)
+              .until(
+                  () ->
+                      client.ask(
+                          id -> new StreamRequest.Get(id, Consistency.LINEARIZABLE, key("via")),
+                          patience),
+                  reply -> reply.status() == Status.OK);
+      assertThat(read.payload()).isEqualTo(key("b"));
+    }
   }
 
   /** The client takes nothing until they all wait. */

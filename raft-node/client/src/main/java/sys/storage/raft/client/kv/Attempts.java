@@ -6,8 +6,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import sys.storage.raft.client.Exchange;
-import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.stream.StreamClient;
 import sys.storage.raft.client.stream.StreamReply;
@@ -112,20 +109,6 @@ final class Attempts {
    */
   record Streamed<T>(LongFunction<StreamRequest> request, Function<StreamReply, T> value) {}
 
-  private sealed interface Result<T> {
-
-    record Done<T>(T value) implements Result<T> {}
-
-    /** The member responded with an error. */
-    record Refused<T>(Problem problem) implements Result<T> {}
-
-    /** The request did not reach the member. */
-    record NotSent<T>(String reason) implements Result<T> {}
-
-    /** The response was missing or invalid, so the member may or may not have acted. */
-    record Lost<T>(String reason) implements Result<T> {}
-  }
-
   <T> Outcome<T> run(Call<T> call) {
     return run(call, System.nanoTime() + options.deadline().toNanos());
   }
@@ -137,12 +120,12 @@ final class Attempts {
    */
   <T> Optional<Outcome<T>> once(URI node, Call<T> call, Duration limit) {
     return switch (attempt(node, call, false, limit)) {
-      case Result.Done<T>(T value) -> Optional.of(new Outcome.Done<>(value));
-      case Result.Refused<T>(Problem problem) ->
+      case AttemptResult.Done<T>(T value) -> Optional.of(new Outcome.Done<>(value));
+      case AttemptResult.Refused<T>(Problem problem) ->
           isFinal(problem.status())
               ? Optional.of(new Outcome.Refused<>(problem))
               : Optional.empty();
-      case Result.NotSent<T> _, Result.Lost<T> _ -> Optional.empty();
+      case AttemptResult.NotSent<T> _, AttemptResult.Lost<T> _ -> Optional.empty();
     };
   }
 
@@ -170,10 +153,10 @@ final class Attempts {
       URI node = preferred;
       boolean pause = true;
       switch (attempt(node, call, forward, Duration.ofNanos(leftNanos))) {
-        case Result.Done<T>(T value) -> {
+        case AttemptResult.Done<T>(T value) -> {
           return new Outcome.Done<>(value);
         }
-        case Result.Refused<T>(Problem problem) -> {
+        case AttemptResult.Refused<T>(Problem problem) -> {
           if (isFinal(problem.status())) {
             return mayHaveTakenEffect && !appliesToEveryAttempt(problem.status())
                 ? new Outcome.Unknown<>(
@@ -199,7 +182,7 @@ final class Attempts {
             }
           }
         }
-        case Result.NotSent<T>(String reason) -> {
+        case AttemptResult.NotSent<T>(String reason) -> {
           lastReason = reason;
           if (!options.endpoints().contains(node)) {
             outOfReachNanos.put(node, System.nanoTime());
@@ -208,7 +191,7 @@ final class Attempts {
           }
           leave(node, turn++);
         }
-        case Result.Lost<T>(String reason) -> {
+        case AttemptResult.Lost<T>(String reason) -> {
           lastReason = reason;
           mayHaveTakenEffect |= call.changesState();
           leave(node, turn++);
@@ -227,60 +210,47 @@ final class Attempts {
     }
   }
 
-  private <T> Result<T> attempt(URI node, Call<T> call, boolean forward, Duration left) {
+  private <T> AttemptResult<T> attempt(URI node, Call<T> call, boolean forward, Duration left) {
     Duration limit = left.compareTo(options.attemptTimeout()) < 0 ? left : options.attemptTimeout();
     try {
-      // Members do not forward requests that arrive on a stream.
-      if (call.streamed().isPresent() && !forward) {
-        Streamed<T> streamed = call.streamed().get();
-        Optional<StreamClient> stream = streams.to(node, limit);
-        if (stream.isPresent() && (call.changesState() || stream.get().takesReads())) {
-          return read(node, stream.get().ask(streamed.request(), limit), streamed);
-        }
+      long endNanos = System.nanoTime() + limit.toNanos();
+      Optional<StreamClient> stream = streamFor(node, call, forward, limit);
+      if (stream.isEmpty()) {
+        return exchange(node, call, forward, limit);
       }
-      return exchange(node, call, forward, limit);
+      Streamed<T> streamed = call.streamed().orElseThrow();
+      StreamReply reply = stream.get().ask(streamed.request(), limit);
+      long leftNanos = endNanos - System.nanoTime();
+      // Over HTTP, a member also forwards to a leader of an earlier release, or after its removal.
+      return forward && lacksLeader(reply) && leftNanos > SHORTEST_ATTEMPT_NANOS
+          ? exchange(node, call, true, Duration.ofNanos(leftNanos))
+          : AttemptResult.of(node, reply, streamed);
     } catch (ConnectException | HttpConnectTimeoutException e) {
-      return new Result.NotSent<>("cannot connect to " + node + ": " + e.getMessage());
+      return new AttemptResult.NotSent<>("cannot connect to " + node + ": " + e.getMessage());
     } catch (IOException e) {
-      return new Result.Lost<>("no answer from " + node + ": " + e);
+      return new AttemptResult.Lost<>("no answer from " + node + ": " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Result.Lost<>("interrupted while waiting for " + node);
+      return new AttemptResult.Lost<>("interrupted while waiting for " + node);
     }
   }
 
-  private static <T> Result<T> read(URI node, StreamReply reply, Streamed<T> streamed) {
-    String text = new String(reply.payload(), StandardCharsets.UTF_8);
-    return switch (reply.status()) {
-      case OK, NOT_FOUND -> done(node, reply, streamed);
-      case NOT_LEADER ->
-          refused(Problem.NOT_LEADER, 421, node + " does not lead", Optional.of(text));
-      case NO_LEADER -> refused(Problem.NO_LEADER, 503, text, Optional.empty());
-      case OVERLOADED -> refused(Problem.OVERLOADED, 503, text, Optional.empty());
-      case OUTCOME_UNKNOWN -> refused(Problem.OUTCOME_UNKNOWN, 504, text, Optional.empty());
-      case BAD_REQUEST -> refused(Problem.BAD_REQUEST, 400, text, Optional.empty());
-      case DISK_FULL -> refused(Problem.DISK_FULL, 507, text, Optional.empty());
-      case FORBIDDEN -> refused(Problem.FORBIDDEN, 403, text, Optional.empty());
-      case INTERNAL -> refused(Problem.INTERNAL, 500, text, Optional.empty());
-    };
+  /** Returns the stream that can carry the call, or empty if the call must use HTTP. */
+  private Optional<StreamClient> streamFor(URI node, Call<?> call, boolean forward, Duration limit)
+      throws IOException, InterruptedException {
+    return call.streamed().isEmpty()
+        ? Optional.empty()
+        : streams
+            .to(node, forward, limit)
+            .filter(it -> forward ? it.forwards() : call.changesState() || it.takesReads());
   }
 
-  private static <T> Result<T> done(URI node, StreamReply reply, Streamed<T> streamed) {
-    try {
-      return new Result.Done<>(streamed.value().apply(reply));
-    } catch (IllegalArgumentException e) {
-      return new Result.Lost<>(
-          "%s sent a response that is not valid for this API: %s".formatted(node, e));
-    }
+  private static boolean lacksLeader(StreamReply reply) {
+    return reply.status() == StreamReply.Status.NOT_LEADER
+        || reply.status() == StreamReply.Status.NO_LEADER;
   }
 
-  private static <T> Result<T> refused(
-      String type, int status, String detail, Optional<String> leader) {
-    return new Result.Refused<>(
-        new Problem(type, "Refused", status, detail, leader, Optional.empty()));
-  }
-
-  private <T> Result<T> exchange(URI node, Call<T> call, boolean forward, Duration limit)
+  private <T> AttemptResult<T> exchange(URI node, Call<T> call, boolean forward, Duration limit)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(node + call.pathAndQuery()))
@@ -293,24 +263,8 @@ final class Attempts {
     if (!forward) {
       request.header(KvHeaders.NO_FORWARD, "true");
     }
-    return read(node, Exchange.send(http, request.build(), limit, MAX_ANSWER_BYTES), call.reader());
-  }
-
-  private static <T> Result<T> read(URI node, HttpResponse<byte[]> response, Reader<T> reader) {
-    int status = response.statusCode();
-    try {
-      if (status == 200) {
-        return new Result.Done<>(reader.read(response.body()));
-      }
-      Problem problem = Json.read(response.body(), Problem.class);
-      Optional<T> absent =
-          problem.type().equals(Problem.NOT_FOUND) ? reader.absent() : Optional.empty();
-      return absent.<Result<T>>map(Result.Done::new).orElseGet(() -> new Result.Refused<>(problem));
-    } catch (IOException e) {
-      // The response is not from a member (perhaps from a proxy), so the outcome is unknown.
-      return new Result.Lost<>(
-          "%s answered HTTP %d with a body that is not valid for this API".formatted(node, status));
-    }
+    return AttemptResult.of(
+        node, Exchange.send(http, request.build(), limit, MAX_ANSWER_BYTES), call.reader());
   }
 
   /** Returns the leader's address from the problem, if it is a valid URI with a host. */

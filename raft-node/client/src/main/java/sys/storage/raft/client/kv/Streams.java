@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.stream.StreamClient;
 
-/** Keeps one stream to each member that the client has contacted. Thread-safe. */
+/** Keeps the streams to the members that the client has contacted. Thread-safe. */
 final class Streams implements AutoCloseable {
 
   /**
@@ -27,9 +27,11 @@ final class Streams implements AutoCloseable {
   private final HttpClient http;
   private final Optional<Login> login;
   private final LongSupplier clock;
-  private final Map<URI, StreamClient> open = new HashMap<>();
+  private final Map<Route, StreamClient> open = new HashMap<>();
   private final Map<URI, Long> refusedNanos = new ConcurrentHashMap<>();
   private boolean closed;
+
+  private record Route(URI node, boolean forwarding) {}
 
   /**
    * Creates an empty set of streams.
@@ -45,25 +47,32 @@ final class Streams implements AutoCloseable {
   /**
    * Returns the stream to a member, and opens one if necessary.
    *
+   * @param forwarding whether to ask for a stream on which a follower forwards to the leader
    * @return empty if the address supports no streams, in which case the caller must use HTTP
    * @throws ConnectException if no stream could be opened. No request was sent
    * @throws HttpConnectTimeoutException if connecting took longer than the limit. No request was
    *     sent
    */
-  Optional<StreamClient> to(URI node, Duration limit)
+  Optional<StreamClient> to(URI node, boolean forwarding, Duration limit)
       throws ConnectException, HttpConnectTimeoutException, InterruptedException {
     Long refused = refusedNanos.get(node);
     if (refused != null && clock.getAsLong() - refused < WITHOUT_STREAM.toNanos()) {
       return Optional.empty();
     }
+    var route = new Route(node, forwarding);
     synchronized (open) {
-      StreamClient stream = open.get(node);
+      StreamClient stream = open.get(route);
       if (stream != null && stream.isOpen()) {
         return Optional.of(stream);
       }
     }
     try {
-      return Optional.of(shared(node, StreamClient.connect(http, node, login, limit)));
+      return Optional.of(
+          shared(
+              route,
+              forwarding
+                  ? StreamClient.connectForwarding(http, node, login, limit)
+                  : StreamClient.connect(http, node, login, limit)));
     } catch (WebSocketHandshakeException e) {
       refusedNanos.put(node, clock.getAsLong());
       return Optional.empty();
@@ -78,14 +87,14 @@ final class Streams implements AutoCloseable {
   }
 
   /** Registers a new stream. If several threads opened one concurrently, the first is kept. */
-  private StreamClient shared(URI node, StreamClient fresh) {
+  private StreamClient shared(Route route, StreamClient fresh) {
     synchronized (open) {
-      StreamClient first = open.get(node);
+      StreamClient first = open.get(route);
       if (closed || (first != null && first.isOpen())) {
         fresh.close();
       } else {
         first = fresh;
-        open.put(node, fresh);
+        open.put(route, fresh);
       }
       return first == null ? fresh : first;
     }

@@ -78,12 +78,30 @@ public final class StreamClient implements AutoCloseable {
   public static StreamClient connect(
       HttpClient http, URI node, Optional<Login> login, Duration limit)
       throws IOException, InterruptedException {
+    return connect(http, node, login, limit, StreamCodec.WITH_READS);
+  }
+
+  /**
+   * Opens a stream on which a follower forwards operations to the leader. A member of an earlier
+   * release opens an ordinary stream instead, which {@link #forwards} reveals.
+   *
+   * @see #connect(HttpClient, URI, Duration)
+   */
+  public static StreamClient connectForwarding(
+      HttpClient http, URI node, Optional<Login> login, Duration limit)
+      throws IOException, InterruptedException {
+    return connect(http, node, login, limit, StreamCodec.FORWARDING);
+  }
+
+  private static StreamClient connect(
+      HttpClient http, URI node, Optional<Login> login, Duration limit, String subprotocol)
+      throws IOException, InterruptedException {
     var client = new StreamClient();
     URI stream = URI.create("ws" + node.toString().substring("http".length()) + "/stream");
     WebSocket.Builder builder =
         http.newWebSocketBuilder()
             .connectTimeout(limit)
-            .subprotocols(StreamCodec.WITHOUT_READS, StreamCodec.WITH_READS);
+            .subprotocols(StreamCodec.WITHOUT_READS, subprotocol);
     login.ifPresent(it -> builder.header("Authorization", it.authorization()));
     CompletableFuture<WebSocket> opening = builder.buildAsync(stream, client.inbox);
     try {
@@ -116,7 +134,16 @@ public final class StreamClient implements AutoCloseable {
 
   /** Returns whether the member supports {@link StreamRequest.Read}. */
   public boolean takesReads() {
-    return socket.filter(it -> it.getSubprotocol().equals(StreamCodec.WITH_READS)).isPresent();
+    return speaks(StreamCodec.WITH_READS) || forwards();
+  }
+
+  /** Returns whether a follower forwards this stream's operations to the leader. */
+  public boolean forwards() {
+    return speaks(StreamCodec.FORWARDING);
+  }
+
+  private boolean speaks(String subprotocol) {
+    return socket.filter(it -> it.getSubprotocol().equals(subprotocol)).isPresent();
   }
 
   /**

@@ -36,6 +36,12 @@ public final class StreamCodec {
 
   public static final String WITH_READS = "raft-kv.2";
 
+  /**
+   * Like {@link #WITH_READS}, but a follower forwards operations to the leader. The follower still
+   * refuses them while it has no connection to a leader.
+   */
+  public static final String FORWARDING = "raft-kv.2-forwarding";
+
   /** The maximum frame size that either side accepts. */
   public static final int MAX_FRAME_BYTES = 4 << 20;
 

@@ -8,6 +8,7 @@ import static sys.storage.raft.client.UnreliableServer.json;
 import static sys.storage.raft.client.UnreliableServer.problem;
 import static sys.storage.raft.client.UnreliableServer.silence;
 import static sys.storage.raft.client.UnreliableStream.echo;
+import static sys.storage.raft.client.UnreliableStream.forwardingStream;
 import static sys.storage.raft.client.UnreliableStream.stream;
 import static sys.storage.raft.client.UnreliableStream.streamWithReads;
 
@@ -293,6 +294,26 @@ class KvClientStreamTest {
 
     assertThat(put(node.uri())).isEqualTo(BY_HTTP);
     assertThat(node.requests().getFirst().header(KvHeaders.NO_FORWARD)).isEmpty();
+  }
+
+  @Test
+  void whenTheLeaderIsUnreachableAFollowerForwardsOnAStream() throws IOException {
+    String gone = UnreliableServer.nobody().toString();
+    node.thenStream(stream(always(Status.NOT_LEADER, gone))).thenStream(forwardingStream(echo()));
+
+    assertThat(put(node.uri())).isEqualTo(BY_STREAM);
+    assertThat(node.requests()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NOT_LEADER", "NO_LEADER"})
+  void aFollowerThatCannotForwardOnAStreamForwardsOverHttp(Status status) throws IOException {
+    String gone = UnreliableServer.nobody().toString();
+    node.thenStream(stream(always(Status.NOT_LEADER, gone)))
+        .thenStream(forwardingStream(always(status, gone)))
+        .then(HTTP);
+
+    assertThat(put(node.uri())).isEqualTo(BY_HTTP);
   }
 
   @ParameterizedTest

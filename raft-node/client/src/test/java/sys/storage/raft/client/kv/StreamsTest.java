@@ -50,7 +50,7 @@ class StreamsTest {
   }
 
   private Optional<StreamClient> open() throws Exception {
-    return streams.to(node.uri(), LIMIT);
+    return streams.to(node.uri(), false, LIMIT);
   }
 
   private void pass(Duration time) {
@@ -122,7 +122,7 @@ class StreamsTest {
   void aHandshakeWithoutAnAnswerCountsAsRefusedFromTheNextTimeOn() throws Exception {
     node.thenStream(silence()).thenStream(STREAM);
 
-    assertThatThrownBy(() -> streams.to(node.uri(), Duration.ofMillis(200)))
+    assertThatThrownBy(() -> streams.to(node.uri(), false, Duration.ofMillis(200)))
         .isInstanceOf(ConnectException.class);
     assertThat(open()).isEmpty();
   }
@@ -131,7 +131,7 @@ class StreamsTest {
   void aNodeThatWasDownIsTriedAgainAtOnce() throws Exception {
     URI down = UnreliableServer.nobody();
     for (int i = 0; i < 2; i++) {
-      assertThatThrownBy(() -> streams.to(down, LIMIT)).isInstanceOf(ConnectException.class);
+      assertThatThrownBy(() -> streams.to(down, false, LIMIT)).isInstanceOf(ConnectException.class);
     }
   }
 

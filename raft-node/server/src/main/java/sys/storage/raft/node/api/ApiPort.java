@@ -68,6 +68,9 @@ public final class ApiPort implements AutoCloseable {
     var streams = new StreamMetrics(metrics.registry());
     RequestMemoryBudget memory = RequestMemoryBudget.ofHeap();
     var users = new RequestAuth(state, passwords);
+    var fastPath = new FastPathKvHandler(node, state, memory, drain, metrics, store);
+    // The executor exists only once the port is open, so it is looked up for each task.
+    var forwarding = new StreamRouter.Forwarding(store, task -> fastPath.answers().execute(task));
     port =
         HttpPort.open(
             "api",
@@ -77,7 +80,7 @@ public final class ApiPort implements AutoCloseable {
             ClientQuota.divided("http", HttpPort.clientConnections(), connectionsPerClient)
                 .showIn(metrics.registry()),
             tls.map(it -> new PortTls(it, CallerKind.CLIENTS)),
-            Optional.of(new FastPathKvHandler(node, state, memory, drain, metrics, store)),
+            Optional.of(fastPath),
             config -> {
               users.addTo(config.routes);
               new KvRoutes(router).addTo(config.routes);
@@ -92,7 +95,8 @@ public final class ApiPort implements AutoCloseable {
               new StandbyRoutes(cluster).addTo(config.routes);
               watch.addTo(config.routes);
               page.addTo(config.routes);
-              new StreamRoute(node, state, addresses, memory, users, streams).addTo(config);
+              new StreamRoute(node, state, forwarding, addresses, memory, users, streams)
+                  .addTo(config);
               metrics(config, metrics);
             });
   }

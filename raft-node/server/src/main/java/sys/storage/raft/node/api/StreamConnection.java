@@ -41,8 +41,8 @@ import sys.storage.raft.node.telemetry.StreamMetrics.Method;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * Executes the operations of one {@code /stream} WebSocket. Operations go to the local member as
- * they arrive, and {@link StreamReplyWriter} sends the results. Reading from the socket pauses
+ * Executes the operations of one {@code /stream} WebSocket. Operations go to a {@link StreamRouter}
+ * as they arrive, and {@link StreamReplyWriter} sends the results. Reading from the socket pauses
  * while too many operations are unanswered.
  */
 final class StreamConnection {
@@ -52,6 +52,7 @@ final class StreamConnection {
 
   private final RaftNode node;
   private final KeyValueState state;
+  private final StreamRouter router;
   private final PeerAddresses addresses;
   private final RequestMemoryBudget memory;
   private final StreamAuthenticator user;
@@ -70,6 +71,7 @@ final class StreamConnection {
   StreamConnection(
       RaftNode node,
       KeyValueState state,
+      StreamRouter router,
       PeerAddresses addresses,
       RequestMemoryBudget memory,
       StreamAuthenticator user,
@@ -77,6 +79,7 @@ final class StreamConnection {
       Session session) {
     this.node = node;
     this.state = state;
+    this.router = router;
     this.addresses = addresses;
     this.memory = memory;
     this.user = user;
@@ -191,12 +194,12 @@ final class StreamConnection {
       return;
     }
     var unused =
-        member
-            .execute(named)
+        router
+            .execute(member, named)
             .thenAccept(
                 result -> {
                   written(member, asked, result);
-                  if (retry.isEmpty()) {
+                  if (retry.isEmpty() && router instanceof StreamRouter.Redirecting) {
                     // Send the new commit index to the followers soon. A write without a session
                     // may have been forwarded by a follower, which answers its client only after it
                     // learns that the write is committed.
@@ -260,9 +263,8 @@ final class StreamConnection {
     // Look the key up on another thread. The lookup may block, which would hold up the thread that
     // confirms all reads.
     var unused =
-        member
-            .readable(consistency == Consistency.LEASE)
-            .thenApply(member.admission()::admit)
+        router
+            .readable(member, consistency == Consistency.LEASE)
             .thenAcceptAsync(
                 result -> {
                   switch (result) {

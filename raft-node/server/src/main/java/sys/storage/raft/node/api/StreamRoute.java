@@ -20,8 +20,8 @@ import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
  * Serves {@code GET /stream}, a WebSocket that carries many operations in each binary frame. {@link
- * StreamCodec} defines the format. Operations are never forwarded: a node that is not the leader
- * replies with the leader's address.
+ * StreamCodec} defines the format. A follower replies with the leader's address, unless the client
+ * has asked for {@link StreamCodec#FORWARDING}.
  */
 final class StreamRoute {
 
@@ -30,6 +30,7 @@ final class StreamRoute {
 
   private final RaftNode node;
   private final KeyValueState state;
+  private final StreamRouter.Forwarding forwarding;
   private final PeerAddresses addresses;
   private final RequestMemoryBudget memory;
   private final RequestAuth users;
@@ -44,12 +45,14 @@ final class StreamRoute {
   StreamRoute(
       RaftNode node,
       KeyValueState state,
+      StreamRouter.Forwarding forwarding,
       PeerAddresses addresses,
       RequestMemoryBudget memory,
       RequestAuth users,
       StreamMetrics metrics) {
     this.node = node;
     this.state = state;
+    this.forwarding = forwarding;
     this.addresses = addresses;
     this.memory = memory;
     this.users = users;
@@ -83,12 +86,17 @@ final class StreamRoute {
             response.sendError(401, wrong.reason().text());
             return null;
           }
-          if (request.hasSubProtocol(StreamCodec.WITH_READS)) {
+          boolean forwards = request.hasSubProtocol(StreamCodec.FORWARDING);
+          StreamRouter router = forwards ? forwarding : new StreamRouter.Redirecting();
+          if (forwards) {
+            response.setAcceptedSubProtocol(StreamCodec.FORWARDING);
+          } else if (request.hasSubProtocol(StreamCodec.WITH_READS)) {
             response.setAcceptedSubProtocol(StreamCodec.WITH_READS);
           }
           return new StreamWebSocketListener(
               session ->
-                  new StreamConnection(node, state, addresses, memory, user, metrics, session),
+                  new StreamConnection(
+                      node, state, router, addresses, memory, user, metrics, session),
               frames,
               metrics);
         });

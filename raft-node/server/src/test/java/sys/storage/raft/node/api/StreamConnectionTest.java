@@ -137,6 +137,7 @@ class StreamConnectionTest {
     return new StreamConnection(
         node,
         state,
+        new StreamRouter.Redirecting(),
         proxy(PeerAddresses.class, (_, _) -> fail("a blank node knows no others")),
         new RequestMemoryBudget(MEMORY_BYTES),
         user,
