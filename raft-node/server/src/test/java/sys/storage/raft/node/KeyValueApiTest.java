@@ -78,6 +78,18 @@ class KeyValueApiTest {
   }
 
   @Test
+  void aLargeRawValueIsSentWithItsLength() throws Exception {
+    String value = "v".repeat(200_000);
+    Http.put(leader("/kv/sized"), value);
+
+    for (String method : List.of("GET", "HEAD")) {
+      HttpResponse<String> read =
+          Http.send(leader("/kv/sized"), method, "", "Accept", "application/octet-stream");
+      assertThat(read.headers().firstValueAsLong("Content-Length")).hasValue(value.length());
+    }
+  }
+
+  @Test
   void aLocalReadSaysThatItMayBeStale() throws Exception {
     Http.put(leader("/kv/local"), "v");
     URI follower = follower("/kv/local?consistency=local");

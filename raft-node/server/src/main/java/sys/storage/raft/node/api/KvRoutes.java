@@ -142,7 +142,10 @@ final class KvRoutes {
     if (!wanted) {
       ctx.status(304);
     } else if (RequestParser.header(ctx, "Accept").orElse("").startsWith(RequestBodyReader.BYTES)) {
-      ctx.contentType(RequestBodyReader.BYTES).result(found.value().bytes());
+      byte[] value = found.value().bytes();
+      // Jetty would send a large value in chunks, and a client could not learn its size in advance.
+      ctx.res().setContentLength(value.length);
+      ctx.contentType(RequestBodyReader.BYTES).result(value);
     } else {
       KvResponseWriter.json(ctx, new KeyValueJson.Value(found, read.appliedIndex(), stale));
     }

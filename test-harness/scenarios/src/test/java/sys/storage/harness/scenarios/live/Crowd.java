@@ -11,6 +11,8 @@ import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +41,7 @@ final class Crowd implements AutoCloseable {
   private volatile List<URI> members = List.of();
   private final AtomicInteger connected = new AtomicInteger();
   private final AtomicLong done = new AtomicLong();
+  private final Map<String, Long> failures = new ConcurrentHashMap<>();
   private final List<Thread> clients;
   private volatile boolean over;
 
@@ -72,6 +75,11 @@ final class Crowd implements AutoCloseable {
     return done.get();
   }
 
+  /** How many connections have ended with each error. */
+  Map<String, Long> failures() {
+    return Map.copyOf(failures);
+  }
+
   int connected() {
     return connected.get();
   }
@@ -86,8 +94,9 @@ final class Crowd implements AutoCloseable {
           socket.setSoTimeout(TIMEOUT_MILLIS);
           socket.connect(new InetSocketAddress(member.getHost(), member.getPort()), TIMEOUT_MILLIS);
           stay(socket);
-        } catch (IOException _) {
+        } catch (IOException e) {
           // The member is gone or busy: another takes its place.
+          failures.merge(String.valueOf(e.getMessage()), 1L, Long::sum);
         } catch (InterruptedException _) {
           return;
         }

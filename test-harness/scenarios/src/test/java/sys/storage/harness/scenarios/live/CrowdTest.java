@@ -74,7 +74,13 @@ class CrowdTest {
   private static void withstand(TestCluster test, int size, Crowd.Habit habit) {
     List<MemberView> members = test.members();
     try (var crowd = new Crowd(size, test::apiAddresses, habit)) {
-      test.awaitThat("the crowd is there: " + size, () -> crowd.connected() > size * 9 / 10);
+      try {
+        test.awaitThat("the crowd is there: " + size, () -> crowd.connected() > size * 9 / 10);
+      } catch (AssertionError e) {
+        throw new AssertionError(
+            "%d clients are connected; errors: %s".formatted(crowd.connected(), crowd.failures()),
+            e);
+      }
       test.awaitWrites(WRITES);
       test.kill(List.of(members.getLast()));
       test.awaitWrites(WRITES);
