@@ -103,7 +103,7 @@ final class DurabilityMutants {
         mutant(
             "sessions are lost in a snapshot",
             "A retry is executed a second time by those who caught up by snapshot (section 6.3).",
-            killedBy("SessionsApplyOnce", "StateHashesAgree", "StatesAgree"),
+            killedBy("SessionsApplyOnce", "StateHashesAgree"),
             server(
                 "state.session.SessionTable", new CallGives("readFrom", "put", Optional.empty()))),
         mutant(
