@@ -67,6 +67,19 @@ final class Admission {
     return object;
   }
 
+  /**
+   * Returns a stored object with the defaults that its definition has gained since the last write.
+   * Without them, the next write would seem to change the spec and would raise the generation.
+   */
+  ObjectNode read(ResourceType type, ObjectNode stored) {
+    if (!type.custom()) {
+      return stored;
+    }
+    ObjectNode object = stored.deepCopy();
+    complete(type, object);
+    return object;
+  }
+
   void complete(ResourceType type, ObjectNode object) {
     Defaults.apply(object, type.schema());
   }

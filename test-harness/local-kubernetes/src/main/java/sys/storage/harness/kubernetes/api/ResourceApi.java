@@ -66,7 +66,7 @@ public final class ResourceApi {
   }
 
   public Optional<ObjectNode> find(ResourceType type, String namespace, String name) {
-    return store.get(type.key(namespace, name));
+    return store.get(type.key(namespace, name)).map(stored -> admission.read(type, stored));
   }
 
   public ObjectNode get(ResourceType type, String namespace, String name) {
@@ -77,7 +77,11 @@ public final class ResourceApi {
       ResourceType type, Optional<String> namespace, Predicate<JsonNode> wanted) {
     ObjectStore.Listing all = store.list(type.qualifiedName(), namespace);
     return new ObjectStore.Listing(
-        all.revision(), all.documents().stream().filter(wanted).toList());
+        all.revision(),
+        all.documents().stream()
+            .map(stored -> admission.read(type, stored))
+            .filter(wanted)
+            .toList());
   }
 
   public ObjectNode create(

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.harness.kubernetes.contract.Server.Reply;
 import sys.storage.harness.kubernetes.json.Json;
 
-/** What happens to the objects of a definition that is deleted. */
+/** What happens to existing objects when their definition is changed or deleted. */
 class DefinitionContractTest extends ContractTest {
 
   private static final String GROUP = "ending.example.org";
@@ -52,6 +52,37 @@ class DefinitionContractTest extends ContractTest {
     assertThat(again.at("metadata", "finalizers").toString()).contains("orphan");
     server.merge(things + "/held", "{\"metadata\":{\"finalizers\":null}}");
     eventually(() -> server.get(DEFINITION).code() == 404);
+  }
+
+  /** An operator takes a new generation for a user's edit, and may then restart pods. */
+  @Test
+  void aNewDefaultAppearsInExistingObjectsWithoutANewGeneration() {
+    String group = namespace() + ".example.org";
+    String definition = DEFINITIONS + "/things." + group;
+    String versions =
+        """
+        "versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":
+          {"type":"object","properties":{"spec":{"type":"object","properties":{%s}}}}}}]""";
+    server.post(
+        DEFINITIONS,
+        """
+        {"metadata":{"name":"things.%1$s"},"spec":{"group":"%1$s","scope":"Namespaced",
+          "names":{"plural":"things","kind":"Thing"},%2$s}}"""
+            .formatted(group, versions.formatted("")));
+    String things = "/apis/%s/v1/namespaces/%s/things".formatted(group, namespace());
+    String thing =
+        """
+        {"apiVersion":"%s/v1","kind":"Thing","metadata":{"name":"old"},"spec":{}}"""
+            .formatted(group);
+    eventually(() -> server.post(things, thing).code() == 201);
+
+    String size = "\"size\":{\"type\":\"integer\",\"default\":7}";
+    server.merge(definition, "{\"spec\":{%s}}".formatted(versions.formatted(size)));
+    eventually(() -> server.get(things + "/old").at("spec", "size").asInt() == 7);
+    eventually(() -> server.get(things).body().at("/items/0/spec/size").asInt() == 7);
+    Reply labelled = server.merge(things + "/old", "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}");
+    assertThat(labelled.at("metadata", "generation").asInt()).isEqualTo(1);
+    server.delete(definition, "");
   }
 
   @Test
