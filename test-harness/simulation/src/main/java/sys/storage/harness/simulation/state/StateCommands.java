@@ -54,6 +54,11 @@ final class StateCommands {
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Asked(byte[] command, String user) {
 
+    /** Only the replies to writes in a session depend on the user. */
+    boolean inSession() {
+      return !user.isEmpty();
+    }
+
     /** Whether the reply matches the permissions of the user who sent the command. */
     boolean mayHave(byte[] reply) {
       return user.isEmpty() || isForbidden(reply) == user.equals(STRANGER);

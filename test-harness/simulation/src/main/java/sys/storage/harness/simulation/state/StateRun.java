@@ -25,6 +25,7 @@ import sys.storage.raft.node.state.ReplicatedSettings;
  *   <li>RevisionsAreUsedOnce: a cluster restored from another cluster's data never reuses a
  *       revision. Watches on old revisions are told that those revisions were compacted.
  *   <li>RightsComeFirst: a duplicate write gets only a reply that its user is allowed to see.
+ *   <li>SessionsApplyOnce: a member that restarted from a snapshot does not execute a retry again.
  * </ul>
  */
 public final class StateRun {
@@ -39,6 +40,7 @@ public final class StateRun {
   private final List<Replica> replicas = new ArrayList<>();
   private final Set<Long> used = new HashSet<>();
   private Optional<Replica.Backup> backup = Optional.empty();
+  private Optional<StateCommands.Asked> lastSessionWrite = Optional.empty();
   private long newestUsed;
   private long wallNanos;
 
@@ -91,6 +93,7 @@ public final class StateRun {
     } else if (what < 10) {
       Replica replica = draws.pick(replicas);
       replica.restore(replica.backup(), settings());
+      lastSessionWrite.ifPresent(this::retry);
     } else if (what < 13) {
       backup = Optional.of(draws.pick(replicas).backup());
     } else if (what < 15 && backup.isPresent()) {
@@ -105,6 +108,7 @@ public final class StateRun {
     // Restores that follow each other within minutes are the hard case.
     wallNanos += TimeUnit.SECONDS.toNanos(draws.between(1, 300));
     replicas.forEach(replica -> replica.restore(from, settings()));
+    lastSessionWrite = Optional.empty(); // The backup may be older than that write.
     execute(Entry.Kind.FEATURE_LEVEL, ReplicatedSettings.ofNewCluster(settings(), wallNanos));
     for (Replica replica : replicas) {
       for (long old : List.of(1L, newestUsed, newestUsed + 1)) {
@@ -128,22 +132,51 @@ public final class StateRun {
     if (after > before) {
       require(used.add(after), "RevisionsAreUsedOnce", "revision " + after + " is given out again");
       newestUsed = after;
+      if (asked.inSession()) {
+        lastSessionWrite = Optional.of(asked);
+      }
     }
   }
 
+  /** Comparing the members would miss a second execution if all of them had lost the session. */
+  private void retry(StateCommands.Asked write) {
+    long before = replicas.getFirst().state().revision();
+    Entry entry = next(Entry.Kind.COMMAND, write.command());
+    List<byte[]> replies = apply(entry);
+    require(
+        replicas.stream().allMatch(replica -> replica.state().revision() == before),
+        "SessionsApplyOnce",
+        "a retry was executed again at " + entry);
+    requireAgreement(entry, replies);
+  }
+
   private byte[] reply(Entry.Kind kind, byte[] payload) {
+    Entry entry = next(kind, payload);
+    List<byte[]> replies = apply(entry);
+    requireAgreement(entry, replies);
+    return replies.getFirst();
+  }
+
+  private Entry next(Entry.Kind kind, byte[] payload) {
     long index = replicas.getFirst().state().appliedIndex() + 1;
-    var entry = Entry.create(index, 1, index, kind, payload);
-    byte[] first = replicas.getFirst().execute(entry);
-    for (Replica replica : replicas.subList(1, MEMBERS)) {
-      byte[] reply = replica.execute(entry);
-      require(Arrays.equals(reply, first), "StatesAgree", "another reply to " + entry);
+    return Entry.create(index, 1, index, kind, payload);
+  }
+
+  private List<byte[]> apply(Entry entry) {
+    return replicas.stream().map(replica -> replica.execute(entry)).toList();
+  }
+
+  private void requireAgreement(Entry entry, List<byte[]> replies) {
+    for (int member = 1; member < MEMBERS; member++) {
       require(
-          replica.state().hash().equals(replicas.getFirst().state().hash()),
+          Arrays.equals(replies.get(member), replies.getFirst()),
+          "StatesAgree",
+          "another reply to " + entry);
+      require(
+          replicas.get(member).state().hash().equals(replicas.getFirst().state().hash()),
           "StatesAgree",
           "another state after " + entry);
     }
-    return first;
   }
 
   private void require(boolean holds, String invariant, String text) {
