@@ -227,11 +227,14 @@ test-etcd: build ## send the same commands and random requests to etcd and to a 
 
 FROM ?= 28b8301
 .PHONY: test-upgrade
+# The earlier release is built outside this clone, because 28b8301 cannot be built in a path that
+# contains a space.
 test-upgrade: build ## upgrade a cluster from an earlier release to this one under load: FROM=REVISION
-	@rm -rf target/earlier; git worktree prune; git worktree add -q --detach target/earlier '$(FROM)'
-	@cd target/earlier && make build
-	@status=0; $(MAVEN) test-upgrade test -pl test-harness/scenarios -am -Dtest=UpgradeTest -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dearlier.release='$(CURDIR)/target/earlier' || status=$$?; bin/test-counts test-upgrade || status=1; git worktree remove --force target/earlier; exit $$status
+	@git rev-parse -q --verify '$(FROM)^{commit}' >/dev/null || { echo "test-upgrade: this clone has no revision $(FROM): set FROM to a commit or tag, and run git fetch --unshallow in a shallow clone" >&2; exit 2; }
+	@earlier=$$(mktemp -d) || exit 1; trap 'rm -rf "$$earlier"' EXIT; trap 'exit 130' INT TERM; \
+	 git archive '$(FROM)' | tar -x -C "$$earlier" && (cd "$$earlier" && make build) || exit 1; \
+	 status=0; $(MAVEN) test-upgrade test -pl test-harness/scenarios -am -Dtest=UpgradeTest -Dsurefire.failIfNoSpecifiedTests=false \
+	  -Dearlier.release="$$earlier" || status=$$?; bin/test-counts test-upgrade || status=1; exit $$status
 
 test-monitoring: build ## check that each alert fires when it should and that Prometheus has data for each panel; needs prometheus and promtool
 	@bin/monitoring check
