@@ -138,7 +138,8 @@ clean: ## remove the build output
 	@$(MAVEN) clean clean
 
 ##@ Test deeply: docs/testing.md describes each target
-conformance: ## run the public test data for Raft and linearizability; CONFORMANCE_DATA=DIR for other data in the same formats
+conformance: ## run the public test data for Raft and linearizability; CONFORMANCE_DATA=DIR
+	@[ -d '$(or $(CONFORMANCE_DATA),../shared/conformance)' ] || { echo "conformance: the test data is missing: set CONFORMANCE_DATA to a directory with the files that docs/testing.md lists under Public test data" >&2; exit 2; }
 	@$(MAVEN) conformance test -pl raft-node/core,test-harness/linearizability -am -Dtest='*Conformance*' -Dsurefire.failIfNoSpecifiedTests=false \
 	  $(if $(CONFORMANCE_DATA),-Dconformance.data='$(call absolute,$(CONFORMANCE_DATA))')
 	@bin/test-counts conformance
