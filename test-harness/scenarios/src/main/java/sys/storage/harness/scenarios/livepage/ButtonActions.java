@@ -40,10 +40,12 @@ final class ButtonActions implements AutoCloseable {
   private List<Integer> cuts = List.of();
   private int values;
 
-  ButtonActions(Laboratory laboratory, Cluster cluster, Members members, HttpClient http) {
+  ButtonActions(Laboratory laboratory, Cluster cluster, HttpClient http) {
     this.laboratory = laboratory;
     this.cluster = cluster;
-    this.members = members;
+    // A short timeout would leave a partition half applied when a member on a busy machine is slow.
+    this.members =
+        new Members(cluster, laboratory.reach(), laboratory.processes(), Members.PATIENT);
     this.network = new Network(members);
     this.http = http;
   }
@@ -99,6 +101,8 @@ final class ButtonActions implements AutoCloseable {
     if (gaps.isEmpty()) {
       return "The network is healed.";
     }
+    // Recorded first, so that close() also heals a partition that failed halfway.
+    cuts = List.copyOf(gaps);
     List<List<String>> sides = sides(gaps);
     List<String> present = members.observe().stream().map(MemberView::name).toList();
     for (List<String> side : sides) {
@@ -106,7 +110,6 @@ final class ButtonActions implements AutoCloseable {
           sides.stream().filter(it -> !it.equals(side)).flatMap(List::stream).toList();
       side.stream().filter(present::contains).forEach(it -> network.dropAt(it, others, CUT_TTL));
     }
-    cuts = List.copyOf(gaps);
     return "The network is cut: "
         + sides.stream()
             .map(side -> side.stream().filter(present::contains).toList())
@@ -192,8 +195,10 @@ final class ButtonActions implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    if (!cuts.isEmpty()) {
-      network.endAll();
+    try (members) {
+      if (!cuts.isEmpty()) {
+        network.endAll();
+      }
     }
   }
 }

@@ -55,7 +55,7 @@ public final class RealShow implements Show {
             .connectTimeout(HEAD_LIMIT)
             .sslContext(members.tls())
             .build();
-    actions = new ButtonActions(laboratory, cluster, members, http);
+    actions = new ButtonActions(laboratory, cluster, http);
   }
 
   @Override
