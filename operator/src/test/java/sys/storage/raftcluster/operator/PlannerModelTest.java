@@ -146,6 +146,25 @@ class PlannerModelTest {
                 new Blow.Passes(7)));
   }
 
+  /** The only member that answers was removed before the pod's member became a voter. */
+  @Example
+  void anOutdatedConfigurationDoesNotJustifyLosingADisk() {
+    new Sequence()
+        .play(
+            List.of(
+                new Blow.Passes(6),
+                new Blow.StaleClaims(7),
+                new Blow.Meanwhile(4, new Blow.DeleteClaimUnderPod(1)),
+                new Blow.Passes(11),
+                new Blow.Replicas(2),
+                new Blow.Passes(5),
+                new Blow.Recover(),
+                new Blow.Crash(1),
+                new Blow.NewTemplate(true),
+                new Blow.Silence(0),
+                new Blow.Passes(6)));
+  }
+
   @Provide
   Arbitrary<List<Blow>> blows() {
     return Arbitraries.randomValue(
@@ -157,7 +176,7 @@ class PlannerModelTest {
 
   @AfterContainer
   static void everythingWasMet() {
-    System.out.printf("planner: %,d sequences, %,d passes, no rule broken%n", sequences, passes);
+    System.out.printf("planner: %,d sequences kept all rules, in %,d passes%n", sequences, passes);
     for (Rare rare : Rare.values()) {
       System.out.printf("  %-80s %,9d%n", rare, MET.getOrDefault(rare, 0));
     }

@@ -29,13 +29,17 @@ final class MemberPodLifecycle {
    * Whether deleting the pod would destroy a voter's disk. That is the case when the claim is
    * terminating, because Kubernetes removes such a claim as soon as its pod is gone. {@link
    * MemberReplacement} then deletes the pod only if the other voters still form a majority.
+   *
+   * <p>Without a leader, every pod may be a voter's. The members that answer may have an outdated
+   * configuration, for example if the only one that answers was removed.
    */
   static boolean endsItsDisk(Observation seen, ObservedPod pod) {
     ObservedClaim claim = seen.claims().get(pod.ordinal());
     return claim != null
         && claim.terminating()
         && !isSuccessors(seen, pod)
-        && seen.leaderOrLatest()
+        && seen.leader()
+            .asOptional()
             .map(status -> status.configuration().configuration())
             .map(
                 configuration ->
@@ -43,7 +47,7 @@ final class MemberPodLifecycle {
                         .anyMatch(
                             member ->
                                 configuration.isVoter(member) && member.name().equals(pod.name())))
-            .orElse(seen.recorded().born());
+            .orElseGet(() -> seen.recorded().born() || seen.latest().isPresent());
   }
 
   /**
