@@ -30,8 +30,8 @@ def compare(client: str) -> list[str]:
     with RaftCluster(suites.OUT / client / "raftcluster") as ours:
         here = suite(ours)
     print(f"| {client} | {len(there | here)} | {sum(there.values())} | {sum(here.values())} |", flush=True)
-    if not any(there.values()):
-        return ["no test passed on etcd, so nothing was compared"]
+    if sum(there.values()) * 2 <= len(there):
+        return [f"most tests did not pass even on etcd, so little was compared: see {suites.OUT / client}"]
     # The manual is the only list of accepted differences, so that users can read each reason.
     manual = (ROOT / "docs/etcd-api.md").read_text()
     lost = [test for test, passed in there.items() if passed and not here.get(test)]

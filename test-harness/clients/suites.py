@@ -82,7 +82,8 @@ def python_etcd3() -> Suite:
 
 def etcd3gw() -> Suite:
     source = fresh("etcd3gw")
-    pip("install", "--target", source, "etcd3gw==2.8.0", "oslotest")
+    # Python would keep using bytecode from before the redirect, if size and second are unchanged.
+    pip("install", "--no-compile", "--target", source, "etcd3gw==2.8.0", "oslotest")
     redirect(source / "etcd3gw/client.py", "(['\"])localhost\\1", f"'{FOLLOWER}'")
     return pytest(source, "etcd3gw/tests/test_etcd3gw.py", TOOZ_TEST_HTTP_URL=ENDPOINT)
 
