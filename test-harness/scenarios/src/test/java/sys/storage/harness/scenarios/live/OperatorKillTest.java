@@ -20,6 +20,7 @@ class OperatorKillTest {
   void aChangeCompletesWhereverTheOperatorIsKilled(Laboratory laboratory, Clusters clusters)
       throws IOException {
     TestCluster test = clusters.create("resume", 3);
+    clusters.afterwards(laboratory::startOperator);
     try (FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(100);
       int replicas = 3;
@@ -52,6 +53,8 @@ class OperatorKillTest {
   @Test
   void theKillFallsIntoTheJointPhase(Laboratory laboratory, Clusters clusters) throws IOException {
     TestCluster test = clusters.create("moment", 3);
+    // After a failure, the cleanup and later tests still need the operator.
+    clusters.afterwards(laboratory::startOperator);
     try (FollowingLoad _ = test.startLoad();
         var members =
             new Members(
