@@ -10,6 +10,7 @@ package sys.storage.harness.simulation.client;
  * @param maxPaddingBytes the most padding that is added to a write
  * @param wanderFraction the fraction of operations that start at a random member and usually retry
  *     there until it answers
+ * @param forwardFraction the fraction of writes that a follower forwards instead of refusing them
  */
 public record ClientOptions(
     long thinkNanos,
@@ -17,4 +18,5 @@ public record ClientOptions(
     double readFraction,
     double leaseFraction,
     int maxPaddingBytes,
-    double wanderFraction) {}
+    double wanderFraction,
+    double forwardFraction) {}

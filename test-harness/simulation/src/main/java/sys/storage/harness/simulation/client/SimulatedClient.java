@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.cluster.SimulatedCluster;
 import sys.storage.harness.simulation.node.Machine;
@@ -177,12 +178,20 @@ public final class SimulatedClient implements BackgroundClient {
           switch (current) {
             case Operation.None() -> {}
             case Operation.Put put ->
-                member.propose(
-                    put.write().encode(), outcome -> proposed(member, put, outcome, asked));
+                propose(member, put.write(), outcome -> proposed(member, put, outcome, asked));
             case Operation.Read read ->
                 member.read(read.lease(), reply -> readable(member, read, reply, asked));
           }
         });
+  }
+
+  private void propose(SimulatedMember member, Write write, Consumer<ProposalResult> answer) {
+    // A draw would change the replay of scenarios that do not set this option.
+    if (options.forwardFraction() > 0 && draws.chance(options.forwardFraction())) {
+      new Forwarding(cluster).propose(member, write.encode(), answer);
+    } else {
+      member.propose(write.encode(), answer);
+    }
   }
 
   private void proposed(

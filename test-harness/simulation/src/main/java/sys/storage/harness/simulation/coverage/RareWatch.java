@@ -81,6 +81,10 @@ public final class RareWatch implements Probe {
     for (Event event : events) {
       if (event instanceof Event.Received(Message message)) {
         received(member, before, after, message);
+      } else if (event instanceof Event.KnownCommitted(long index, long _)) {
+        sawIf(
+            before.commitIndex() < index && index == after.commitIndex(),
+            Rare.COMMIT_LEARNED_FROM_A_FORWARDED_WRITE);
       }
     }
     for (Message message : effects.messages()) {

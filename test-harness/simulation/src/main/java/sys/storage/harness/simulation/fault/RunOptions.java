@@ -45,6 +45,7 @@ public record RunOptions(
     Draws draws = choices.of("options");
     long electionTimeout = draws.between(80, 300) * MILLI;
     boolean readersEverywhere = draws.chance(0.2);
+    double forwarded = choices.of("forwarding").chance(0.25) ? 0.9 : 0;
     double leaseDrift = draws.pick(readersEverywhere ? List.of(0.2, 0.5) : List.of(0.0, 0.1, 0.2));
     return new RunOptions(
         draws.pick(List.of(1, 2, 3, 3, 3, 4, 5, 5, 6, 7)),
@@ -61,7 +62,9 @@ public record RunOptions(
                 : draws.between(MILLI, electionTimeout / 8),
             draws.between(20, 3_000) * 1_000),
         network(draws, draws.chance(0.5)),
-        readersEverywhere ? readers(draws, electionTimeout) : anybody(draws, electionTimeout),
+        readersEverywhere
+            ? readers(draws, electionTimeout, forwarded)
+            : anybody(draws, electionTimeout, forwarded),
         (int) (readersEverywhere ? draws.between(4, 8) : draws.between(1, 6)),
         readersEverywhere || draws.chance(0.4) ? mostDrift(leaseDrift) : 0);
   }
@@ -79,7 +82,7 @@ public record RunOptions(
         : Optional.empty();
   }
 
-  private static ClientOptions anybody(Draws draws, long electionTimeoutNanos) {
+  private static ClientOptions anybody(Draws draws, long electionTimeoutNanos, double forwarded) {
     return new ClientOptions(
         draws.between(2, 40) * MILLI,
         // Some clients time out within one round of messages, and others outlast an election.
@@ -87,18 +90,20 @@ public record RunOptions(
         draws.fraction(0.1, 0.6),
         draws.chance(0.5) ? 0.5 : 0,
         draws.pick(List.of(0, 100, 600, 3_000)),
-        draws.chance(0.4) ? draws.fraction(0.1, 0.7) : 0);
+        draws.chance(0.4) ? draws.fraction(0.1, 0.7) : 0,
+        forwarded);
   }
 
   /** Clients that send lease reads to any member, and so reach members that trust a stale lease. */
-  private static ClientOptions readers(Draws draws, long electionTimeoutNanos) {
+  private static ClientOptions readers(Draws draws, long electionTimeoutNanos, double forwarded) {
     return new ClientOptions(
         draws.between(2, 10) * MILLI,
         draws.between(4, 10) * electionTimeoutNanos / 10,
         draws.fraction(0.5, 0.8),
         draws.fraction(0.4, 0.9),
         0,
-        draws.fraction(0.4, 0.8));
+        draws.fraction(0.4, 0.8),
+        forwarded);
   }
 
   /**
@@ -141,6 +146,7 @@ public record RunOptions(
     values.put(Option.CLIENT_LEASE_READS, client.leaseFraction());
     values.put(Option.CLIENT_PADDING_BYTES, (double) client.maxPaddingBytes());
     values.put(Option.CLIENT_WANDERS, client.wanderFraction());
+    values.put(Option.CLIENT_FORWARDED, client.forwardFraction());
     values.put(Option.CLOCK_DRIFT, clockDrift);
     return new Setting(
         seed, new Population.Grown(replicas), Setting.Elections.BY_TIMEOUT, clients, values);

@@ -54,6 +54,11 @@ final class ReplicationMutants {
             core("Replication", new CallReplaced("sendHeartbeat", "min", "second")),
             core("LogChanges", new CallGives("commitTo", "lastIndex", Long.MAX_VALUE))),
         mutant(
+            "a follower commits a forwarded write that its log lacks",
+            "The leader's response can overtake the entry (paper, section 5.3).",
+            killedBy(Changes.CORE),
+            core("Inbox", new CallGives("learnCommitted", "matches", true))),
+        mutant(
             "a lost append is never noticed",
             "An idle cluster would never send it again (braft #292).",
             killedBy("Liveness"),

@@ -38,6 +38,8 @@ public enum Option {
   CLIENT_PADDING_BYTES(Unit.COUNT, 0),
   /** The fraction of background operations sent first to a random member instead of the leader. */
   CLIENT_WANDERS(Unit.SHARE, 0),
+  /** The fraction of background writes that a follower forwards instead of refusing them. */
+  CLIENT_FORWARDED(Unit.SHARE, 0),
   /** The largest fraction by which a clock may run fast or slow. */
   CLOCK_DRIFT(Unit.SHARE, 0),
   /** Selects the protocol rule to omit. The value is the ordinal of a {@link SafetyMode}. */

@@ -1,5 +1,6 @@
 package sys.storage.harness.simulation.script.play;
 
+import static sys.storage.harness.simulation.script.Option.CLIENT_FORWARDED;
 import static sys.storage.harness.simulation.script.Option.CLIENT_LEASE_READS;
 import static sys.storage.harness.simulation.script.Option.CLIENT_PADDING_BYTES;
 import static sys.storage.harness.simulation.script.Option.CLIENT_PAUSE;
@@ -169,7 +170,8 @@ public final class World {
         setting.value(CLIENT_READS),
         setting.value(CLIENT_LEASE_READS),
         (int) setting.whole(CLIENT_PADDING_BYTES),
-        setting.value(CLIENT_WANDERS));
+        setting.value(CLIENT_WANDERS),
+        setting.value(CLIENT_FORWARDED));
   }
 
   private void form(Population.Formed formed) {
