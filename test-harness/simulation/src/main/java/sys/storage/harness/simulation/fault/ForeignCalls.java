@@ -18,6 +18,7 @@ import sys.storage.harness.simulation.script.MemberName;
 import sys.storage.harness.simulation.script.NetworkStep;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.raft.core.CoreStatus;
+import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -247,7 +248,7 @@ final class ForeignCalls {
       case 0 -> ask(leader, new Call.AddLearner(stranger), index(now));
       case 1 -> ask(leader, new Call.RemoveLearner(member), index(now));
       case 2 -> ask(leader, new Call.RemoveLearner(stranger), index(now));
-      case 3 -> ask(leader, new Call.EnterJoint(List.of()), index(now));
+      case 3 -> ask(leader, illegalVoters(member), index(now));
       case 4 -> {
         // If the leader would accept this change, expect an old configuration so that it refuses.
         boolean refused = status.configuration().isJoint() || !removed.isEmpty();
@@ -260,6 +261,14 @@ final class ForeignCalls {
               ? ask(leader, new Call.LeaveJoint(members), index(now))
               : asOldOperator(leader, new Call.LeaveJoint(members));
     };
+  }
+
+  /** Asks for no voters at all, or for one voter without the joint configuration before it. */
+  private Call illegalVoters(MemberName member) {
+    boolean maySkip = scene.cluster().options().core().safetyMode() == SafetyMode.UNSAFE_NO_JOINT;
+    return maySkip || draws.chance(0.5)
+        ? new Call.EnterJoint(List.of())
+        : new Call.SkipJoint(List.of(member));
   }
 
   private List<MemberName> named(Stream<MemberId> members) {

@@ -5,6 +5,7 @@ import static sys.storage.harness.mutation.Mutant.mutant;
 import static sys.storage.harness.simulation.mutant.Changes.core;
 
 import java.util.List;
+import java.util.Optional;
 import sys.storage.harness.mutation.Edit.CallGives;
 import sys.storage.harness.mutation.Edit.CallReplaced;
 import sys.storage.harness.mutation.Edit.CallSkipped;
@@ -88,6 +89,11 @@ final class MembershipMutants {
             core(
                 "configuration.ConfigurationAlgebra",
                 new CallsInstead("leaveJoint", "voters", "outgoing"))),
+        mutant(
+            "a safe leader skips the joint configuration on request",
+            "The old and the new voters could then each form a majority (section 4.3).",
+            killedBy("ConfigurationSteps"),
+            core("StrictSafeguard", new CallGives("objection", "objection", Optional.empty()))),
         mutant(
             "a joint configuration whose voters do not answer",
             "Neither it nor the way back can be committed.",
