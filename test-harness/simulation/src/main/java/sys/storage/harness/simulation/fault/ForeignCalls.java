@@ -69,7 +69,9 @@ final class ForeignCalls {
       case 0, 1 -> changeAtLeader(withLearners);
       case 2 -> {
         scene.at(Moment.ELECTED, 0, _ -> changeAtNewLeader(withLearners));
-        yield List.of();
+        // Without a transfer, a later fault usually replaces this trap before any election.
+        yield scene.leaderName().map(leader -> transfer(leader, Optional.empty())).stream()
+            .toList();
       }
       default -> {
         scene.at(Moment.LEARNER_COMMITTED, 0, _ -> changeAtLeader(withLearners));

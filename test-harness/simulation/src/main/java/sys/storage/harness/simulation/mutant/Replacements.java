@@ -173,8 +173,10 @@ public final class Replacements {
               Optional.empty(),
               OptionalLong.empty()));
     }
-    storage.write(entries);
-    return storage.write(hardStates);
+    // Only the first write can refuse a snapshot, and the member must still learn of that.
+    WriteResult result = storage.write(entries);
+    storage.write(hardStates);
+    return result;
   }
 
   /** Gives a reformatted disk the same identity as before. */
