@@ -34,6 +34,8 @@ public final class JointMoment implements AutoCloseable {
     // These pods include the leader, because new members do not vote before the joint phase.
     this.pods = cluster.pods().stream().collect(toMap(pod -> pod.getMetadata().getName(), p -> p));
     this.blow = blow;
+    // The first request to a member reads the secret and connects, which can outlast the phase.
+    var unused = members.observe();
     this.watch = cluster.watch(this::take, () -> {});
   }
 
