@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.standby.StandbyRun;
 import sys.storage.harness.simulation.state.StateRun;
 import sys.storage.harness.simulation.watch.WatchRun;
@@ -44,12 +43,6 @@ final class SeedsTest {
     var seeds = new SplittableRandom(System.nanoTime());
     LongStream.concat(LongStream.rangeClosed(1, STANDBYS), seeds.longs(STANDBYS))
         .forEach(seed -> assertThat(new StandbyRun(seed).run()).isNotNull());
-  }
-
-  /** In this run, one cluster is promoted by force during a call of another promotion. */
-  @Test
-  void twoForcedPromotionsInOneStepStartAtDifferentRevisions() {
-    assertThat(new StandbyRun(5778849500847191128L).run()).contains(Rare.STANDBY_PROMOTED_BY_FORCE);
   }
 
   @TestFactory

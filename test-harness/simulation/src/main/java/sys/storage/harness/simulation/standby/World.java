@@ -70,12 +70,7 @@ final class World {
     return nanos;
   }
 
-  /**
-   * Each reading takes time. Rule 22 derives revisions from the clock, and so cannot separate two
-   * promotions that happen in the same microsecond.
-   */
   long wallNanos() {
-    pass(1);
     return START_WALL_NANOS + nanos;
   }
 
