@@ -32,7 +32,21 @@ public final class ClusterFormation {
     if (members.size() == 1) {
       return;
     }
-    for (Member learner : members.subList(1, members.size())) {
+    addLearners(cluster, founder, members.subList(1, members.size()), limit);
+    done(founder.enterJoint(new AdminRequest.EnterJoint(cluster, EPOCH, index(founder), members)));
+    done(founder.commitNew(new AdminRequest.CommitNew(cluster, EPOCH, index(founder))));
+  }
+
+  /**
+   * Adds learners, and blocks until they have caught up.
+   *
+   * @param founder the admin API of the leader
+   * @param limit the time allowed for the learners to catch up
+   * @throws LaboratoryException if a step fails
+   */
+  public static void addLearners(
+      UUID cluster, AdminApi founder, List<Member> learners, Duration limit) {
+    for (Member learner : learners) {
       done(
           founder.addLearner(new AdminRequest.AddLearner(cluster, EPOCH, index(founder), learner)));
     }
@@ -43,8 +57,6 @@ public final class ClusterFormation {
         throw new LaboratoryException("the learners have not caught up within " + patience);
       }
     }
-    done(founder.enterJoint(new AdminRequest.EnterJoint(cluster, EPOCH, index(founder), members)));
-    done(founder.commitNew(new AdminRequest.CommitNew(cluster, EPOCH, index(founder))));
   }
 
   private static long index(AdminApi leader) {

@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,8 @@ import sys.storage.harness.scenarios.load.Load;
 import sys.storage.harness.scenarios.load.LoadOptions;
 import sys.storage.harness.scenarios.load.Mix;
 import sys.storage.harness.scenarios.load.StateReader;
+import sys.storage.harness.scenarios.nodes.NodeProcess;
+import sys.storage.harness.scenarios.nodes.Nodes;
 
 /**
  * Kills one node, two, or all three, at random moments under load, {@code torture.rounds} times. A
@@ -42,6 +46,9 @@ final class TortureTest {
   private static final long SEED = Long.getLong("torture.seed", 1);
   private static final int LONGEST_WAIT_MILLIS = 900;
   private static final int WRITES_BETWEEN = 20;
+
+  private static final Nodes.Setup SETUP =
+      new Nodes.Setup(0, false, List.of("--snapshot-interval=2s"));
 
   /** Values large enough to fill segments. */
   private static final LoadOptions LOAD =
@@ -61,7 +68,7 @@ final class TortureTest {
   @Test
   void noAcknowledgedWriteIsLost(@TempDir Path root) throws Exception {
     try (var history = new HistoryRecorder(root.resolve("history.jsonl"));
-        ThreeNodes three = ThreeNodes.start(root)) {
+        Nodes three = Nodes.start(root, SETUP)) {
       long begun = System.nanoTime();
       try (Load _ = Load.start(LOAD, history, three.tls(), three.apiAddresses())) {
         for (int round = 1; round <= ROUNDS; round++) {
@@ -74,11 +81,11 @@ final class TortureTest {
     }
   }
 
-  private void oneRound(ThreeNodes three, HistoryRecorder history, int round)
+  private void oneRound(Nodes three, HistoryRecorder history, int round)
       throws IOException, InterruptedException {
     long wanted = history.acknowledgedPuts() + WRITES_BETWEEN;
     await("writes in round %d of seed %d".formatted(round, SEED))
-        .atMost(ThreeNodes.LIMIT)
+        .atMost(Nodes.LIMIT)
         .pollInterval(Duration.ofMillis(10))
         .until(() -> history.acknowledgedPuts() >= wanted);
     three.assertAllRun();
@@ -104,14 +111,14 @@ final class TortureTest {
     return order.subList(0, draw < 5 ? 1 : draw < 8 ? 2 : 3);
   }
 
-  private static List<String> violations(ThreeNodes three, List<Operation> operations)
+  private static List<String> violations(Nodes three, List<Operation> operations)
       throws IOException {
     FinalState reference =
         await("a final state")
-            .atMost(ThreeNodes.LIMIT)
+            .atMost(Nodes.LIMIT)
             .ignoreExceptions()
             .until(() -> StateReader.ofCluster(three.tls(), three.apiAddresses()), _ -> true);
-    var members = three.awaitStates(LOAD.keys(), reference.revision());
+    var members = awaitStates(three, reference.revision());
     three.assertAllRun();
     var violations = new ArrayList<String>();
     for (Verdict verdict :
@@ -122,6 +129,20 @@ final class TortureTest {
       violations.addAll(verdict.violations());
     }
     return violations;
+  }
+
+  /** The state of each, when all have applied everything up to that revision. */
+  private static SortedMap<String, FinalState> awaitStates(Nodes three, long revision) {
+    var states = new TreeMap<String, FinalState>();
+    for (NodeProcess node : three.all()) {
+      await(node.api() + " at revision " + revision)
+          .atMost(Nodes.LIMIT)
+          .until(() -> three.status(node).filter(now -> now.revision() == revision).isPresent());
+      states.put(
+          node.api().getHost(),
+          StateReader.ofMember(three.tls(), node.api(), LOAD.keys(), revision));
+    }
+    return states;
   }
 
   private void report(List<Operation> operations, int lost, long nanos) {
