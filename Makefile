@@ -9,6 +9,7 @@ LAB := bin/lab
 lab_options = $(if $(filter-out embedded,$(CLUSTER)),--cluster='$(CLUSTER)',)
 CONFORMANCE_DATA ?=
 E2E_KUBECONFIG ?=
+comma := ,
 # Make's own abspath would split a path that contains a space.
 absolute = $(if $(filter /%,$(firstword $(1))),$(1),$(CURDIR)/$(1))
 
@@ -200,6 +201,15 @@ test-slow: build ## run the tests that make test skips because each takes a minu
 test-crowd: build ## test thousands of concurrent connections, slow readers, watches and large values, killing a member during each test
 	@status=0; $(MAVEN) test-crowd test -pl test-harness/scenarios -am -Dtest=CrowdTest -Dgroups=crowd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	 bin/test-counts test-crowd || status=1; exit $$status
+
+.PHONY: test-overload
+# DURATION has a default for make soak, which does not apply here.
+overload_duration = $(if $(filter file,$(origin DURATION)),,$(DURATION))
+test-overload: build ## send members more than their memory holds, with every route and RPC: SEED=x for one seed, DURATION=30m for fresh seeds
+	@status=0; $(MAVEN) test-overload test -pl test-harness/scenarios -am -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
+	  -Dtest='OverloadTest$(if $(SEED)$(overload_duration),,$(comma)LargeRequestsTest)' \
+	  $(if $(SEED),-Doverload.seeds='$(SEED)',$(if $(overload_duration),-Doverload.duration='$(overload_duration)')) || status=$$?; \
+	 bin/test-counts test-overload || status=1; exit $$status
 
 .PHONY: kubernetes-on-raft
 kubernetes-on-raft: build ## run a Kubernetes control plane that stores its objects in a RaftCluster, while that cluster is scaled and loses its leader: OBJECTS=n, STORIES=MainJobTest,AccessTest to run end-to-end tests on it, KUBE_UP=COMMAND KUBE_DOWN=COMMAND
