@@ -96,7 +96,7 @@ final class Cluster implements AutoCloseable {
   }
 
   NodeProcess node(Role role) {
-    return nodes.all().get(role.ordinal());
+    return nodes.all().get(role.node());
   }
 
   NodeStatus status(Role role) {

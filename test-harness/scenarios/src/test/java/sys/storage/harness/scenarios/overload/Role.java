@@ -1,9 +1,20 @@
 package sys.storage.harness.scenarios.overload;
 
-/** What a member is to the cluster. In the order of the nodes: no election may change it. */
+/** What a member is to the cluster. No election may change it. */
 enum Role {
-  LEADER,
-  FOLLOWER,
-  OTHER_FOLLOWER,
-  REPLICA
+  LEADER(0),
+  FOLLOWER(1),
+  OTHER_FOLLOWER(2),
+  REPLICA(3);
+
+  private final int node;
+
+  Role(int node) {
+    this.node = node;
+  }
+
+  /** Its position among the nodes. */
+  int node() {
+    return node;
+  }
 }

@@ -37,7 +37,7 @@ final class RouteTypes {
   /** Draws a part of a request. */
   private interface Text extends BiFunction<DataSet, Random, String> {}
 
-  private static final Text NONE = (_, _) -> "";
+  private static final Text NONE = RouteTypes::nothing;
 
   private RouteTypes() {}
 
@@ -76,6 +76,10 @@ final class RouteTypes {
               type("GET", route, RequestType.LIGHT, NONE, NONE),
               type("POST", route, RequestType.LIGHT, NONE, (_, _) -> "{}"));
     };
+  }
+
+  private static String nothing(DataSet data, Random random) {
+    return "";
   }
 
   private static RequestType heavy(String method, HttpRoute route, Text suffix, Text body) {
@@ -135,7 +139,8 @@ final class RouteTypes {
   }
 
   private static List<StreamRequest> gets(DataSet data, Random random) {
-    Consistency consistency = Consistency.values()[random.nextInt(Consistency.values().length)];
+    List<Consistency> levels = List.of(Consistency.values());
+    Consistency consistency = levels.get(random.nextInt(levels.size()));
     return IntStream.range(0, GETS_PER_FRAME)
         .<StreamRequest>mapToObj(
             id -> new StreamRequest.Get(id, consistency, data.anyKey(random).getBytes(UTF_8)))

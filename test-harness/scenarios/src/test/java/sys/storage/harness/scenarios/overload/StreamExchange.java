@@ -62,7 +62,7 @@ final class StreamExchange implements WebSocket.Listener {
           return new Reply(Reply.RESET, reason, bytes);
         }
         case Part(ByteBuffer part, boolean last) -> {
-          frame.write(part.array(), 0, part.limit());
+          frame.write(part.array(), part.arrayOffset(), part.limit());
           bytes += part.limit();
           if (last) {
             for (StreamReply reply :
