@@ -148,10 +148,14 @@ final class Cluster implements AutoCloseable {
 
   /** Waits until a member has applied what the leader has committed by now, or one has ended. */
   void awaitCaughtUp(Role role) {
-    if (anyEndsWithin(Duration.ZERO)) {
-      return;
-    }
-    long committed = status(Role.LEADER).commitIndex();
+    long committed =
+        await("the status of the leader")
+            .atMost(LIMIT)
+            .until(
+                () -> nodes.status(node(Role.LEADER)),
+                status -> status.isPresent() || anyEndsWithin(Duration.ZERO))
+            .map(NodeStatus::commitIndex)
+            .orElse(0L);
     await("the %s to catch up".formatted(role))
         .atMost(LIMIT)
         .until(
