@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -71,12 +72,12 @@ public final class LocalDisk implements Disk {
 
   @Override
   public DiskFile create(Path file) throws IOException {
-    return new ChannelFile(file, FileChannel.open(file, CREATE_NEW, READ, WRITE));
+    return ChannelFile.of(file, FileChannel.open(file, CREATE_NEW, READ, WRITE));
   }
 
   @Override
   public DiskFile open(Path file) throws IOException {
-    return new ChannelFile(file, FileChannel.open(file, READ, WRITE));
+    return ChannelFile.of(file, FileChannel.open(file, READ, WRITE));
   }
 
   @Override
@@ -128,8 +129,23 @@ public final class LocalDisk implements Disk {
     throw new IOException(file + " is locked by another process: stop that member first");
   }
 
-  /** Adds the file's path to each error, as the OS reports only {@code Input/output error}. */
-  private record ChannelFile(Path path, FileChannel channel) implements DiskFile {
+  /**
+   * Adds the file's path to each error, as the OS reports only {@code Input/output error}.
+   *
+   * @param reader reads the file instead of the channel. An interrupt of a thread that uses a
+   *     channel closes that channel, so any reader could otherwise make the next write fail
+   */
+  private record ChannelFile(Path path, FileChannel channel, RandomAccessFile reader)
+      implements DiskFile {
+
+    private static ChannelFile of(Path path, FileChannel channel) throws IOException {
+      try {
+        return new ChannelFile(path, channel, new RandomAccessFile(path.toFile(), "r"));
+      } catch (IOException e) {
+        channel.close();
+        throw e;
+      }
+    }
 
     private IOException failed(String deed, IOException cause) {
       return new IOException("%s %s: %s".formatted(deed, path, cause), cause);
@@ -138,7 +154,7 @@ public final class LocalDisk implements Disk {
     @Override
     public long size() throws IOException {
       try {
-        return channel.size();
+        return reader.length();
       } catch (IOException e) {
         throw failed("cannot read the size of", e);
       }
@@ -147,18 +163,29 @@ public final class LocalDisk implements Disk {
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
       int start = target.position();
-      int end = target.limit();
       int read = 0;
       try {
-        while (target.position() < end && read >= 0) {
-          target.limit(Math.min(end, target.position() + MAX_TRANSFER_BYTES));
-          read = channel.read(target, position + target.position() - start);
-          target.limit(end);
+        while (target.hasRemaining() && read >= 0) {
+          read = readSome(target, position + target.position() - start);
         }
       } catch (IOException e) {
         throw failed("cannot read", e);
       }
       return target.position() - start;
+    }
+
+    private synchronized int readSome(ByteBuffer target, long position) throws IOException {
+      int length = Math.min(target.remaining(), MAX_TRANSFER_BYTES);
+      reader.seek(position);
+      if (target.hasArray()) {
+        int read = reader.read(target.array(), target.arrayOffset() + target.position(), length);
+        target.position(target.position() + Math.max(0, read));
+        return read;
+      }
+      var bytes = new byte[length];
+      int read = reader.read(bytes);
+      target.put(bytes, 0, Math.max(0, read));
+      return read;
     }
 
     @Override
@@ -186,8 +213,10 @@ public final class LocalDisk implements Disk {
     }
 
     @Override
-    public void close() throws IOException {
-      channel.close();
+    public synchronized void close() throws IOException {
+      try (reader) {
+        channel.close();
+      }
     }
   }
 }

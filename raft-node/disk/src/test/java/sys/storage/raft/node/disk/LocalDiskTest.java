@@ -56,6 +56,22 @@ final class LocalDiskTest {
     }
   }
 
+  /** The thread that reads the log for the web page is interrupted when the page is closed. */
+  @Test
+  void anInterruptedReaderDoesNotCloseTheFileForItsWriter() throws IOException {
+    try (DiskFile file = disk.create(directory.resolve("file"))) {
+      file.write(ByteBuffer.allocate(10), 0);
+      Thread.currentThread().interrupt();
+      try {
+        assertThat(file.read(ByteBuffer.allocate(10), 0)).isEqualTo(file.size());
+      } finally {
+        var unused = Thread.interrupted();
+      }
+      file.write(ByteBuffer.allocate(10), 10);
+      assertThat(file.size()).isEqualTo(20);
+    }
+  }
+
   @Test
   void filesAreCreatedOnceRenamedAndDeleted() throws IOException {
     Path nested = directory.resolve("a/b/c");
