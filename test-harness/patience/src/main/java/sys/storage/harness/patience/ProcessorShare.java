@@ -29,7 +29,8 @@ final class ProcessorShare {
 
   /** Between 0.05 and 1; 1 where the JVM cannot tell a thread's CPU time. Any thread may ask. */
   static synchronized double now() {
-    if (System.nanoTime() - lastNanos >= KEPT_NANOS) {
+    // A virtual thread has no CPU time of its own, so it would measure forever.
+    if (System.nanoTime() - lastNanos >= KEPT_NANOS && !Thread.currentThread().isVirtual()) {
       last = THREADS.isCurrentThreadCpuTimeSupported() ? measure() : 1;
       lastNanos = System.nanoTime();
     }
