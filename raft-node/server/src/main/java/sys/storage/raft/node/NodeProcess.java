@@ -38,12 +38,15 @@ import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
 import sys.storage.raft.node.member.ThreadLanes;
+import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standby.StandbyLink;
+import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.store.Store;
+import sys.storage.raft.node.telemetry.MemoryMetrics;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.StandbyMetrics;
 import sys.storage.raft.node.telemetry.Telemetry;
@@ -156,8 +159,12 @@ final class NodeProcess implements AutoCloseable {
     Optional<NodeTls> tls = openTls(settings);
     var node = new RaftNode(directory, options);
     var standbyFiles = new StandbyFiles(directory.root());
-    var state = new KeyValueState(options.state(), standbyFiles);
+    var state =
+        new KeyValueState(
+            options.state(), standbyFiles, HistoryPins.Limits.of(options.stateBytes()));
     var metrics = new NodeMetrics(node, state, options.safetyMode());
+    MemoryAccount account = MemoryAccount.ofThisProcess();
+    MemoryMetrics.register(metrics.registry(), account);
     Consumer<Message> receive = node::receive;
     var transport =
         new PeerTransport(
@@ -166,6 +173,7 @@ final class NodeProcess implements AutoCloseable {
             CopiedMemberGuard.of(node),
             options.core().electionTimeoutNanos(),
             tls,
+            account,
             node::clusterId,
             node::member,
             faults.map(injected -> injected.receiving(receive)).orElse(receive),
@@ -230,6 +238,7 @@ final class NodeProcess implements AutoCloseable {
             calls,
             tls,
             metrics,
+            account,
             feed,
             drain,
             settings.readReplica,
@@ -270,11 +279,12 @@ final class NodeProcess implements AutoCloseable {
                             node.self(),
                             send,
                             () -> directory.disk().syncDirectory(directory.root())))),
+            account,
             tls,
             bind,
             settings.adminPort),
         apiPort,
-        openEtcdPort(node, state, addresses, apiPort, tls, metrics, settings),
+        openEtcdPort(node, state, addresses, apiPort, tls, metrics, account, settings),
         drain);
   }
 
@@ -295,6 +305,7 @@ final class NodeProcess implements AutoCloseable {
       ApiPort apiPort,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
+      MemoryAccount account,
       NodeSettings settings)
       throws IOException {
     if (settings.etcdPort == 0) {
@@ -310,6 +321,7 @@ final class NodeProcess implements AutoCloseable {
               apiPort.passwords(),
               tls,
               metrics,
+              account,
               settings.connectionsPerClient,
               settings.bindAddress,
               settings.etcdPort));

@@ -1,9 +1,9 @@
 package sys.storage.raft.node.admin;
 
 import java.util.Optional;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
@@ -30,6 +30,7 @@ public final class AdminPort implements AutoCloseable {
       LogRoutes log,
       ClusterRoleRoutes roles,
       FaultRoutes faults,
+      MemoryAccount account,
       Optional<NodeTls> tls,
       String bindAddress,
       int portNumber) {
@@ -38,7 +39,7 @@ public final class AdminPort implements AutoCloseable {
             "admin",
             bindAddress,
             portNumber,
-            RequestMemoryBudget.ofHeap(),
+            account,
             HttpPort.INTERNAL_CONNECTIONS,
             tls.map(it -> new PortTls(it, CallerKind.ADMINISTRATORS)),
             config -> {

@@ -5,10 +5,11 @@ import io.javalin.http.HandlerType;
 import java.util.Optional;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.standby.MemberClusterAccess;
@@ -27,6 +28,11 @@ import sys.storage.raft.node.transport.PeerAddresses;
 public final class ApiPort implements AutoCloseable {
 
   private static final String PROMETHEUS_TEXT = "text/plain; version=0.0.4; charset=utf-8";
+
+  /** The heap of an idle connection, without TLS and with it. */
+  private static final int CONNECTION_BYTES = 4 << 10;
+
+  private static final int TLS_CONNECTION_BYTES = 8 << 10;
 
   private final WatchRoute watch;
   private final WebPageRoutes page;
@@ -50,6 +56,7 @@ public final class ApiPort implements AutoCloseable {
       NodeHttpClient calls,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
+      MemoryAccount account,
       MemberFeed member,
       ShutdownDrain drain,
       boolean readReplica,
@@ -62,13 +69,14 @@ public final class ApiPort implements AutoCloseable {
     var storeCalls = new BlockingStore(node, store);
     var forwarder = new HttpLeaderForwarder(node.self().name(), calls, storeCalls);
     var router = new LeaderRouter(node, state, addresses, forwarder, store, storeCalls);
-    watch = new WatchRoute(router);
+    watch = new WatchRoute(router, account);
     page = new WebPageRoutes(member, new ClusterFeed(member, node.self(), addresses, calls));
     RequestMetrics.watches(metrics.registry(), "http", watch::open);
     var streams = new StreamMetrics(metrics.registry());
-    RequestMemoryBudget memory = RequestMemoryBudget.ofHeap();
+
     var users = new RequestAuth(state, passwords);
-    var fastPath = new FastPathKvHandler(node, state, memory, drain, metrics, store);
+    var fastPath =
+        new FastPathKvHandler(node, state, account.pool(Share.REQUESTS), drain, metrics, store);
     // The executor exists only once the port is open, so it is looked up for each task.
     var forwarding = new StreamRouter.Forwarding(store, task -> fastPath.answers().execute(task));
     port =
@@ -76,8 +84,9 @@ public final class ApiPort implements AutoCloseable {
             "api",
             bindAddress,
             portNumber,
-            memory,
-            ClientQuota.divided("http", HttpPort.clientConnections(), connectionsPerClient)
+            new HttpPort.PortMemory(account, Share.CONNECTIONS, Share.REQUESTS),
+            ClientQuota.divided("http", account.limits().connectionsPerPort(), connectionsPerClient)
+                .charging(account, tls.isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
                 .showIn(metrics.registry()),
             tls.map(it -> new PortTls(it, CallerKind.CLIENTS)),
             Optional.of(fastPath),
@@ -95,7 +104,7 @@ public final class ApiPort implements AutoCloseable {
               new StandbyRoutes(cluster).addTo(config.routes);
               watch.addTo(config.routes);
               page.addTo(config.routes);
-              new StreamRoute(node, state, forwarding, addresses, memory, users, streams)
+              new StreamRoute(node, state, forwarding, addresses, account, users, streams)
                   .addTo(config);
               metrics(config, metrics);
             });

@@ -4,13 +4,13 @@ import io.javalin.http.Context;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.Outcome;
@@ -23,7 +23,7 @@ import sys.storage.raft.node.store.Store.WhenBehind;
  */
 final class BlockingStore {
 
-  private static final long TRY_AGAIN_MILLIS = 10;
+  private static final long TRY_AGAIN_MILLIS = 50;
 
   private final RaftNode node;
   private final Store store;
@@ -40,12 +40,12 @@ final class BlockingStore {
 
   /**
    * Executes a command. The leader refuses commands while too much data is still waiting to be
-   * replicated to a majority. This method then retries until the timeout, so that many large writes
-   * take turns instead of failing.
+   * replicated to a majority. This method then retries for as long as a request waits for memory,
+   * so that many large writes take turns instead of failing.
    */
   Executed execute(Context ctx, Command command) throws NotLeaderException {
     byte[] payload = RequestAuth.of(ctx).named(ctx, CommandCodec.encode(command));
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Store.TIMEOUT_MILLIS);
+    long deadline = System.nanoTime() + MemoryAccount.PATIENCE.toNanos();
     CommandResult result = await(store.execute(payload, WhenBehind.ANSWER), true);
     while (result instanceof RetryableRefusal(RetryableRefusal.Why why, String _)
         && why == RetryableRefusal.Why.OVERLOADED

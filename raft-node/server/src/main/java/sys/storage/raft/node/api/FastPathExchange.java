@@ -21,12 +21,12 @@ import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.ProblemRenderer;
 import sys.storage.raft.node.http.RequestBodyReader;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
@@ -63,7 +63,7 @@ final class FastPathExchange {
   private final Response response;
   private final Callback callback;
   private final SimpleKvRequest plain;
-  private final RequestMemoryBudget.Reservation taken;
+  private final Reservation taken;
 
   FastPathExchange(
       FastPathKvHandler route,
@@ -71,7 +71,7 @@ final class FastPathExchange {
       Response response,
       Callback callback,
       SimpleKvRequest plain,
-      RequestMemoryBudget.Reservation taken) {
+      Reservation taken) {
     this.route = route;
     this.request = request;
     this.response = response;

@@ -9,10 +9,11 @@ import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.RequestLog;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.FastPathHandler;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryPool;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
@@ -34,7 +35,7 @@ final class FastPathKvHandler extends FastPathHandler {
 
   private final RaftNode node;
   private final KeyValueState state;
-  private final RequestMemoryBudget memory;
+  private final MemoryPool memory;
   private final ShutdownDrain drain;
   private final NodeMetrics metrics;
   private final Store store;
@@ -42,7 +43,7 @@ final class FastPathKvHandler extends FastPathHandler {
   FastPathKvHandler(
       RaftNode node,
       KeyValueState state,
-      RequestMemoryBudget memory,
+      MemoryPool memory,
       ShutdownDrain drain,
       NodeMetrics metrics,
       Store store) {
@@ -95,8 +96,8 @@ final class FastPathKvHandler extends FastPathHandler {
     }
     boolean put = plain.get().method() == SimpleKvRequest.Method.PUT;
     long length = put ? request.getLength() : 0;
-    RequestMemoryBudget.Reservation taken = memory.newReservation();
-    if (length < 0 || length > MAX_BODY_BYTES || !taken.tryTake((int) length * COPIES)) {
+    Reservation taken = memory.newReservation();
+    if (length < 0 || length > MAX_BODY_BYTES || !taken.tryTake(length * COPIES)) {
       return false;
     }
     ByteBuffer body = ByteBuffer.allocate((int) length);

@@ -12,13 +12,14 @@ import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangePage;
 import sys.storage.raft.node.state.RangeQuery;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Condition;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 
 /** Serves {@code /kv}: GET lists keys one page at a time, and POST executes an atomic batch. */
@@ -69,8 +70,7 @@ final class KvListAndBatchRoutes {
 
   private static void answer(Context ctx, KeyValueState state, RangeQuery query, boolean stale) {
     RequestAuth.of(ctx).requireRead(ctx, query.prefix());
-    switch (RequestMemoryBudget.of(ctx)
-        .read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)) {
+    switch (RequestMemory.of(ctx).read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)) {
       case StateReadResult.Found<RangePage>(RangePage page, long revision, long index) -> {
         KvResponseWriter.position(ctx, index, revision);
         KvResponseWriter.json(ctx, new KeyValueJson.Range(page, revision, index, stale));
@@ -85,10 +85,10 @@ final class KvListAndBatchRoutes {
     }
   }
 
-  /** Returns the size of a page's keys and values in bytes. */
+  /** Returns the heap that a page takes. */
   static int pageBytes(StateReadResult<RangePage> read) {
     return read instanceof StateReadResult.Found<RangePage>(RangePage page, long _, long _)
-        ? page.bytes()
+        ? page.bytes() + page.items().size() * KeyValue.OBJECT_BYTES
         : 0;
   }
 

@@ -11,7 +11,7 @@ import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Key;
@@ -133,7 +133,7 @@ final class KvRoutes {
       Context ctx, KeyValueState state, Key key, Preconditions preconditions, boolean stale) {
     RequestAuth.of(ctx).requireRead(ctx, key);
     StateReadResult.Found<Optional<KeyValue>> read =
-        RequestMemoryBudget.of(ctx).read(() -> state.get(key), KvRoutes::valueBytes);
+        RequestMemory.of(ctx).read(() -> state.get(key), KvRoutes::valueBytes);
     KvResponseWriter.position(ctx, read.appliedIndex(), read.revision());
     KeyValue found = read.value().orElseThrow(() -> absent(key, read));
     boolean wanted = preconditions.allowRead(found);

@@ -13,9 +13,9 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestLog;
-import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -37,7 +37,7 @@ final class LeaderRouter {
   private static final long LOOK_AGAIN_MILLIS = 10;
 
   /** The limit on pending operations: one per connection. */
-  private static final int MAX_OPERATIONS = HttpPort.clientConnections();
+  private static final int MAX_OPERATIONS = ProcessLimits.ofThisProcess().connectionsPerPort();
 
   private static final byte[] NO_BODY = new byte[0];
 

@@ -15,7 +15,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangePage;
@@ -180,7 +180,7 @@ final class RaftExampleCompatRoutes {
   private static void all(Context ctx, KeyValueState state) {
     RequestAuth.of(ctx).requireRead(ctx, Optional.empty());
     var query = new RangeQuery(Optional.empty(), Optional.empty(), MAX_KEYS, OptionalLong.empty());
-    if (RequestMemoryBudget.of(ctx).read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)
+    if (RequestMemory.of(ctx).read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)
         instanceof StateReadResult.Found<RangePage>(RangePage page, long revision, long index)) {
       if (page.more()) {
         throw ProblemException.tooLarge(

@@ -16,6 +16,7 @@ import sys.storage.raft.node.backup.member.BackupSnapshotTaker;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.snapshot.OpenSnapshotFile;
@@ -37,6 +38,10 @@ import sys.storage.raft.node.state.lineage.StandbyCommand;
 final class StandbyRoutes {
 
   private static final int PART_BYTES = 64 << 10;
+
+  /** A page of the log, as read from the disk and as entries. */
+  private static final int LOG_PAGE_BYTES = 4 << 20;
+
   private static final int MAX_REQUEST_BYTES = 1 << 10;
 
   private final MemberClusterAccess cluster;
@@ -93,6 +98,7 @@ final class StandbyRoutes {
         }
       }
     }
+    RequestMemory.of(ctx).take(LOG_PAGE_BYTES);
     DataOutputStream out = begin(ctx);
     CommittedLogReader.read(cluster.state(), this::entries, epoch, after, confirmed).writeTo(out);
     out.flush();

@@ -15,14 +15,16 @@ import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamReply.Status;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Command;
@@ -48,13 +50,17 @@ import sys.storage.raft.node.transport.PeerAddresses;
 final class StreamConnection {
 
   private static final int WINDOW = 2_048;
+
+  /** The heap for the objects of an operation in progress. */
+  private static final int OPERATION_BYTES = 256;
+
   private static final byte[] NOTHING = new byte[0];
 
   private final RaftNode node;
   private final KeyValueState state;
   private final StreamRouter router;
   private final PeerAddresses addresses;
-  private final RequestMemoryBudget memory;
+  private final MemoryAccount memory;
   private final StreamAuthenticator user;
   private final StreamMetrics metrics;
   private final Session session;
@@ -65,15 +71,14 @@ final class StreamConnection {
   private final StreamReplyWriter answers;
 
   /** A request in progress, with the memory that it holds until its reply is written. */
-  private record PendingRequest(
-      long id, Method method, long sinceNanos, RequestMemoryBudget.Reservation memory) {}
+  private record PendingRequest(long id, Method method, long sinceNanos, Reservation memory) {}
 
   StreamConnection(
       RaftNode node,
       KeyValueState state,
       StreamRouter router,
       PeerAddresses addresses,
-      RequestMemoryBudget memory,
+      MemoryAccount memory,
       StreamAuthenticator user,
       StreamMetrics metrics,
       Session session) {
@@ -85,7 +90,7 @@ final class StreamConnection {
     this.user = user;
     this.metrics = metrics;
     this.session = session;
-    this.answers = new StreamReplyWriter(node, session);
+    this.answers = new StreamReplyWriter(node, session, memory);
   }
 
   /**
@@ -99,11 +104,11 @@ final class StreamConnection {
     }
     for (int next = 0; next < requests.size(); next++) {
       StreamRequest request = requests.get(next);
-      RequestMemoryBudget.Reservation taken = memory.newReservation();
+      Reservation taken = memory.newReservation(Share.REQUESTS);
       if (!window.tryAcquire()) {
         return requests.subList(next, requests.size());
       }
-      if (!taken.tryTakeAny(valueBytes(request))) {
+      if (!taken.tryTake(heapBytes(request))) {
         window.release();
         return requests.subList(next, requests.size());
       }
@@ -118,12 +123,12 @@ final class StreamConnection {
     try {
       for (StreamRequest request : requests) {
         window.acquire();
-        PendingRequest asked = asked(request, memory.newReservation());
+        PendingRequest asked = asked(request, memory.newReservation(Share.REQUESTS));
         try {
-          asked.memory().take(valueBytes(request));
+          asked.memory().take(heapBytes(request));
           start(asked, request);
-        } catch (ProblemException e) {
-          error(asked, Status.OVERLOADED, e.problem().detail());
+        } catch (MemoryExhaustedException e) {
+          error(asked, Status.OVERLOADED, String.valueOf(e.getMessage()));
         }
       }
     } catch (InterruptedException e) {
@@ -131,12 +136,12 @@ final class StreamConnection {
     }
   }
 
-  private static int valueBytes(StreamRequest request) {
-    return request instanceof StreamRequest.Put put ? put.value().length : 0;
+  private static int heapBytes(StreamRequest request) {
+    int value = request instanceof StreamRequest.Put put ? put.value().length : 0;
+    return OPERATION_BYTES + request.key().length + value;
   }
 
-  private static PendingRequest asked(
-      StreamRequest request, RequestMemoryBudget.Reservation taken) {
+  private static PendingRequest asked(StreamRequest request, Reservation taken) {
     return new PendingRequest(request.id(), method(request), System.nanoTime(), taken);
   }
 
@@ -285,6 +290,7 @@ final class StreamConnection {
       answer(asked, new StreamReply(asked.id(), Status.FORBIDDEN, 0, state.appliedIndex(), text));
       return;
     }
+    answers.awaitRoom();
     StateReadResult.Found<Optional<KeyValue>> read =
         asked.memory().read(() -> state.get(key), KvRoutes::valueBytes);
     answer(
@@ -336,7 +342,7 @@ final class StreamConnection {
             ? failure.getCause()
             : failure;
     // Either there was no memory for the value, or the node hit an internal error.
-    Status status = cause instanceof ProblemException ? Status.OVERLOADED : Status.INTERNAL;
+    Status status = cause instanceof MemoryExhaustedException ? Status.OVERLOADED : Status.INTERNAL;
     error(asked, status, String.valueOf(cause.getMessage()));
     return null;
   }

@@ -1,5 +1,7 @@
 package sys.storage.raft.node.api;
 
+import com.google.common.collect.Lists;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +11,11 @@ import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamReply;
+import sys.storage.raft.node.jetty.FragmentWriter;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.Payload;
 
 /**
  * The sending side of a {@code /stream} WebSocket. Replies are sent as soon as they are ready, with
@@ -20,8 +26,12 @@ final class StreamReplyWriter {
 
   private static final long WRITE_TIMEOUT_SECONDS = 10;
 
+  /** Reads wait while this much of the earlier large replies has not been sent. */
+  private static final long MAX_SPOOLED_BYTES = 8 << 20;
+
   private final RaftNode node;
   private final Session session;
+  private final MemoryAccount account;
 
   private final Object lock = new Object();
   private final Queue<Answer> waiting = new ArrayDeque<>();
@@ -30,10 +40,19 @@ final class StreamReplyWriter {
   private boolean sending;
 
   private boolean broken;
+  private long spooledBytes;
 
-  private record Answer(StreamReply reply, Runnable left) {}
+  /** What one frame is made of. */
+  private sealed interface Answer {}
 
-  StreamReplyWriter(RaftNode node, Session session) {
+  /** A reply that shares a frame with others. Its request's memory counts it. */
+  private record Small(StreamReply reply, Runnable left) implements Answer {}
+
+  /** A reply that has a frame of its own, and waits for the client in a spool. */
+  private record Large(Payload frame) implements Answer {}
+
+  StreamReplyWriter(RaftNode node, Session session, MemoryAccount account) {
+    this.account = account;
     this.node = node;
     this.session = session;
   }
@@ -41,21 +60,72 @@ final class StreamReplyWriter {
   /**
    * Sends a reply with the next frame.
    *
-   * @param left runs when the reply has been written or discarded
+   * @param left frees the request's memory. Runs when the reply has been written, spooled or
+   *     discarded
    */
   void add(StreamReply reply, Runnable left) {
+    add(
+        StreamCodec.bytesOf(reply) > FragmentWriter.FRAGMENT_BYTES
+            ? spool(reply, left)
+            : new Small(reply, left));
+  }
+
+  /** Blocks while the client is far behind with reading large replies. */
+  void awaitRoom() {
+    synchronized (lock) {
+      try {
+        while (spooledBytes > MAX_SPOOLED_BYTES) {
+          lock.wait();
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Only the reply to a read is large, so an error in its place hides no write. */
+  private Answer spool(StreamReply reply, Runnable left) {
+    try {
+      Payload frame = account.hold(StreamCodec.encodeReplies(List.of(reply)).array(), 0);
+      left.run();
+      synchronized (lock) {
+        spooledBytes += frame.size();
+      }
+      return new Large(frame);
+    } catch (MemoryExhaustedException e) {
+      byte[] text = String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8);
+      return new Small(
+          new StreamReply(reply.id(), StreamReply.Status.OVERLOADED, 0, 0, text), left);
+    }
+  }
+
+  /** Frees a reply that has been written, or never will be. */
+  private void free(Answer answer) {
+    switch (answer) {
+      case Small small -> small.left().run();
+      case Large(Payload frame) -> {
+        frame.close();
+        synchronized (lock) {
+          spooledBytes -= frame.size();
+          lock.notifyAll();
+        }
+      }
+    }
+  }
+
+  private void add(Answer answer) {
     boolean lost;
     boolean begins;
     synchronized (lock) {
       lost = broken;
       begins = !lost && !sending;
       if (!lost) {
-        waiting.add(new Answer(reply, left));
+        waiting.add(answer);
         sending = true;
       }
     }
     if (lost) {
-      left.run();
+      free(answer);
     } else if (begins
         && !node.member().map(member -> member.afterAnswers(this::sendWrites)).orElse(false)) {
       // The caller is not the thread that answers writes, so send from a new thread. Other reads
@@ -91,8 +161,7 @@ final class StreamReplyWriter {
     List<Answer> batch = nextBatch();
     var written = new Callback.Completable();
     try {
-      session.sendBinary(
-          StreamCodec.encodeReplies(batch.stream().map(Answer::reply).toList()), written);
+      write(batch, written);
     } catch (RuntimeException e) {
       written.fail(e);
     }
@@ -111,14 +180,26 @@ final class StreamReplyWriter {
     return false;
   }
 
+  private void write(List<Answer> batch, Callback written) {
+    if (batch.getFirst() instanceof Large(Payload frame)) {
+      FragmentWriter.send(session::sendPartialBinary, frame, account, written);
+    } else {
+      List<StreamReply> replies = batch.stream().map(answer -> ((Small) answer).reply()).toList();
+      session.sendBinary(StreamCodec.encodeReplies(replies), written);
+    }
+  }
+
+  /** Returns one large reply, or small replies that fill about a frame. */
   private List<Answer> nextBatch() {
     synchronized (lock) {
+      if (waiting.element() instanceof Large) {
+        return Lists.newArrayList(waiting.remove());
+      }
       var batch = new ArrayList<Answer>();
       int bytes = 0;
-      while (!waiting.isEmpty() && bytes < StreamCodec.FRAME_TARGET_BYTES) {
-        Answer next = waiting.remove();
+      while (waiting.peek() instanceof Small next && bytes < StreamCodec.FRAME_TARGET_BYTES) {
         bytes += StreamCodec.bytesOf(next.reply());
-        batch.add(next);
+        batch.add(waiting.remove());
       }
       return batch;
     }
@@ -135,7 +216,7 @@ final class StreamReplyWriter {
       sending = !waiting.isEmpty();
       more = sending;
     }
-    batch.forEach(answer -> answer.left().run());
+    batch.forEach(this::free);
     if (!taken) {
       session.disconnect(); // The client is gone or is not reading, and will have to retry.
     }

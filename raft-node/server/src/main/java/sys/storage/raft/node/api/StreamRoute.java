@@ -11,8 +11,8 @@ import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.telemetry.StreamMetrics;
@@ -32,22 +32,16 @@ final class StreamRoute {
   private final KeyValueState state;
   private final StreamRouter.Forwarding forwarding;
   private final PeerAddresses addresses;
-  private final RequestMemoryBudget memory;
+  private final MemoryAccount memory;
   private final RequestAuth users;
   private final StreamMetrics metrics;
-
-  /**
-   * A separate memory budget for incoming frames. If frames and operations shared one budget, they
-   * could deadlock: a frame could hold the memory that the operations inside it are waiting for.
-   */
-  private final RequestMemoryBudget frames = RequestMemoryBudget.ofHeap();
 
   StreamRoute(
       RaftNode node,
       KeyValueState state,
       StreamRouter.Forwarding forwarding,
       PeerAddresses addresses,
-      RequestMemoryBudget memory,
+      MemoryAccount memory,
       RequestAuth users,
       StreamMetrics metrics) {
     this.node = node;
@@ -97,7 +91,7 @@ final class StreamRoute {
               session ->
                   new StreamConnection(
                       node, state, router, addresses, memory, user, metrics, session),
-              frames,
+              memory,
               metrics);
         });
   }

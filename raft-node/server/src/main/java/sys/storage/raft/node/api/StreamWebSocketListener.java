@@ -12,8 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamRequest;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.WebSocketSpool;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryPool;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 
 /**
@@ -30,25 +33,29 @@ public final class StreamWebSocketListener implements Session.Listener {
   private static final int TOO_LARGE = 1009;
   private static final int TRY_AGAIN_LATER = 1013;
 
+  /** The objects of the smallest requests take about this many times their encoded size. */
+  private static final int DECODED_COPIES = 4;
+
+  /** The heap that a WebSocket takes besides its connection. */
+  private static final int SESSION_BYTES = 4 << 10;
+
   private final Function<Session, StreamConnection> opener;
-  private final RequestMemoryBudget memory;
+  private final MemoryAccount memory;
   private final StreamMetrics metrics;
-  private final WebSocketSpool inbox = new WebSocketSpool();
+  private final WebSocketSpool inbox;
+  private final Reservation charge;
 
   /** Present while the stream is open. */
   private volatile Optional<Open> open = Optional.empty();
 
   private record Open(Session session, StreamConnection connection) {}
 
-  /**
-   * @param memory the budget for frames that are being decoded
-   */
   StreamWebSocketListener(
-      Function<Session, StreamConnection> opener,
-      RequestMemoryBudget memory,
-      StreamMetrics metrics) {
+      Function<Session, StreamConnection> opener, MemoryAccount memory, StreamMetrics metrics) {
     this.opener = opener;
     this.memory = memory;
+    this.charge = memory.newReservation(Share.CONNECTIONS);
+    this.inbox = new WebSocketSpool(memory);
     this.metrics = metrics;
   }
 
@@ -56,6 +63,10 @@ public final class StreamWebSocketListener implements Session.Listener {
   public void onWebSocketOpen(Session session) {
     open = Optional.of(new Open(session, opener.apply(session)));
     metrics.opened();
+    if (!charge.tryCharge(SESSION_BYTES, MemoryAccount.LONG_LIVED_FILL)) {
+      close(TRY_AGAIN_LATER, String.valueOf(memory.pool(Share.CONNECTIONS).refusal().getMessage()));
+      return;
+    }
     session.demand();
   }
 
@@ -67,7 +78,7 @@ public final class StreamWebSocketListener implements Session.Listener {
   public void onWebSocketPartialBinary(ByteBuffer part, boolean last, Callback callback) {
     Open stream = open.orElseThrow();
     if (Invocable.isNonBlockingInvocation()
-        && inbox.bytes() + part.remaining() > RequestMemoryBudget.SMALL_BYTES) {
+        && inbox.bytes() + part.remaining() > MemoryPool.SMALL_BYTES) {
       apart(() -> collect(stream, part, last, callback));
     } else {
       collect(stream, part, last, callback);
@@ -101,7 +112,7 @@ public final class StreamWebSocketListener implements Session.Listener {
    */
   private void take(Open stream) {
     int bytes = inbox.bytes();
-    if (bytes <= RequestMemoryBudget.SMALL_BYTES) {
+    if (bytes <= MemoryPool.SMALL_BYTES) {
       decode().ifPresent(requests -> accept(stream, requests));
     } else {
       apart(() -> takeLarge(stream, bytes));
@@ -109,9 +120,9 @@ public final class StreamWebSocketListener implements Session.Listener {
   }
 
   private void takeLarge(Open stream, int bytes) {
-    RequestMemoryBudget.Reservation taken = memory.newReservation();
+    Reservation taken = memory.newReservation(Share.FRAMES);
     try {
-      taken.take(bytes);
+      taken.take((long) bytes * DECODED_COPIES);
       decode()
           .ifPresent(
               requests -> {
@@ -184,6 +195,7 @@ public final class StreamWebSocketListener implements Session.Listener {
     open.ifPresent(_ -> metrics.closed());
     open = Optional.empty();
     inbox.close();
+    charge.close();
     callback.succeed();
   }
 }

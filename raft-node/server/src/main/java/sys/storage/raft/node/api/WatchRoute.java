@@ -9,17 +9,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HeadAsGetHandler;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemoryBudget;
-import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.SpooledResponse;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.ResponseBuilder;
+import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.state.ChangeEvent;
+import sys.storage.raft.node.state.ChangePosition;
 import sys.storage.raft.node.state.ChangesResult;
+import sys.storage.raft.node.state.HistoryPins.Pin;
+import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -39,8 +46,6 @@ final class WatchRoute {
   /** A divisor: watches may use a quarter of the connections. The rest are for reads and writes. */
   private static final int SHARE_OF_CONNECTIONS = 4;
 
-  private static final int MAX_WATCHES = HttpPort.clientConnections() / SHARE_OF_CONNECTIONS;
-
   /**
    * After sending events, a watch pauses for this time multiplied by the number of other open
    * watches. With more watches, each one therefore sends larger batches less often. Without the
@@ -48,7 +53,7 @@ final class WatchRoute {
    */
   private static final long PAUSE_NANOS_PER_WATCH = 50_000;
 
-  private static final int MAX_CHUNK_BYTES = 1 << 20;
+  private static final int MAX_CHUNK_BYTES = 256 << 10;
   private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
 
   /**
@@ -58,14 +63,14 @@ final class WatchRoute {
   private static final int LOOKS_PER_PROGRESS = 10;
 
   private final LeaderRouter router;
-  private final ClientQuota quota = ClientQuota.ofWatches("api", MAX_WATCHES);
-
-  /** A separate memory budget for watches, so that slow watchers delay only other watches. */
-  private final RequestMemoryBudget memory = RequestMemoryBudget.ofHeap();
-
+  private final MemoryAccount account;
+  private final ClientQuota quota;
   private volatile boolean closed;
 
-  WatchRoute(LeaderRouter router) {
+  WatchRoute(LeaderRouter router, MemoryAccount account) {
+    this.account = account;
+    this.quota =
+        ClientQuota.ofWatches("api", account.limits().connectionsPerPort() / SHARE_OF_CONNECTIONS);
     this.router = router;
   }
 
@@ -89,112 +94,140 @@ final class WatchRoute {
     // This call throws if the member was removed, because a removed member sees no more changes.
     var unused = router.member();
     KeyValueState state = router.state();
-    long from = from(ctx, state.revision());
-    RequestMemoryBudget.Reservation taken = memory.newReservation();
-    ChangesResult first = taken.read(() -> state.changes(prefix, from, 1), ChangesResult::bytes);
-    taken.giveBack();
-    if (first instanceof ChangesResult.Compacted(long oldest)) {
-      throw ProblemException.compacted(
-          ("changes from revision %d are compacted: read the keys again; the oldest available"
-                  + " revision is %d")
-              .formatted(from, oldest));
+    OptionalLong wanted = from(ctx);
+    try (Pin pin = state.pinChanges(wanted)) {
+      if (pin.isReleased() && wanted.orElse(Long.MAX_VALUE) <= state.revision()) {
+        throw ProblemException.compacted(
+            ("changes from revision %d are compacted: read the keys again; the oldest available"
+                    + " revision is %d")
+                .formatted(wanted.getAsLong(), state.firstWatched()));
+      }
+      watch(
+          ctx,
+          prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL),
+          pin,
+          wanted.orElse(pin.revision()));
     }
+  }
+
+  private void watch(Context ctx, KeyRange range, Pin pin, long from) {
     InetAddress client = InetAddress.ofLiteral(ctx.req().getRemoteAddr());
     Optional<ClientQuota.Limit> reached = quota.take(client);
     if (reached.isPresent()) {
       throw ProblemException.retryLater(
           Problem.OVERLOADED, "Overloaded", quota.text(reached.get()) + ": retry later");
     }
-    try {
-      answer(ctx, state, prefix, from, taken);
+    try (Reservation memory = account.newReservation(Share.RESPONSES)) {
+      OutputStream out = ServerSentEvents.begin(ctx);
+      if (!HeadAsGetHandler.isHead(ctx)) {
+        new Feed(range, pin, from, out, memory).follow(SpooledResponse.of(ctx));
+      }
+    } catch (IOException | MemoryExhaustedException e) {
+      // Either the client disconnected, which is how a watch normally ends, or the member has no
+      // memory for the events. The client resumes from its last event.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } finally {
       quota.giveBack(client);
     }
   }
 
-  private void answer(
-      Context ctx,
-      KeyValueState state,
-      Optional<Key> prefix,
-      long from,
-      RequestMemoryBudget.Reservation taken) {
-    try {
-      OutputStream out = ServerSentEvents.begin(ctx);
-      if (!HeadAsGetHandler.isHead(ctx)) {
-        follow(state, prefix, from, out, SpooledResponse.of(ctx), taken);
-      }
-    } catch (IOException | ProblemException e) {
-      // Either the client disconnected, which is how a watch normally ends, or slow watchers hold
-      // all the memory. The client resumes from its last event.
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      taken.giveBack();
-    }
-  }
-
-  private static long from(Context ctx, long newestRevision) {
+  /** Returns the first revision that the client wants, or empty for the next one. */
+  private static OptionalLong from(Context ctx) {
     return RequestParser.header(ctx, "Last-Event-ID")
         .map(id -> behind(RequestParser.number("Last-Event-ID", id)))
         .or(
             () ->
                 RequestParser.parameter(ctx, "from")
                     .map(text -> Math.max(1, RequestParser.number("from", text))))
-        .orElse(newestRevision + 1);
+        .map(OptionalLong::of)
+        .orElse(OptionalLong.empty());
   }
 
   private static long behind(long revision) {
     return revision == Long.MAX_VALUE ? revision : revision + 1;
   }
 
-  private void follow(
-      KeyValueState state,
-      Optional<Key> prefix,
-      long from,
-      OutputStream out,
-      SpooledResponse answer,
-      RequestMemoryBudget.Reservation taken)
-      throws IOException, InterruptedException {
-    long next = from;
-    int quietLooks = 0;
-    while (!closed) {
-      if (!state.awaitRevision(next, LOOK_INTERVAL)) {
-        if (++quietLooks % LOOKS_PER_PROGRESS == 0) {
-          progress(out, Math.min(next - 1, state.revision()));
-        }
-        continue;
-      }
-      long first = next;
-      switch (taken.read(
-          () -> state.changes(prefix, first, MAX_CHUNK_BYTES), ChangesResult::bytes)) {
-        case ChangesResult.Events(List<ChangeEvent> events, long nextRevision) -> {
-          write(out, events);
-          taken.giveBack();
-          next = nextRevision;
+  /** The events of one watch. */
+  private final class Feed {
+
+    private final KeyValueState state = router.state();
+    private final KeyRange range;
+    private final OutputStream out;
+    private final Reservation memory;
+    private final Pin pin;
+    private ChangePosition next;
+
+    /** The last event so far. It is held back until it is known whether it ends its revision. */
+    private Optional<ChangeEvent> last = Optional.empty();
+
+    private Feed(KeyRange range, Pin pin, long from, OutputStream out, Reservation memory) {
+      this.range = range;
+      this.pin = pin;
+      this.next = ChangePosition.startOf(from);
+      this.out = out;
+      this.memory = memory;
+    }
+
+    private void follow(SpooledResponse answer) throws IOException, InterruptedException {
+      int quietLooks = 0;
+      while (!closed) {
+        if (!state.awaitRevision(next.revision(), LOOK_INTERVAL)) {
+          if (++quietLooks % LOOKS_PER_PROGRESS == 0) {
+            long revision = Math.min(next.revision() - 1, state.revision());
+            ServerSentEvents.write(
+                out, "progress", Optional.of(revision), Map.of("revision", revision));
+            out.flush();
+          }
+        } else if (!writeBatch()) {
+          return;
+        } else if (next.isWithinRevision()) {
+          // The rest of a large revision is spooled without waiting for the client, because the
+          // last event is still in memory.
+          ResponseBuilder.letOthersRun();
+        } else {
+          memory.giveBack();
+          pin.advanceTo(next.revision());
           answer.awaitTaken();
           TimeUnit.NANOSECONDS.sleep(PAUSE_NANOS_PER_WATCH * (open() - 1));
+        }
+      }
+    }
+
+    /** Writes the next events, or returns false if they have been compacted. */
+    private boolean writeBatch() throws IOException {
+      ChangesResult read =
+          memory.read(
+              () -> state.changes(range, next, MAX_CHUNK_BYTES, false, pin), ChangesResult::bytes);
+      switch (read) {
+        case ChangesResult.Events(List<ChangeEvent> events, ChangePosition following) -> {
+          for (ChangeEvent event : events) {
+            writeLast(event.revision());
+            last = Optional.of(event);
+          }
+          next = following;
+          if (!next.isWithinRevision() && last.isPresent()) {
+            writeLast(next.revision());
+            out.flush();
+          }
+          return true;
         }
         case ChangesResult.Compacted(long oldest) -> {
           ServerSentEvents.write(
               out, "compacted", Optional.empty(), Map.of("oldestRevision", oldest));
           out.flush();
-          return;
+          return false;
         }
       }
     }
-  }
 
-  private static void progress(OutputStream out, long revision) throws IOException {
-    ServerSentEvents.write(out, "progress", Optional.of(revision), Map.of("revision", revision));
-    out.flush();
-  }
-
-  private static void write(OutputStream out, List<ChangeEvent> events) throws IOException {
-    for (int i = 0; i < events.size(); i++) {
-      ChangeEvent change = events.get(i);
-      boolean lastOfRevision =
-          i + 1 == events.size() || events.get(i + 1).revision() != change.revision();
-      Optional<Long> id = lastOfRevision ? Optional.of(change.revision()) : Optional.empty();
+    private void writeLast(long followingRevision) throws IOException {
+      if (last.isEmpty()) {
+        return;
+      }
+      ChangeEvent change = last.get();
+      last = Optional.empty();
+      Optional<Long> id = Optional.of(change.revision()).filter(it -> it != followingRevision);
       switch (change) {
         case ChangeEvent.Written(KeyValue keyValue, Optional<KeyValue> _) ->
             ServerSentEvents.write(out, "put", id, new KeyValueJson.Put(keyValue));
@@ -202,9 +235,6 @@ final class WatchRoute {
             ServerSentEvents.write(
                 out, "delete", id, Map.of("key", key.toString(), "revision", revision));
       }
-    }
-    if (!events.isEmpty()) {
-      out.flush();
     }
   }
 }

@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.concurrent.Executor;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.rpc.CallMemory;
 
 /** Runs calls that block, each on its own thread. */
 final class BlockingCallRunner {
@@ -21,21 +22,30 @@ final class BlockingCallRunner {
     void run() throws InterruptedException;
   }
 
+  /** Like {@link #start}, for work that may wait for a long time. */
+  static void startLong(ServerCallStreamObserver<?> out, Work work) {
+    CallMemory.current().stayOpen();
+    var unused = CallMemory.current().chargeThread();
+    start(out, work);
+  }
+
   /** Starts the work on a new thread. An exception becomes the call's error status. */
   static void start(ServerCallStreamObserver<?> out, Work work) {
     // Set an empty cancel handler, because without one gRPC throws an exception when a response is
     // sent to a client that has disconnected.
     out.setOnCancelHandler(() -> {});
     // Fork the context so that a cancellation does not reach the work. The work may still have to
-    // clean up for its client, for example by leaving a lock queue.
-    Context context = Context.current().fork();
+    // clean up for its client, for example by leaving a lock queue. For that reason, the work also
+    // has its own memory.
+    var memory = new CallMemory(CallMemory.current().account());
+    Context context = memory.addTo(Context.current().fork());
     Thread.ofVirtual()
         .name("etcd-call")
         .start(
             UncaughtErrors.reporting(
                 context.wrap(
                     () -> {
-                      try {
+                      try (memory) {
                         work.run();
                       } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();

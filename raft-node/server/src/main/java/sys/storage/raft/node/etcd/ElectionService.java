@@ -42,7 +42,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   @Override
   public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> observer) {
     var out = (ServerCallStreamObserver<CampaignResponse>) observer;
-    BlockingCallRunner.start(
+    BlockingCallRunner.startLong(
         out,
         () -> {
           LockQueue.Entry place =
@@ -125,20 +125,34 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
     var out = (ServerCallStreamObserver<LeaderResponse>) observer;
-    BlockingCallRunner.start(
+    var responses = new FlowControlledSender<>(out);
+    BlockingCallRunner.startLong(
         out,
         () -> {
           KeyValue told = KeyValue.getDefaultInstance();
           while (!out.isCancelled()) {
+            responses.awaitReady();
             long seen = state.revision();
-            Optional<RangeResponse> first = line.first(request.getName());
-            if (first.isPresent() && !LockQueue.only(first.get()).equals(told)) {
-              told = LockQueue.only(first.get());
-              out.onNext(response(first.get()));
-            }
+            told = tellLeader(request, told, responses);
             var unused = state.awaitRevision(seen + 1, LOOK_AGAIN);
           }
         });
+  }
+
+  /**
+   * Sends the leader's entry if it has changed.
+   *
+   * @return the entry that the client knows, without its value, which may be large
+   */
+  private KeyValue tellLeader(
+      LeaderRequest request, KeyValue told, FlowControlledSender<LeaderResponse> out) {
+    Optional<RangeResponse> first = line.first(request.getName());
+    KeyValue present =
+        first.map(it -> LockQueue.only(it).toBuilder().clearValue().build()).orElse(told);
+    if (!present.equals(told)) {
+      out.send(response(first.orElseThrow()));
+    }
+    return present;
   }
 
   @Override

@@ -7,9 +7,10 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
-import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.NodeBusyException;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
@@ -39,9 +40,13 @@ final class EtcdErrors {
 
   /** Creates the error for a request that this member cannot execute now and has not executed. */
   static StatusRuntimeException notHere(String text) {
+    return notExecuted(Status.UNAVAILABLE.withDescription(text));
+  }
+
+  private static StatusRuntimeException notExecuted(Status status) {
     var trailers = new Metadata();
     trailers.put(NOT_EXECUTED, "true");
-    return Status.UNAVAILABLE.withDescription(text).asRuntimeException(trailers);
+    return status.asRuntimeException(trailers);
   }
 
   static StatusRuntimeException noLeader() {
@@ -74,6 +79,12 @@ final class EtcdErrors {
         .asRuntimeException();
   }
 
+  /** Returns whether the leader has not executed a write because too many others are waiting. */
+  static boolean isLeaderBusy(Throwable failure) {
+    return isNotExecuted(failure)
+        && of(failure).getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED;
+  }
+
   static boolean isNotExecuted(Throwable failure) {
     return unwrapped(failure) instanceof StatusRuntimeException status
         && status.getTrailers() != null
@@ -101,7 +112,8 @@ final class EtcdErrors {
       case EtcdFailure refused -> of(refused.reason());
       case TimeoutException _ -> timedOut();
       case CancellationException _ -> stopped();
-      case ProblemException overloaded -> tooManyRequests(overloaded.problem().detail());
+      case MemoryExhaustedException overloaded ->
+          ApiCall.overloaded(overloaded).asRuntimeException();
       case NodeBusyException busy -> of(busy.reason());
       case Throwable fault ->
           Status.INTERNAL.withDescription(fault.toString()).withCause(fault).asRuntimeException();
@@ -111,7 +123,7 @@ final class EtcdErrors {
   static StatusRuntimeException of(RetryableRefusal notNow) {
     return switch (notNow.why()) {
       case NOT_LEADING -> noLeader();
-      case OVERLOADED -> tooManyRequests(notNow.text());
+      case OVERLOADED -> notExecuted(tooManyRequests(notNow.text()).getStatus());
       case FULL ->
           Status.RESOURCE_EXHAUSTED
               .withDescription("etcdserver: mvcc: database space exceeded")
@@ -128,7 +140,7 @@ final class EtcdErrors {
           case COMPACTED, FUTURE_REVISION, LEASE_TOO_LONG -> Status.OUT_OF_RANGE;
           case LEASE_NOT_FOUND -> Status.NOT_FOUND;
           case LEASE_EXISTS -> Status.FAILED_PRECONDITION;
-          case TOO_MUCH_AT_ONCE, TOO_MANY_ACCOUNTS -> Status.RESOURCE_EXHAUSTED;
+          case TOO_MUCH_AT_ONCE, RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS -> Status.RESOURCE_EXHAUSTED;
           case MALFORMED,
               KEY_NOT_FOUND,
               EMPTY_KEY,

@@ -1,14 +1,9 @@
 package sys.storage.raft.node.etcd;
 
-import io.grpc.Server;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
-import io.grpc.util.TransmitStatusRuntimeExceptionInterceptor;
-import io.netty.buffer.PooledByteBufAllocator;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -17,15 +12,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
-import sys.storage.raft.node.gateway.Gateway;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.http.RequestMemoryBudget;
-import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.store.Store;
@@ -37,24 +28,12 @@ import sys.storage.raft.node.transport.PeerAddresses;
 /** The port that speaks the protocol of etcd. */
 public final class EtcdPort implements AutoCloseable {
 
-  private static final int FLOW_WINDOW_BYTES = 256 << 10;
-  private static final int PAGE_BYTES = 8 << 10;
+  /** The heap of an idle HTTP/2 connection, without TLS and with it. */
+  private static final int CONNECTION_BYTES = 8 << 10;
 
-  /** Netty allocates memory in chunks of {@code PAGE_BYTES << CHUNK_ORDER} bytes. */
-  private static final int CHUNK_ORDER = 5;
+  private static final int TLS_CONNECTION_BYTES = 13 << 10;
 
-  /** How many buffers each thread caches for reuse. */
-  private static final int SMALL_BUFFERS = 64;
-
-  private static final int LARGE_BUFFERS = 16;
   private static final long ANSWER_MILLIS = 1_000;
-
-  /**
-   * gRPC's logger, which is limited to severe messages because gRPC warns about every client that
-   * disconnects during a call. This field holds a strong reference, because a logger loses its
-   * level when it is garbage-collected.
-   */
-  private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 
   private final int port;
   private final PortLifecycle lifecycle;
@@ -83,11 +62,12 @@ public final class EtcdPort implements AutoCloseable {
       Passwords passwords,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
+      MemoryAccount account,
       int connectionsPerClient,
       String bindAddress,
       int port)
       throws IOException {
-    GRPC_LOG.setLevel(Level.SEVERE);
+
     var self = new LocalMember(node);
     Optional<OptionalTlsNegotiator> channels = tls.map(OptionalTlsNegotiator::new);
     var credentials = new CallerAuthenticator(state, channels);
@@ -98,26 +78,15 @@ public final class EtcdPort implements AutoCloseable {
     // for serializable reads and watches. Queries about users and roles therefore wait only for
     // this cluster's latest state, which may be behind that of the primary cluster.
     var accounts = new LinearizableQueryExecutor(self, leader, store, () -> store.current(false));
-    var keys = new KvService(state, self, leader, fresh, credentials, RequestMemoryBudget.ofHeap());
-    var leases = new LeaseService(node, state, leader, credentials);
-    var watches = new WatchService(state, self, credentials);
+    var keys = new KvService(state, self, leader, fresh, credentials);
+    var leases = new LeaseService(node, state, leader, credentials, account);
+    var watches = new WatchService(state, self, credentials, account);
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     var line = new LockQueue(state, keys, leases);
-    var inboundLimiter = new InboundRequestLimiter();
-    var calls = new InFlightCallTracker();
     ClientQuota quota =
-        ClientQuota.divided("etcd", HttpPort.clientConnections(), connectionsPerClient)
+        ClientQuota.divided("etcd", account.limits().connectionsPerPort(), connectionsPerClient)
+            .charging(account, tls.isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
             .showIn(metrics.registry());
-    var unused =
-        threads.scheduleWithFixedDelay(
-            () -> {
-              inboundLimiter.endSlowOnes();
-              channels.ifPresent(OptionalTlsNegotiator::endForbidden);
-              store.connect();
-            },
-            1,
-            1,
-            TimeUnit.SECONDS);
     var tracers = List.of(new CallMetrics(metrics.registry()), new GrpcCallLogger());
     List<ServerServiceDefinition> services =
         Stream.of(
@@ -135,44 +104,46 @@ public final class EtcdPort implements AutoCloseable {
                 service ->
                     ServerInterceptors.intercept(
                         service,
-                        TransmitStatusRuntimeExceptionInterceptor.instance(),
-                        inboundLimiter,
                         new AuthorizationInterceptor(state, credentials),
                         credentials,
-                        new CallHeadersInterceptor(),
-                        calls)) // The last interceptor runs first.
+                        new CallHeadersInterceptor())) // The last interceptor runs first.
             .toList();
     var pages =
         new MonitoringEndpoints(
-            MaintenanceService.PROTOCOL_VERSION, new MemberHealth(node, keys), metrics::scrape);
-    var gateway = new Gateway(services, tracers, pages, RequestMemoryBudget.ofHeap());
+            MaintenanceService.PROTOCOL_VERSION,
+            new MemberHealth(node, keys, account),
+            metrics::scrape);
     var address = new InetSocketAddress(bindAddress, port);
-    NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(address)
-            .bossEventLoopGroup(threads)
-            .workerEventLoopGroup(threads)
-            .channelFactory(() -> new ConnectionLimitingServerChannel(quota, channels, gateway))
-            .withChildOption(
-                ChannelOption.ALLOCATOR,
-                new PooledByteBufAllocator(
-                    true, 1, 1, PAGE_BYTES, CHUNK_ORDER, SMALL_BUFFERS, LARGE_BUFFERS, false))
-            .directExecutor() // Nothing in the services blocks.
-            .flowControlWindow(FLOW_WINDOW_BYTES)
-            .maxInboundMessageSize(Gateway.MAX_REQUEST_BYTES)
-            .permitKeepAliveTime(5, TimeUnit.SECONDS)
-            .permitKeepAliveWithoutCalls(true)
-            .addServices(services.stream().map(MalformedRequestGuard::of).toList());
-    tracers.forEach(builder::addStreamTracerFactory);
-    Server server = builder.build();
+    var server =
+        new EtcdServer(
+            address,
+            threads,
+            new EtcdServer.Api(services, tracers, pages),
+            account,
+            quota,
+            channels);
+    var unused =
+        threads.scheduleWithFixedDelay(
+            () -> {
+              server.cutOffStalledClients();
+              watches.tick();
+              channels.ifPresent(OptionalTlsNegotiator::endForbidden);
+              store.connect();
+            },
+            1,
+            1,
+            TimeUnit.SECONDS);
     Runnable endStreams =
         () -> {
           watches.close();
           leases.close();
-          gateway.close();
         };
     try {
       return new EtcdPort(
-          port, new PortLifecycle(node, server, address, endStreams, calls::stop), threads, leader);
+          port,
+          new PortLifecycle(node, server, address, endStreams, server::failCalls),
+          threads,
+          leader);
     } catch (IOException e) {
       server.shutdownNow();
       end(threads, leader);

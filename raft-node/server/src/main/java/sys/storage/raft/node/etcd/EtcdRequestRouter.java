@@ -13,7 +13,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.etcd.api.KVGrpc;
@@ -24,6 +27,9 @@ import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.command.Caller;
@@ -49,17 +55,24 @@ final class EtcdRequestRouter implements AutoCloseable {
       CompletableFuture.delayedExecutor(
           LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
+  /** A busy leader is asked less often, because each attempt sends the whole request again. */
+  private static final Executor MUCH_LATER =
+      CompletableFuture.delayedExecutor(
+          5 * LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+
   /**
    * Calls that are safe to repeat, and are therefore retried at the next leader if a leader dies
    * before it answers. The retry matters to Patroni, which demotes its PostgreSQL primary after a
    * single failed lease renewal.
    */
-  private static final Set<MethodDescriptor<?, ?>> IDEMPOTENT =
-      Set.of(
-          LeaseGrpc.getLeaseKeepAliveMethod(),
-          LeaseGrpc.getLeaseTimeToLiveMethod(),
-          LeaseGrpc.getLeaseLeasesMethod(),
-          KVGrpc.getRangeMethod());
+  private static final Set<String> IDEMPOTENT =
+      Stream.of(
+              LeaseGrpc.getLeaseKeepAliveMethod(),
+              LeaseGrpc.getLeaseTimeToLiveMethod(),
+              LeaseGrpc.getLeaseLeasesMethod(),
+              KVGrpc.getRangeMethod())
+          .map(MethodDescriptor::getFullMethodName)
+          .collect(Collectors.toUnmodifiableSet());
 
   private final RaftNode node;
   private final PeerAddresses addresses;
@@ -95,6 +108,19 @@ final class EtcdRequestRouter implements AutoCloseable {
     CompletableFuture<A> answer(RaftMember member, Q request);
   }
 
+  /** Turns the state machine's reply into a response. */
+  @FunctionalInterface
+  private interface Decoder<A> {
+    /**
+     * @param member the header fields that the responding member adds
+     */
+    A decode(byte[] reply, ResponseHeader member) throws EtcdFailure;
+  }
+
+  private static <A extends MessageLite> Decoder<A> parsing(Parser<A> parser) {
+    return (reply, header) -> EtcdCommand.response(reply, parser, header);
+  }
+
   /** Answers a call with the leader's response. */
   <Q, A> void answer(
       MethodDescriptor<Q, A> method, Q request, StreamObserver<A> out, AtLeader<Q, A> atLeader) {
@@ -124,14 +150,14 @@ final class EtcdRequestRouter implements AutoCloseable {
     return ask(new Question<>(method, request, atLeader, false));
   }
 
-  /**
-   * Executes a command for the caller on whichever member leads.
-   *
-   * @param parser parses the response for this kind of command
-   */
-  <Q extends MessageLite, A extends MessageLite> CompletableFuture<A> command(
-      MethodDescriptor<Q, A> method, EtcdCommand.Kind kind, Q request, Parser<A> parser) {
-    AtLeader<Q, A> execution = (member, asked) -> execute(member, kind, asked, parser);
+  /** Executes a command for the caller on whichever member leads. */
+  <Q extends MessageLite> CompletableFuture<EncodedResponse> command(
+      MethodDescriptor<Q, EncodedResponse> method, EtcdCommand.Kind kind, Q request) {
+    CallMemory memory = CallMemory.current();
+    Decoder<EncodedResponse> decoder =
+        (reply, header) -> EncodedResponse.ofReply(reply, header, memory);
+    AtLeader<Q, EncodedResponse> execution =
+        (member, asked) -> prepare(member, kind, asked, decoder).get();
     return ask(new Question<>(method, request, execution, true));
   }
 
@@ -148,11 +174,11 @@ final class EtcdRequestRouter implements AutoCloseable {
   private <Q, A> CompletableFuture<A> ask(Question<Q, A> question) {
     boolean mayForward = !CallHeadersInterceptor.isForwarded();
     Executor inContext = Context.current().fixedContextExecutor(Runnable::run);
-    return attempt(question, mayForward, System.nanoTime() + PATIENCE_NANOS, inContext);
+    return attempt(question, mayForward, System.nanoTime(), inContext);
   }
 
   private <Q, A> CompletableFuture<A> attempt(
-      Question<Q, A> question, boolean mayForward, long deadline, Executor inContext) {
+      Question<Q, A> question, boolean mayForward, long sinceNanos, Executor inContext) {
     if (Context.current().isCancelled()) {
       // Do not submit a request that the client has cancelled, because the client does not expect
       // its write to be applied later.
@@ -161,15 +187,23 @@ final class EtcdRequestRouter implements AutoCloseable {
     CompletableFuture<A> answer = once(question, mayForward);
     return answer.exceptionallyCompose(
         failure ->
-            mayForward && mayRepeat(question, failure) && System.nanoTime() - deadline < 0
-                ? CompletableFuture.supplyAsync(() -> true, LATER)
-                    .thenComposeAsync(_ -> attempt(question, true, deadline, inContext), inContext)
+            mayForward
+                    && mayRepeat(question, failure)
+                    && System.nanoTime() - sinceNanos < patienceNanos(failure)
+                ? CompletableFuture.supplyAsync(
+                        () -> true, EtcdErrors.isLeaderBusy(failure) ? MUCH_LATER : LATER)
+                    .thenComposeAsync(
+                        _ -> attempt(question, true, sinceNanos, inContext), inContext)
                 : CompletableFuture.failedFuture(failure));
+  }
+
+  private static long patienceNanos(Throwable failure) {
+    return EtcdErrors.isLeaderBusy(failure) ? MemoryAccount.PATIENCE.toNanos() : PATIENCE_NANOS;
   }
 
   private static boolean mayRepeat(Question<?, ?> question, Throwable failure) {
     return EtcdErrors.isNotExecuted(failure)
-        || (IDEMPOTENT.contains(question.method())
+        || (IDEMPOTENT.contains(question.method().getFullMethodName())
             && !EtcdErrors.isFromStandby(failure)
             && EtcdErrors.of(failure).getStatus().getCode() == Status.Code.UNAVAILABLE);
   }
@@ -227,10 +261,15 @@ final class EtcdRequestRouter implements AutoCloseable {
    */
   <A extends MessageLite> Supplier<CompletableFuture<A>> prepare(
       RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
+    return prepare(member, kind, request, parsing(parser));
+  }
+
+  private <A> Supplier<CompletableFuture<A>> prepare(
+      RaftMember member, EtcdCommand.Kind kind, MessageLite request, Decoder<A> decoder) {
     boolean forwarded = CallHeadersInterceptor.isForwarded();
     try {
       Caller caller = credentials.caller();
-      return () -> execute(member, caller, forwarded, kind, request, parser);
+      return () -> execute(member, caller, forwarded, kind, request, decoder);
     } catch (EtcdFailure refused) {
       return () -> CompletableFuture.failedFuture(refused);
     }
@@ -239,19 +278,19 @@ final class EtcdRequestRouter implements AutoCloseable {
   /** Has the leader execute a command that no user sent, such as revoking an expired lease. */
   <A extends MessageLite> CompletableFuture<A> executeForCluster(
       RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
-    return execute(member, Caller.CLUSTER, false, kind, request, parser);
+    return execute(member, Caller.CLUSTER, false, kind, request, parsing(parser));
   }
 
   /**
    * @param forwarded whether another member forwarded the request and waits for the response
    */
-  private <A extends MessageLite> CompletableFuture<A> execute(
+  private <A> CompletableFuture<A> execute(
       RaftMember member,
       Caller caller,
       boolean forwarded,
       EtcdCommand.Kind kind,
       MessageLite request,
-      Parser<A> parser) {
+      Decoder<A> decoder) {
     if (member.state().featureLevel() < KeyValueState.LEVEL_OF_ETCD) {
       return CompletableFuture.failedFuture(
           EtcdErrors.notHere("etcdserver: some members still run a release without this API"));
@@ -261,15 +300,28 @@ final class EtcdRequestRouter implements AutoCloseable {
       return CompletableFuture.failedFuture(new EtcdFailure(EtcdFailure.Reason.VALUE_TOO_LONG));
     }
     byte[] command = credentials.named(caller, EtcdCommand.encode(kind, request));
-    CompletableFuture<CommandResult> result =
+    // A refusal is thrown only later, so that a follower executes the command first in that case
+    // too.
+    Function<CommandResult, Supplier<A>> receive =
+        result -> {
+          try {
+            A response = response(member, forwarded, result, decoder);
+            return () -> response;
+          } catch (RuntimeException refused) {
+            return () -> {
+              throw refused;
+            };
+          }
+        };
+    CompletableFuture<Supplier<A>> received =
         caller.equals(Caller.CLUSTER)
-            ? member.executeForCluster(command)
-            : store.execute(command, WhenBehind.FAIL, eventLoop);
-    return result.thenApply(end -> response(member, forwarded, end, parser));
+            ? member.executeForCluster(command).thenApply(receive)
+            : store.execute(command, WhenBehind.FAIL, eventLoop, receive);
+    return received.thenApply(Supplier::get);
   }
 
-  private static <A extends MessageLite> A response(
-      RaftMember member, boolean forwarded, CommandResult result, Parser<A> parser) {
+  private static <A> A response(
+      RaftMember member, boolean forwarded, CommandResult result, Decoder<A> decoder) {
     return switch (result) {
       case CommandResult.Executed(long index, byte[] reply) -> {
         ResponseHeader header = ResponseHeaders.withoutRevision(member);
@@ -278,9 +330,12 @@ final class EtcdRequestRouter implements AutoCloseable {
           member.tellCommitted();
         }
         try {
-          yield EtcdCommand.response(reply, parser, header);
+          yield decoder.decode(reply, header);
         } catch (EtcdFailure refused) {
           throw EtcdErrors.of(refused);
+        } catch (MemoryExhaustedException noRoom) {
+          // A refusal would make the client repeat the command, which has been executed.
+          throw EtcdErrors.timedOut();
         }
       }
       case CommandResult.Unknown _ -> throw EtcdErrors.timedOut();

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -11,7 +12,10 @@ import sys.storage.raft.etcd.api.LeaseKeepAliveResponse;
  */
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
-  private final StreamObserver<LeaseKeepAliveResponse> out;
+  /** The most renewals in progress. The client must wait with further ones. */
+  private static final int WINDOW = 16;
+
+  private final ServerCallStreamObserver<LeaseKeepAliveResponse> out;
   private final Function<LeaseKeepAliveRequest, CompletableFuture<LeaseKeepAliveResponse>> renew;
 
   /**
@@ -21,21 +25,26 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
 
   KeepAliveStream(
-      StreamObserver<LeaseKeepAliveResponse> out,
+      ServerCallStreamObserver<LeaseKeepAliveResponse> out,
       Function<LeaseKeepAliveRequest, CompletableFuture<LeaseKeepAliveResponse>> renew) {
     this.out = out;
     this.renew = renew;
+    out.disableAutoRequest();
+    out.request(WINDOW);
   }
 
   @Override
   public void onNext(LeaseKeepAliveRequest request) {
-    CompletableFuture<LeaseKeepAliveResponse> answer = renew.apply(request);
+    // Keep only the id, because unknown fields can make a request large.
+    CompletableFuture<LeaseKeepAliveResponse> answer =
+        renew.apply(LeaseKeepAliveRequest.newBuilder().setID(request.getID()).build());
     last =
         last.thenCompose(_ -> answer)
             .handle(
                 (found, failure) -> {
                   if (failure == null) {
                     out.onNext(found);
+                    out.request(1);
                     return true;
                   }
                   out.onError(EtcdErrors.of(failure));

@@ -1,13 +1,15 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.MessageLite;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.CompactionResponse;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
@@ -20,8 +22,10 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RangeStreamResponse;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.rpc.CallMemory;
+import sys.storage.raft.node.state.EtcdCommandCost;
+import sys.storage.raft.node.state.EtcdRangeOrder;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
@@ -32,27 +36,24 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 /** Serves etcd's KV RPCs: reads, writes, transactions and compaction. */
 final class KvService extends KVGrpc.KVImplBase {
 
-  /**
-   * The size limit of a range response, if the request limits the number of keys. The response may
-   * contain fewer keys than requested, because a client that sets a limit reads page by page and
-   * then asks for the remaining keys. Limiting the number of keys does not bound the size:
-   * kube-apiserver asks for 10,000 objects, however large they are. By default, many clients reject
-   * messages over 4 MiB, so this value leaves room for the response header below that size.
-   */
-  private static final int PAGE_BYTES = (4 << 20) - 128;
+  private static final Duration CATCH_UP_TIME = Duration.ofSeconds(5);
 
-  /**
-   * A request reserves twice its size, because it is in memory both as received and as an encoded
-   * command.
-   */
-  private static final int COPIES = 2;
+  private static final MethodDescriptor<RangeRequest, EncodedResponse> RANGE =
+      EncodedResponse.forwarding(KVGrpc.getRangeMethod());
+  private static final MethodDescriptor<PutRequest, EncodedResponse> PUT =
+      EncodedResponse.forwarding(KVGrpc.getPutMethod());
+  private static final MethodDescriptor<DeleteRangeRequest, EncodedResponse> DELETE =
+      EncodedResponse.forwarding(KVGrpc.getDeleteRangeMethod());
+  private static final MethodDescriptor<TxnRequest, EncodedResponse> TXN =
+      EncodedResponse.forwarding(KVGrpc.getTxnMethod());
+  private static final MethodDescriptor<CompactionRequest, EncodedResponse> COMPACT =
+      EncodedResponse.forwarding(KVGrpc.getCompactMethod());
 
   private final KeyValueState state;
   private final LocalMember self;
   private final EtcdRequestRouter leader;
   private final LinearizableQueryExecutor fresh;
   private final CallerAuthenticator credentials;
-  private final RequestMemoryBudget memory;
   private final RangeDeleter deletion;
 
   KvService(
@@ -60,15 +61,13 @@ final class KvService extends KVGrpc.KVImplBase {
       LocalMember self,
       EtcdRequestRouter leader,
       LinearizableQueryExecutor fresh,
-      CallerAuthenticator credentials,
-      RequestMemoryBudget memory) {
+      CallerAuthenticator credentials) {
     this.state = state;
     this.self = self;
     this.leader = leader;
     this.fresh = fresh;
     this.credentials = credentials;
-    this.memory = memory;
-    this.deletion = new RangeDeleter(state, leader);
+    this.deletion = new RangeDeleter(state, part -> command(DELETE, Kind.DELETE_RANGE, part));
   }
 
   /** Validates a request before it is submitted to the cluster. */
@@ -90,119 +89,129 @@ final class KvService extends KVGrpc.KVImplBase {
   @Override
   public void range(RangeRequest request, StreamObserver<RangeResponse> out) {
     if (passes(() -> EtcdChecks.check(request), out)) {
-      EtcdRequestRouter.respond(range(request), out);
+      EncodedResponse.respond(range(request), out);
     }
   }
 
   @Override
   public void rangeStream(RangeRequest request, StreamObserver<RangeStreamResponse> observer) {
     if (passes(() -> EtcdChecks.check(request), observer)) {
-      Optional<String> refusal = EtcdRangeReader.whyNotInParts(request);
+      Optional<String> refusal = EtcdRangeOrder.whyNotInParts(request);
       if (refusal.isPresent()) {
         observer.onError(Status.UNIMPLEMENTED.withDescription(refusal.get()).asRuntimeException());
         return;
       }
       var out = (ServerCallStreamObserver<RangeStreamResponse>) observer;
-      BlockingCallRunner.start(
-          out, new RangeStreamTask(this, state, self.present(), credentials, memory, request, out));
+      BlockingCallRunner.startLong(
+          out, new RangeStreamTask(this, state, self.present(), credentials, request, out));
     }
   }
 
   /**
    * Reads locally if this member can guarantee the requested consistency, otherwise at the leader.
+   * A large response is never forwarded. This member then catches up, and reads locally.
    */
-  CompletableFuture<RangeResponse> range(RangeRequest request) {
+  CompletableFuture<EncodedResponse> range(RangeRequest request) {
     RaftMember member = self.present();
-    return request.getSerializable()
-        ? CompletableFuture.supplyAsync(() -> read(member, request), BlockingCallRunner.threads())
-        : fresh.ask(KVGrpc.getRangeMethod(), request, this::read);
+    Executor threads = BlockingCallRunner.threads();
+    if (request.getSerializable()) {
+      return CompletableFuture.supplyAsync(() -> read(member, request), threads);
+    }
+    return fresh
+        .ask(RANGE, request, this::read)
+        .exceptionallyComposeAsync(
+            failure -> {
+              if (!LeaderChannel.isTooLarge(failure)) {
+                return CompletableFuture.failedFuture(failure);
+              }
+              awaitNewest(request);
+              return CompletableFuture.completedFuture(read(member, request));
+            },
+            threads);
   }
 
-  private RangeResponse read(RaftMember member, RangeRequest request) {
-    RequestMemoryBudget.Reservation taken = memory.newReservation();
-    var bytes = new AtomicLong();
+  /**
+   * Blocks until this member is up to date. A linearizable read of one key, here or at the leader,
+   * gives the revision to wait for.
+   */
+  void awaitNewest(RangeRequest request) {
+    RangeRequest first =
+        RangeRequest.newBuilder().setKey(request.getKey()).setCountOnly(true).build();
+    long revision = fresh.ask(RANGE, first, this::read).join().header().getRevision();
+    try {
+      if (!state.awaitRevision(revision - EtcdRangeReader.FIRST_REVISION, CATCH_UP_TIME)) {
+        throw EtcdErrors.timedOut();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw EtcdErrors.stopped();
+    }
+  }
+
+  private EncodedResponse read(RaftMember member, RangeRequest request) {
     try {
       state
           .rights()
           .require(Use.READ, credentials.caller(), request.getKey(), request.getRangeEnd());
-      RangeResponse response =
-          EtcdRangeReader.read(
-              state,
-              request,
-              PAGE_BYTES,
-              more -> {
-                if (bytes.addAndGet(more) > memory.limitBytes()) {
-                  throw Status.RESOURCE_EXHAUSTED
-                      .withDescription(
-                          "etcdserver: the answer is larger than the %d bytes that this member may use for one: ask for fewer keys at once, with a limit"
-                              .formatted(memory.limitBytes()))
-                      .asRuntimeException();
-                }
-                taken.take(more);
-              });
-      return response.toBuilder()
-          .setHeader(ResponseHeaders.of(member, response.getHeader().getRevision()))
-          .build();
+      CallMemory memory = CallMemory.current();
+      EtcdRangeReader.Encoded found = EtcdRangeReader.read(state, request, memory.responses());
+      return new EncodedResponse(
+          ResponseHeaders.of(member, found.etcdRevision()), memory.own(found.body()));
     } catch (EtcdFailure refused) {
       throw EtcdErrors.of(refused);
-    } finally {
-      taken.giveBack();
     }
   }
 
   @Override
   public void put(PutRequest request, StreamObserver<PutResponse> out) {
     if (passes(() -> EtcdChecks.check(request), out)) {
-      EtcdRequestRouter.respond(
-          holding(
-              request,
-              () -> leader.command(KVGrpc.getPutMethod(), Kind.PUT, request, PutResponse.parser())),
-          out);
+      EncodedResponse.respond(command(PUT, Kind.PUT, request), out);
     }
   }
 
   /**
-   * Reserves memory for a request until it is answered, so that many large requests cannot fill the
-   * heap.
+   * Has the leader execute a command. Commands that read much data take turns, so that their
+   * replies fit in memory and other writes do not wait behind many of them in the log.
    */
-  private <A> CompletableFuture<A> holding(
-      MessageLite request, Supplier<CompletableFuture<A>> answer) {
-    RequestMemoryBudget.Reservation taken = memory.newReservation();
-    if (!taken.tryTakeAny(request.getSerializedSize() * COPIES)) {
-      return CompletableFuture.failedFuture(
-          EtcdErrors.tooManyRequests(
-              "the requests in progress have reached their memory limit: retry later"));
-    }
-    return answer.get().whenComplete((_, _) -> taken.giveBack());
+  private <Q extends MessageLite> CompletableFuture<EncodedResponse> command(
+      MethodDescriptor<Q, EncodedResponse> method, Kind kind, Q request) {
+    CallMemory memory = CallMemory.current();
+    var cost = new EtcdCommandCost(request);
+    Function<Long, CompletableFuture<EncodedResponse>> execute =
+        bytes -> memory.withRoomFor(bytes, () -> leader.command(method, kind, request));
+    return cost.bytesAtOnce(state)
+        .map(execute)
+        .orElseGet(
+            () ->
+                CompletableFuture.completedFuture(cost)
+                    .thenComposeAsync(
+                        it -> execute.apply(it.bytes(state)), BlockingCallRunner.threads()));
   }
 
   @Override
   public void deleteRange(DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> out) {
     if (passes(() -> EtcdChecks.check(request), out)) {
-      EtcdRequestRouter.respond(delete(request), out);
+      EncodedResponse.respond(delete(request), out);
     }
   }
 
-  CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request) {
+  CompletableFuture<EncodedResponse> delete(DeleteRangeRequest request) {
     return deletion.delete(request);
   }
 
   @Override
   public void txn(TxnRequest request, StreamObserver<TxnResponse> out) {
     if (passes(() -> EtcdChecks.check(request), out)) {
-      EtcdRequestRouter.respond(holding(request, () -> txn(request)), out);
+      EncodedResponse.respond(txn(request), out);
     }
   }
 
-  CompletableFuture<TxnResponse> txn(TxnRequest request) {
-    return leader.command(KVGrpc.getTxnMethod(), Kind.TXN, request, TxnResponse.parser());
+  CompletableFuture<EncodedResponse> txn(TxnRequest request) {
+    return command(TXN, Kind.TXN, request);
   }
 
   @Override
   public void compact(CompactionRequest request, StreamObserver<CompactionResponse> out) {
-    EtcdRequestRouter.respond(
-        leader.command(
-            KVGrpc.getCompactMethod(), Kind.COMPACT, request, CompactionResponse.parser()),
-        out);
+    EncodedResponse.respond(command(COMPACT, Kind.COMPACT, request), out);
   }
 }

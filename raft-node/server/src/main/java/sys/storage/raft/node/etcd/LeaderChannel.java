@@ -13,7 +13,9 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.PreferHeapByteBufAllocator;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +23,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
+import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**
@@ -34,6 +38,12 @@ final class LeaderChannel implements AutoCloseable {
 
   /** The minimum pause between attempts to reconnect to an unreachable leader. */
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Exceeds the reply to the largest command. The caller has reserved memory for such a reply. */
+  private static final int MAX_RESPONSE_BYTES = 32 << 20;
+
+  /** The message with which gRPC refuses a response that exceeds the call's limit. */
+  private static final String TOO_LARGE = "gRPC message exceeds maximum size";
 
   private final Optional<NodeTls> tls;
   private Optional<Open> open = Optional.empty();
@@ -81,11 +91,25 @@ final class LeaderChannel implements AutoCloseable {
             });
   }
 
+  /** The size of a range is unknown in advance, so no memory can be reserved for a large one. */
+  private static int maxResponseBytes(MethodDescriptor<?, ?> method) {
+    return method.getFullMethodName().equals(KVGrpc.getRangeMethod().getFullMethodName())
+        ? MemoryPool.SMALL_BYTES
+        : MAX_RESPONSE_BYTES;
+  }
+
+  /** Returns whether a call failed because its response is too large to be forwarded. */
+  static boolean isTooLarge(Throwable failure) {
+    return String.valueOf(EtcdErrors.of(failure).getStatus().getDescription())
+        .startsWith(TOO_LARGE);
+  }
+
   private <Q, A> CompletableFuture<A> send(
       MethodDescriptor<Q, A> method, Q request, URI leader, Metadata headers) {
     var sent = new AtomicBoolean();
     CallOptions options =
         CallOptions.DEFAULT
+            .withMaxInboundMessageSize(maxResponseBytes(method))
             .withDeadlineAfter(CALL_MILLIS, TimeUnit.MILLISECONDS)
             .withStreamTracerFactory(
                 new ClientStreamTracer.Factory() {
@@ -157,7 +181,10 @@ final class LeaderChannel implements AutoCloseable {
               .directExecutor()
               .intercept(new GrpcCallLogger())
               .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-              .maxInboundMessageSize(Integer.MAX_VALUE);
+              // The account counts responses as heap. Direct memory is for keys and values.
+              .withOption(
+                  ChannelOption.ALLOCATOR,
+                  new PreferHeapByteBufAllocator(UnpooledByteBufAllocator.DEFAULT));
       certificate.ifPresentOrElse(
           shown -> channel.sslContext(GrpcTls.of(shown)), channel::usePlaintext);
       open = Optional.of(new Open(leader, certificate, channel.build()));

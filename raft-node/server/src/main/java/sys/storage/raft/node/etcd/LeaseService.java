@@ -2,7 +2,11 @@ package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -29,6 +33,12 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.memory.ProcessLimits;
+import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.Caller;
@@ -50,19 +60,32 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
 
   private static final long LONGEST_SECONDS = 9_000_000_000L;
   private static final int MAX_KEYS_TOLD = 100_000;
+  private static final int MAX_KEY_BYTES_TOLD = 16 << 20;
+  private static final int KEYS_PER_READ = 256;
+
+  /** The heap that one lease takes while the list of all leases is built. */
+  private static final int LISTED_LEASE_BYTES = 128;
+
+  private static final MethodDescriptor<LeaseTimeToLiveRequest, EncodedResponse> TIME_TO_LIVE =
+      EncodedResponse.forwarding(LeaseGrpc.getLeaseTimeToLiveMethod());
 
   private final RaftNode node;
   private final KeyValueState state;
   private final EtcdRequestRouter leader;
   private final CallerAuthenticator credentials;
   private final Lessor lessor = new Lessor(new Replicated(), System::nanoTime);
+  private final long mostLeases;
+  private final Reservation leaseMemory;
   private final Thread looking;
 
   LeaseService(
       RaftNode node,
       KeyValueState state,
       EtcdRequestRouter leader,
-      CallerAuthenticator credentials) {
+      CallerAuthenticator credentials,
+      MemoryAccount account) {
+    this.mostLeases = account.limits().leases();
+    this.leaseMemory = account.newReservation(Share.CONNECTIONS);
     this.node = node;
     this.state = state;
     this.leader = leader;
@@ -75,6 +98,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
       while (true) {
         TimeUnit.NANOSECONDS.sleep(Lessor.LOOK_NANOS);
         node.member().ifPresent(lessor::look);
+        leaseMemory.setTo(Math.min(state.leaseCount(), mostLeases) * ProcessLimits.LEASE_BYTES);
       }
     } catch (InterruptedException e) {
       // The port is closing.
@@ -117,6 +141,12 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
 
   /** Grants a lease, with a random id if the request specifies none. */
   CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request) {
+    if (state.leaseCount() >= mostLeases) {
+      return CompletableFuture.failedFuture(
+          EtcdErrors.tooManyRequests(
+              "%d leases exist, which is the limit for this heap: reuse leases, or give the members more memory"
+                  .formatted(mostLeases)));
+    }
     LeaseGrantRequest whole =
         request.toBuilder()
             .setTTL(Math.max(SHORTEST_SECONDS, request.getTTL()))
@@ -158,7 +188,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   @Override
   public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
       StreamObserver<LeaseKeepAliveResponse> out) {
-    return new KeepAliveStream(out, this::renew);
+    return new KeepAliveStream((ServerCallStreamObserver<LeaseKeepAliveResponse>) out, this::renew);
   }
 
   private CompletableFuture<LeaseKeepAliveResponse> renew(LeaseKeepAliveRequest request) {
@@ -211,67 +241,94 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   @Override
   public void leaseTimeToLive(
       LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> out) {
-    leader.answer(
-        LeaseGrpc.getLeaseTimeToLiveMethod(),
-        request,
-        out,
-        (member, asked) -> {
-          check(
-              caller -> {
-                state.rights().requireUser(caller);
-                if (asked.getKeys()) {
-                  state.requireKeysOfLease(Use.READ, caller, asked.getID());
-                }
-              });
-          return member
-              .readable(false)
-              .thenApply(
-                  result -> {
-                    if (result instanceof RetryableRefusal notNow) {
-                      throw EtcdErrors.of(notNow);
-                    }
-                    return timeToLive(member, asked);
-                  });
-        });
+    EncodedResponse.respond(
+        CallMemory.current()
+            .withRoomFor(
+                request.getKeys() ? MAX_KEY_BYTES_TOLD : 0,
+                () -> leader.ask(TIME_TO_LIVE, request, this::timeToLive)),
+        out);
   }
 
-  private LeaseTimeToLiveResponse timeToLive(RaftMember member, LeaseTimeToLiveRequest request) {
+  private CompletableFuture<EncodedResponse> timeToLive(
+      RaftMember member, LeaseTimeToLiveRequest request) {
+    check(
+        caller -> {
+          state.rights().requireUser(caller);
+          if (request.getKeys()) {
+            state.requireKeysOfLease(Use.READ, caller, request.getID());
+          }
+        });
+    return member
+        .readable(false)
+        .thenApplyAsync(
+            result -> {
+              if (result instanceof RetryableRefusal notNow) {
+                throw EtcdErrors.of(notNow);
+              }
+              CallMemory memory = CallMemory.current();
+              Payload body = memory.account().hold(describe(request).toByteArray(), 0);
+              return new EncodedResponse(ResponseHeaders.of(member), memory.own(body));
+            },
+            BlockingCallRunner.threads());
+  }
+
+  private LeaseTimeToLiveResponse describe(LeaseTimeToLiveRequest request) {
     long id = request.getID();
-    var response =
-        LeaseTimeToLiveResponse.newBuilder().setHeader(ResponseHeaders.of(member)).setID(id);
+    var response = LeaseTimeToLiveResponse.newBuilder().setID(id);
     OptionalLong granted = state.secondsOfLease(id);
     if (granted.isEmpty()) {
       return response.setTTL(-1).build();
     }
     long seconds = granted.getAsLong();
     if (request.getKeys()) {
-      for (Key key : state.keysOfLease(id, MAX_KEYS_TOLD)) {
-        response.addKeys(ByteString.copyFrom(key.bytes()));
-      }
+      addKeys(id, response);
     }
     return response.setGrantedTTL(seconds).setTTL(lessor.secondsLeft(id).orElse(seconds)).build();
   }
 
+  private void addKeys(long id, LeaseTimeToLiveResponse.Builder response) {
+    long bytes = 0;
+    List<Key> keys = state.keysOfLease(id, Optional.empty(), KEYS_PER_READ);
+    while (!keys.isEmpty() && response.getKeysCount() < MAX_KEYS_TOLD) {
+      for (Key key :
+          keys.subList(0, Math.min(keys.size(), MAX_KEYS_TOLD - response.getKeysCount()))) {
+        response.addKeys(ByteString.copyFrom(key.bytes()));
+        bytes += key.bytes().length;
+      }
+      if (bytes > MAX_KEY_BYTES_TOLD) {
+        throw Status.RESOURCE_EXHAUSTED
+            .withDescription("etcdserver: the keys of this lease exceed 16 MiB: ask without keys")
+            .asRuntimeException();
+      }
+      keys = state.keysOfLease(id, Optional.of(keys.getLast()), KEYS_PER_READ);
+    }
+  }
+
   @Override
   public void leaseLeases(LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> out) {
-    leader.answer(
-        LeaseGrpc.getLeaseLeasesMethod(),
-        request,
-        out,
-        (member, _) -> {
-          check(
-              caller -> {
-                state.rights().requireUser(caller);
-                for (long id : state.leases().keySet()) {
-                  state.requireKeysOfLease(Use.READ, caller, id);
-                }
-              });
-          var response = LeaseLeasesResponse.newBuilder().setHeader(ResponseHeaders.of(member));
-          lessor
-              .inOrderOfTheirEnds(state.leases().keySet())
-              .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
-          return CompletableFuture.completedFuture(response.build());
+    EtcdRequestRouter.respond(
+        CallMemory.current()
+            .withRoomFor(
+                (long) state.leaseCount() * LISTED_LEASE_BYTES,
+                () ->
+                    leader.ask(
+                        LeaseGrpc.getLeaseLeasesMethod(), request, (member, _) -> list(member))),
+        out);
+  }
+
+  private CompletableFuture<LeaseLeasesResponse> list(RaftMember member) {
+    check(
+        caller -> {
+          state.rights().requireUser(caller);
+          for (long id : state.leases().keySet()) {
+            state.requireKeysOfLease(Use.READ, caller, id);
+          }
         });
+    var response = LeaseLeasesResponse.newBuilder().setHeader(ResponseHeaders.of(member));
+    lessor
+        .inOrderOfTheirEnds(state.leases().keySet())
+        .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+    return CompletableFuture.completedFuture(response.build());
   }
 
   @Override

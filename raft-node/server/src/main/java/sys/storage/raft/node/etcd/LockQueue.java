@@ -65,21 +65,16 @@ final class LockQueue {
     long lease = wishedLease == 0 ? grantOwn() : wishedLease;
     ByteString key = prefix(name).concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
     TxnResponse entered =
-        join(
-            keys.txn(
-                TxnRequest.newBuilder()
-                    .addCompare(isCreated(key, 0))
-                    .addSuccess(
-                        RequestOp.newBuilder()
-                            .setRequestPut(
-                                PutRequest.newBuilder()
-                                    .setKey(key)
-                                    .setValue(value)
-                                    .setLease(lease)))
-                    .addFailure(
-                        RequestOp.newBuilder()
-                            .setRequestRange(RangeRequest.newBuilder().setKey(key)))
-                    .build()));
+        txn(
+            TxnRequest.newBuilder()
+                .addCompare(isCreated(key, 0))
+                .addSuccess(
+                    RequestOp.newBuilder()
+                        .setRequestPut(
+                            PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease)))
+                .addFailure(
+                    RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
+                .build());
     if (entered.getSucceeded()) {
       return new Entry(key, lease, entered.getHeader().getRevision(), entered.getHeader());
     }
@@ -120,9 +115,15 @@ final class LockQueue {
       throws InterruptedException {
     while (!gaveUp.getAsBoolean()) {
       RangeResponse before =
-          join(keys.range(members(name).setMaxCreateRevision(place.created() - 1).build()));
+          range(
+              members(name)
+                  .setMaxCreateRevision(place.created() - 1)
+                  .setKeysOnly(true)
+                  .setLimit(1)
+                  .build());
       if (before.getKvsCount() == 0) {
-        RangeResponse own = join(keys.range(RangeRequest.newBuilder().setKey(place.key()).build()));
+        RangeResponse own =
+            range(RangeRequest.newBuilder().setKey(place.key()).setKeysOnly(true).build());
         return own.getKvsCount() > 0 && own.getKvs(0).getCreateRevision() == place.created();
       }
       var unused = state.awaitRevision(before.getHeader().getRevision(), LOOK_AGAIN);
@@ -133,13 +134,12 @@ final class LockQueue {
   /** Returns the oldest entry, if any. */
   Optional<RangeResponse> first(ByteString name) {
     RangeResponse first =
-        join(
-            keys.range(
-                members(name)
-                    .setSortTarget(RangeRequest.SortTarget.CREATE)
-                    .setSortOrder(RangeRequest.SortOrder.ASCEND)
-                    .setLimit(1)
-                    .build()));
+        range(
+            members(name)
+                .setSortTarget(RangeRequest.SortTarget.CREATE)
+                .setSortOrder(RangeRequest.SortOrder.ASCEND)
+                .setLimit(1)
+                .build());
     return first.getKvsCount() == 0 ? Optional.empty() : Optional.of(first);
   }
 
@@ -156,23 +156,26 @@ final class LockQueue {
    */
   Optional<ResponseHeader> change(ByteString key, long created, RequestOp change) {
     TxnResponse changed =
-        join(
-            keys.txn(
-                TxnRequest.newBuilder()
-                    .addCompare(isCreated(key, created))
-                    .addSuccess(change)
-                    .build()));
+        txn(TxnRequest.newBuilder().addCompare(isCreated(key, created)).addSuccess(change).build());
     return changed.getSucceeded() ? Optional.of(changed.getHeader()) : Optional.empty();
   }
 
   /** Leaves the queue. */
   ResponseHeader leave(ByteString key) {
-    return join(keys.delete(DeleteRangeRequest.newBuilder().setKey(key).build())).getHeader();
+    return join(keys.delete(DeleteRangeRequest.newBuilder().setKey(key).build())).header();
   }
 
   /** Returns the single entry in a range response. */
   static KeyValue only(RangeResponse found) {
     return found.getKvs(0);
+  }
+
+  private RangeResponse range(RangeRequest request) {
+    return join(keys.range(request)).parse(RangeResponse.parser());
+  }
+
+  private TxnResponse txn(TxnRequest request) {
+    return join(keys.txn(request)).parse(TxnResponse.parser());
   }
 
   private static <T> T join(CompletableFuture<T> answer) {

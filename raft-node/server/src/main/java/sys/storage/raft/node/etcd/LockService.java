@@ -22,7 +22,7 @@ final class LockService extends LockGrpc.LockImplBase {
   @Override
   public void lock(LockRequest request, StreamObserver<LockResponse> observer) {
     var out = (ServerCallStreamObserver<LockResponse>) observer;
-    BlockingCallRunner.start(
+    BlockingCallRunner.startLong(
         out,
         () -> {
           LockQueue.Entry place =

@@ -155,7 +155,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
     var out = (ServerCallStreamObserver<SnapshotResponse>) observer;
-    BlockingCallRunner.start(out, new SnapshotStreamTask(self.present(), store, out));
+    BlockingCallRunner.startLong(out, new SnapshotStreamTask(self.present(), store, out));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Context;
 import io.grpc.Status;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,8 @@ import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.node.gateway.HealthIndicators;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.rpc.CallMemory;
 
 /** Answers etcd's health probes for this member. */
 final class MemberHealth implements HealthIndicators {
@@ -23,12 +26,14 @@ final class MemberHealth implements HealthIndicators {
       Set.of(Status.Code.INVALID_ARGUMENT, Status.Code.PERMISSION_DENIED);
 
   private static final RangeRequest ONE_KEY =
-      RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).build();
+      RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).setCountOnly(true).build();
 
   private final RaftNode node;
   private final KvService keys;
+  private final MemoryAccount account;
 
-  MemberHealth(RaftNode node, KvService keys) {
+  MemberHealth(RaftNode node, KvService keys, MemoryAccount account) {
+    this.account = account;
     this.node = node;
     this.keys = keys;
   }
@@ -60,8 +65,13 @@ final class MemberHealth implements HealthIndicators {
     if (!linearizable) {
       return Optional.empty();
     }
-    try {
-      var unused = keys.range(ONE_KEY).orTimeout(READ_SECONDS, TimeUnit.SECONDS).join();
+    try (var memory = new CallMemory(account)) {
+      memory
+          .addTo(Context.current())
+          .run(
+              () -> {
+                var unused = keys.range(ONE_KEY).orTimeout(READ_SECONDS, TimeUnit.SECONDS).join();
+              });
       return Optional.empty();
     } catch (CompletionException e) {
       Status status = EtcdErrors.of(e).getStatus();

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
+import sys.storage.raft.node.rpc.SlowClients;
 import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
 
@@ -42,10 +43,7 @@ final class OptionalTlsNegotiator {
    */
   private final Set<Channel> unasked = ConcurrentHashMap.newKeySet();
 
-  /**
-   * The TLS session of each connection, for looking up client certificates. gRPC cannot provide the
-   * session, because it is unaware of the TLS layer.
-   */
+  /** The TLS session of each connection, for looking up client certificates. */
   private final Map<AddressPair, SSLSession> sessions = new ConcurrentHashMap<>();
 
   /**
@@ -79,20 +77,11 @@ final class OptionalTlsNegotiator {
    */
   void endForbidden() {
     if (node.isRequired()) {
-      plain.forEach(OptionalTlsNegotiator::end);
+      plain.forEach(SlowClients::disconnect);
     }
     if (node.asksClients()) {
-      unasked.forEach(OptionalTlsNegotiator::end);
+      unasked.forEach(SlowClients::disconnect);
     }
-  }
-
-  /** Closes a connection without going through gRPC, which would wait for all streams to end. */
-  private static void end(Channel connection) {
-    Optional.ofNullable(connection.pipeline().firstContext())
-        .ifPresent(
-            lowest -> {
-              var unused = lowest.close();
-            });
   }
 
   private static void keep(Set<Channel> connections, Channel connection) {
@@ -133,7 +122,7 @@ final class OptionalTlsNegotiator {
               .schedule(
                   () -> {
                     if (!context.isRemoved()) {
-                      end(context.channel());
+                      SlowClients.disconnect(context.channel());
                     }
                   },
                   FIRST_BYTE_SECONDS,
@@ -151,7 +140,7 @@ final class OptionalTlsNegotiator {
         context.pipeline().replace(this, "tls", secure(connection));
       } else if (node.isRequired()) {
         bytes.release();
-        end(context.channel());
+        SlowClients.disconnect(context.channel());
         return;
       } else {
         keep(plain, connection);

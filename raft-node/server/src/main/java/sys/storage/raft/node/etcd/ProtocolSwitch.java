@@ -1,93 +1,63 @@
 package sys.storage.raft.node.etcd;
 
-import io.grpc.Attributes;
-import io.grpc.Grpc;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import sys.storage.raft.node.gateway.Gateway;
+import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.rpc.SlowClients;
 
-/**
- * Hands a new connection to gRPC or to the HTTP gateway, once the client's first bytes show its
- * protocol. Until then, this handler sits before gRPC in the Netty pipeline. Both gRPC and the
- * gateway speak HTTP/2, so the protocol of an HTTP/2 client is known only from its first request.
- */
+/** Hands a new connection to HTTP/1.1 or to HTTP/2, once the client's first bytes have arrived. */
 final class ProtocolSwitch extends ByteToMessageDecoder {
 
-  /**
-   * An empty HTTP/2 SETTINGS frame. It is sent before the protocol is known, because many clients
-   * wait for the server's settings before they send their first request.
-   */
-  private static final byte[] SETTINGS = {0, 0, 0, 4, 0, 0, 0, 0, 0};
+  /** The start of the HTTP/2 preface. No HTTP/1.1 method starts with these letters. */
+  private static final String PREFACE = "PRI";
 
-  /**
-   * How long to wait for an HTTP/2 client's first request before assuming gRPC. A gRPC client may
-   * connect long before its first call, and expects the server to acknowledge its settings in the
-   * meantime.
-   */
-  private static final long PATIENCE_SECONDS = 1;
+  /** How long a new connection may stay silent. */
+  private static final long PATIENCE_SECONDS = 120;
 
-  private final GrpcOutputBufferingHandler grpc;
-  private final Gateway gateway;
-  private boolean greeted;
+  private final Runnable serveHttp1;
+  private final Runnable serveHttp2;
+  private Optional<Future<?>> deadline = Optional.empty();
 
-  ProtocolSwitch(GrpcOutputBufferingHandler grpc, Gateway gateway) {
-    this.grpc = grpc;
-    this.gateway = gateway;
+  /** Each action adds the handlers of its protocol at the end of the pipeline. */
+  ProtocolSwitch(Runnable serveHttp1, Runnable serveHttp2) {
+    this.serveHttp1 = serveHttp1;
+    this.serveHttp2 = serveHttp2;
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    Runnable end = () -> SlowClients.disconnect(context.channel());
+    deadline = Optional.of(context.executor().schedule(end, PATIENCE_SECONDS, TimeUnit.SECONDS));
+  }
+
+  @Override
+  protected void handlerRemoved0(ChannelHandlerContext context) {
+    deadline.ifPresent(timer -> timer.cancel(false));
   }
 
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    switch (ProtocolDetector.look(in)) {
-      case UNDECIDED -> {}
-      case HTTP_2 -> greet(context);
-      case GRPC -> switchToGrpc(context);
-      case PAGES_BY_HTTP_1 -> {
-        grpc.discard();
-        gateway.serve(context.pipeline(), context.name(), client(context.channel()));
-        context.pipeline().remove(this);
-      }
-      case PAGES_BY_HTTP_2 -> {
-        grpc.discard();
-        gateway.serveHttp2(context.pipeline(), context.name(), client(context.channel()));
-        context.pipeline().remove(this);
-      }
-    }
-  }
-
-  private void greet(ChannelHandlerContext context) {
-    if (greeted) {
+    if (in.readableBytes() < PREFACE.length()) {
       return;
     }
-    greeted = true;
-    var unused = context.writeAndFlush(Unpooled.wrappedBuffer(SETTINGS));
-    Runnable decide =
-        () -> {
-          if (!context.isRemoved()) {
-            switchToGrpc(context);
-          }
-        };
-    var unused2 = context.executor().schedule(decide, PATIENCE_SECONDS, TimeUnit.SECONDS);
+    String start = in.toString(in.readerIndex(), PREFACE.length(), StandardCharsets.ISO_8859_1);
+    // An HTTP/1.1 request starts with a capital letter. Any other byte may be a TLS handshake from
+    // another member. HTTP/2 rejects that at once, whereas HTTP/1.1 would wait for a whole line.
+    boolean http1 = !start.equals(PREFACE) && start.charAt(0) >= 'A' && start.charAt(0) <= 'Z';
+    (http1 ? serveHttp1 : serveHttp2).run();
+    context.pipeline().remove(this); // Passes on the bytes received so far.
   }
 
-  /** Hands the connection to gRPC. Removing this handler passes on the bytes received so far. */
-  private void switchToGrpc(ChannelHandlerContext context) {
-    grpc.release(context.pipeline().context(grpc));
-    context.pipeline().remove(this);
-  }
-
-  /** Returns the client attributes that a gRPC call on this connection would have. */
-  private static Supplier<Attributes> client(Channel connection) {
-    Attributes known =
-        Attributes.newBuilder()
-            .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, connection.remoteAddress())
-            .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, connection.localAddress())
-            .build();
-    return () -> known;
+  /** Closes the connection. The client has disconnected, or its TLS handshake has failed. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    UncaughtErrors.report(cause);
+    var unused = context.close();
   }
 }

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.DeleteRangeResponse;
-import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
@@ -30,21 +30,27 @@ final class RangeDeleter {
   private static final int PART_BYTES = 4 << 20;
 
   private final KeyValueState state;
-  private final EtcdRequestRouter leader;
+  private final Function<DeleteRangeRequest, CompletableFuture<EncodedResponse>> command;
 
-  RangeDeleter(KeyValueState state, EtcdRequestRouter leader) {
+  /**
+   * @param command deletes a range with one command
+   */
+  RangeDeleter(
+      KeyValueState state,
+      Function<DeleteRangeRequest, CompletableFuture<EncodedResponse>> command) {
     this.state = state;
-    this.leader = leader;
+    this.command = command;
   }
 
   /** Deletes the range with one command if possible, otherwise in parts. */
-  CompletableFuture<DeleteRangeResponse> delete(DeleteRangeRequest request) {
+  CompletableFuture<EncodedResponse> delete(DeleteRangeRequest request) {
     Executor threads = BlockingCallRunner.threads();
     // Only the member that the client called splits the range, because it can send each part to the
     // current leader. A leader that received a forwarded request must not forward it again, so it
     // could not continue if it lost its leadership between two parts.
     boolean mayDivide = !CallHeadersInterceptor.isForwarded() && !request.getPrevKv();
-    return deleteAtOnce(request)
+    return command
+        .apply(request)
         .exceptionallyCompose(
             failure ->
                 mayDivide && EtcdErrors.isFor(failure, Reason.TOO_MUCH_AT_ONCE)
@@ -52,22 +58,18 @@ final class RangeDeleter {
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private CompletableFuture<DeleteRangeResponse> deleteAtOnce(DeleteRangeRequest request) {
-    return leader.command(
-        KVGrpc.getDeleteRangeMethod(), Kind.DELETE_RANGE, request, DeleteRangeResponse.parser());
-  }
-
-  private DeleteRangeResponse inParts(DeleteRangeRequest request) {
+  private EncodedResponse inParts(DeleteRangeRequest request) {
     long deleted = 0;
     DeleteRangeRequest rest = request;
     while (!Context.current().isCancelled()) {
       Optional<ByteString> behind = keyBehindPart(rest);
       DeleteRangeRequest part =
           behind.isPresent() ? rest.toBuilder().setRangeEnd(behind.get()).build() : rest;
-      DeleteRangeResponse response = deleteAtOnce(part).join();
+      DeleteRangeResponse response = command.apply(part).join().parse(DeleteRangeResponse.parser());
       deleted += response.getDeleted();
       if (behind.isEmpty()) {
-        return response.toBuilder().setDeleted(deleted).build();
+        byte[] body = DeleteRangeResponse.newBuilder().setDeleted(deleted).build().toByteArray();
+        return new EncodedResponse(response.getHeader(), Payload.ofTiny(body));
       }
       rest = rest.toBuilder().setKey(behind.get()).build();
     }

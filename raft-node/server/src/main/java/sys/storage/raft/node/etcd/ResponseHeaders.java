@@ -53,20 +53,25 @@ final class ResponseHeaders {
    * waits until it has applied this index before it responds, so that its next read sees the write.
    */
   static long executedIndex(Object answer) {
-    return header((Message) answer).getExecutedIndex();
+    return header(answer).getExecutedIndex();
   }
 
   /** Rewrites the header of another member's response, so that the client sees this member's id. */
   @SuppressWarnings("unchecked") // A builder makes messages of the class that it came from.
   static <A> A ofThis(RaftMember member, A answer) {
-    var message = (Message) answer;
     ResponseHeader header =
-        header(message).toBuilder().clearExecutedIndex().setMemberId(id(member.self())).build();
+        header(answer).toBuilder().clearExecutedIndex().setMemberId(id(member.self())).build();
+    if (answer instanceof EncodedResponse encoded) {
+      return (A) encoded.with(header);
+    }
+    var message = (Message) answer;
     return (A) message.toBuilder().setField(field(message), header).build();
   }
 
-  private static ResponseHeader header(Message answer) {
-    return (ResponseHeader) answer.getField(field(answer));
+  private static ResponseHeader header(Object answer) {
+    return answer instanceof Message message
+        ? (ResponseHeader) message.getField(field(message))
+        : ((EncodedResponse) answer).header();
   }
 
   private static FieldDescriptor field(Message answer) {

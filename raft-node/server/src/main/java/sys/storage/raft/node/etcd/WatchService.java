@@ -7,20 +7,36 @@ import java.util.concurrent.ConcurrentHashMap;
 import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
+import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.watch.LargeRevisions;
+import sys.storage.raft.node.watch.WatchMultiplexer;
 
 /** Serves etcd's Watch RPC, which streams changes of keys to clients. */
 final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseable {
 
+  /** The size of the events in one response, unless a single revision is larger. */
+  private static final int PIECE_BYTES = 64 << 10;
+
   private final KeyValueState state;
+  private final MemoryAccount account;
+  private final LargeRevisions largeRevisions;
   private final LocalMember self;
   private final CallerAuthenticator credentials;
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
+  private final KeyValueState.Subscription revisions;
 
-  WatchService(KeyValueState state, LocalMember self, CallerAuthenticator credentials) {
+  WatchService(
+      KeyValueState state,
+      LocalMember self,
+      CallerAuthenticator credentials,
+      MemoryAccount account) {
+    this.account = account;
+    this.largeRevisions = new LargeRevisions(state, account, PIECE_BYTES);
     this.state = state;
     this.self = self;
     this.credentials = credentials;
+    this.revisions = state.onRevision(_ -> streams.forEach(WatchStream::wake));
   }
 
   @Override
@@ -32,10 +48,17 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
             (ServerCallStreamObserver<WatchResponse>) out,
             credentials,
             CallHeadersInterceptor.needsLeader(),
+            client -> new WatchMultiplexer(state, client, largeRevisions, account),
             streams::remove);
     streams.add(stream);
     stream.begin();
+
     return stream;
+  }
+
+  /** Call this once a second. */
+  void tick() {
+    streams.forEach(WatchStream::tick);
   }
 
   /** Counts the watches of all streams. */
@@ -45,6 +68,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
 
   @Override
   public void close() {
+    revisions.close();
     streams.forEach(WatchStream::stop);
   }
 }

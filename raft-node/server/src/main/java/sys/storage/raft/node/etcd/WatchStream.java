@@ -10,27 +10,44 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.rpc.ApiCall;
+import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.watch.WatchMultiplexer;
 import sys.storage.raft.node.watch.WatchResponseSink;
 
 /**
- * One client's gRPC stream with its {@link WatchMultiplexer}. A single thread does all the work for
- * the stream. That thread pauses until the client has read what was sent, so a slow client cannot
- * fill the heap.
+ * One client's gRPC stream with its {@link WatchMultiplexer}. One thread at a time does the work
+ * for the stream. An idle stream has no thread, because a thread would double its memory. The
+ * thread pauses until the client has read what was sent, so a slow client cannot fill the heap.
  */
 final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSink {
 
-  /** Each stream keeps up to this much data in memory until its client reads it. */
-  private static final int MAX_CHUNK_BYTES = 64 << 10;
+  /**
+   * The most requests that wait for the stream's thread. The client must wait with further ones.
+   */
+  private static final int WINDOW = 16;
+
+  private static final int MAX_REQUEST_BYTES = 3 * Key.MAX_BYTES;
+  private static final ByteString TOO_LONG_KEY = ByteString.copyFrom(new byte[Key.MAX_BYTES + 1]);
+
+  /** A client that is reading takes less time than this. A longer wait is counted as memory. */
+  private static final long BRIEF_MILLIS = 100;
 
   private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -44,15 +61,23 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   private final KeyValueState state;
   private final RaftMember member;
   private final ServerCallStreamObserver<WatchResponse> out;
+  private final ApiCall call = ApiCall.current();
   private final CallerAuthenticator credentials;
   private final boolean needsLeader;
   private final Consumer<WatchStream> ended;
-  private final Semaphore news = new Semaphore(0);
+  private final CallMemory memory = CallMemory.current();
+  private final Context context = Context.current().fork();
+  private final Semaphore clientRead = new Semaphore(0);
+
+  /** Whether a thread works for the stream. Stays true once the stream has ended. */
+  private final AtomicBoolean working = new AtomicBoolean();
+
+  private volatile boolean hasNews;
   private final Queue<WatchRequest> requests = new ConcurrentLinkedQueue<>();
   private final WatchMultiplexer watches;
 
-  private long lastProgressNanos = System.nanoTime();
-  private long ledNanos = lastProgressNanos;
+  private volatile long lastProgressNanos = System.nanoTime();
+  private volatile long ledNanos = lastProgressNanos;
 
   /** The number of watches on this stream, published for other threads. */
   private volatile int open;
@@ -66,6 +91,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       ServerCallStreamObserver<WatchResponse> out,
       CallerAuthenticator credentials,
       boolean needsLeader,
+      Function<WatchResponseSink, WatchMultiplexer> watches,
       Consumer<WatchStream> ended) {
     this.state = state;
     this.member = member;
@@ -73,15 +99,37 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
     this.credentials = credentials;
     this.needsLeader = needsLeader;
     this.ended = ended;
-    this.watches = new WatchMultiplexer(state, this, MAX_CHUNK_BYTES);
+    this.watches = watches.apply(this);
   }
 
   void begin() {
-    out.setOnReadyHandler(news::release);
+    out.setOnReadyHandler(
+        () -> {
+          if (working.get()) {
+            clientRead.release();
+          }
+        });
     out.setOnCancelHandler(this::end);
-    Thread.ofVirtual()
-        .name("watch-stream")
-        .start(UncaughtErrors.reporting(Context.current().fork().wrap(this::run)));
+    out.disableAutoRequest();
+    out.request(WINDOW);
+  }
+
+  /** Has the stream look for requests and events. Never blocks. */
+  void wake() {
+    hasNews = true;
+    if (!working.get() && working.compareAndSet(false, true)) {
+      Thread.startVirtualThread(UncaughtErrors.reporting(context.wrap(this::run)));
+    }
+  }
+
+  /** Wakes the stream if one of its timers is due. */
+  void tick() {
+    if (member.status().leader().isPresent()) {
+      ledNanos = System.nanoTime();
+    }
+    if (isProgressDue() || isCutOff()) {
+      wake();
+    }
   }
 
   int open() {
@@ -96,13 +144,30 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
 
   private void end() {
     over = true;
-    news.release();
+    clientRead.release();
+    wake();
   }
 
   @Override
   public void onNext(WatchRequest request) {
-    requests.add(request);
-    news.release();
+    if (request.getSerializedSize() > MAX_REQUEST_BYTES) {
+      requests.add(tooLarge(request));
+    } else {
+      requests.add(request);
+    }
+    wake();
+  }
+
+  /**
+   * Replaces a request that is too large to be valid, and too large to be kept in the queue. The
+   * watch is then refused for its key.
+   */
+  private static WatchRequest tooLarge(WatchRequest request) {
+    var refused =
+        WatchCreateRequest.newBuilder()
+            .setWatchId(request.getCreateRequest().getWatchId())
+            .setRangeEnd(TOO_LONG_KEY);
+    return WatchRequest.newBuilder().setCreateRequest(refused).build();
   }
 
   @Override
@@ -118,50 +183,87 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   public void onCompleted() {}
 
   private void run() {
-    try (KeyValueState.Subscription _ = state.onRevision(_ -> news.release())) {
-      while (!over) {
-        var unused = news.tryAcquire(1, TimeUnit.SECONDS);
-        news.drainPermits();
-        for (WatchRequest request = requests.poll(); request != null; request = requests.poll()) {
-          watches.take(request);
+    try {
+      do {
+        hasNews = false;
+        work();
+        if (over) {
+          throw endReason();
         }
-        watches.follow();
-        open = watches.count();
-        tellProgress();
-        checkLeader();
-      }
-      if (stopped) {
-        throw EtcdErrors.notHere("etcdserver: server stopped");
-      }
-      if (!out.isCancelled()) {
-        out.onCompleted();
-      }
+        working.set(false);
+      } while (hasNews && working.compareAndSet(false, true));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      fail(EtcdErrors.stopped());
+    } catch (MemoryExhaustedException e) {
+      // With this status, the client resumes its watches instead of ending them.
+      fail(EtcdErrors.notHere("etcdserver: " + e.getMessage()));
     } catch (RuntimeException e) {
-      if (!out.isCancelled()) {
-        out.onError(EtcdErrors.of(e));
-      }
-    } finally {
-      ended.accept(this);
+      fail(e);
     }
   }
 
-  /**
-   * Fails the stream if the client requires a leader and there is none. A partitioned member sees
-   * no changes, so the client should switch members.
-   */
-  private void checkLeader() {
-    if (member.status().leader().isPresent()) {
-      ledNanos = System.nanoTime();
-    } else if (needsLeader && System.nanoTime() - ledNanos > LEADERLESS_NANOS) {
+  private void work() throws InterruptedException {
+    for (WatchRequest request = requests.poll();
+        request != null && !over;
+        request = requests.poll()) {
+      watches.take(request);
+      out.request(1);
+    }
+    watches.follow();
+    open = watches.count();
+    if (isProgressDue()) {
+      lastProgressNanos = System.nanoTime();
+      watches.tellProgress();
+    }
+    if (isCutOff()) {
       throw EtcdErrors.noLeader();
     }
+  }
+
+  private RuntimeException endReason() {
+    return stopped
+        ? EtcdErrors.notHere("etcdserver: server stopped")
+        : Status.CANCELLED.asRuntimeException();
+  }
+
+  private void fail(RuntimeException reason) {
+    watches.close();
+    ended.accept(this);
+    if (!out.isCancelled()) {
+      out.onError(EtcdErrors.of(reason));
+    }
+  }
+
+  private boolean isProgressDue() {
+    return System.nanoTime() - lastProgressNanos >= PROGRESS_NANOS;
+  }
+
+  /**
+   * Whether the client requires a leader and there is none. A partitioned member sees no changes,
+   * so the client should switch members.
+   */
+  private boolean isCutOff() {
+    return needsLeader
+        && member.status().leader().isEmpty()
+        && System.nanoTime() - ledNanos > LEADERLESS_NANOS;
   }
 
   @Override
   public void send(WatchResponse response) {
     out.onNext(response);
+  }
+
+  @Override
+  public void send(WatchResponse head, Payload events) {
+    try (Payload response = events.withPrefix(head.toByteArray())) {
+      call.send(response);
+    }
+  }
+
+  @Override
+  public boolean isReady() {
+    return out.isReady();
   }
 
   @Override
@@ -186,19 +288,18 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
 
   @Override
   public void awaitReady() throws InterruptedException {
-    while (!out.isReady()) {
-      if (out.isCancelled()) {
-        throw Status.CANCELLED.asRuntimeException();
-      }
-      var unused = news.tryAcquire(1, TimeUnit.SECONDS);
+    clientRead.drainPermits();
+    if (out.isReady()
+        || (clientRead.tryAcquire(BRIEF_MILLIS, TimeUnit.MILLISECONDS) && out.isReady())) {
+      return;
     }
-    news.release(); // The loop above may have consumed the signal that a request has arrived.
-  }
-
-  private void tellProgress() {
-    if (System.nanoTime() - lastProgressNanos >= PROGRESS_NANOS) {
-      lastProgressNanos = System.nanoTime();
-      watches.tellProgress();
+    try (Reservation _ = memory.chargeThread()) {
+      while (!out.isReady() && !over) {
+        clientRead.acquire();
+      }
+    }
+    if (over) {
+      throw endReason();
     }
   }
 }

@@ -2,32 +2,33 @@ package sys.storage.raft.node.gateway;
 
 import com.google.protobuf.Message;
 import io.grpc.Attributes;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
-import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
-import io.netty.handler.codec.http2.Http2MultiplexHandler;
-import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.gateway.Routes.Route;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.MemoryPool;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.rpc.ApiCall;
+import sys.storage.raft.node.rpc.ApiMethod;
+import sys.storage.raft.node.rpc.CallRegistry;
+import sys.storage.raft.node.rpc.Http2Streams;
+import sys.storage.raft.node.rpc.RequestWeight;
 
 /**
  * Serves etcd clients that use HTTP and JSON instead of gRPC. Their calls go through the same
@@ -35,29 +36,22 @@ import sys.storage.raft.node.http.RequestMemoryBudget;
  */
 public final class Gateway implements AutoCloseable {
 
-  /** etcd's request limit of 1.5 MiB, plus 512 KiB for gRPC overhead. */
-  public static final int MAX_REQUEST_BYTES = (1536 + 512) << 10;
-
   /**
-   * The size limit of an HTTP request body. It exceeds {@link #MAX_REQUEST_BYTES} to allow for
-   * whitespace and for Base64, which makes the data a third larger.
+   * The size limit of an HTTP request body. It exceeds {@link RequestWeight#MAX_REQUEST_BYTES} to
+   * allow for whitespace and for Base64, which makes the data a third larger.
    */
   static final int MAX_BODY_BYTES = 3 << 20;
 
-  static final Status OVERLOADED =
-      Status.RESOURCE_EXHAUSTED.withDescription(
-          "etcdserver: too many requests: the requests in progress have reached their memory limit: retry later");
-
   private static final Logger log = LoggerFactory.getLogger(Gateway.class);
 
-  private static final int MAX_HEAD_BYTES = 28 << 10;
   private static final int CHUNK_BYTES = 64 << 10;
-  private static final int MAX_STREAMS = 100;
+
+  /** A message counts as this many fields: itself, its key and one more. */
+  private static final int FIELDS_PER_OBJECT = 3;
 
   private final Routes routes;
-  private final List<? extends ServerStreamTracer.Factory> tracers;
+  private final CallRegistry port;
   private final MonitoringEndpoints pages;
-  private final RequestMemoryBudget memory;
 
   /**
    * For each open connection, an action that closes the connection after its current requests are
@@ -66,81 +60,47 @@ public final class Gateway implements AutoCloseable {
   private final Set<Runnable> connections = ConcurrentHashMap.newKeySet();
 
   /**
-   * Creates a gateway.
+   * The body of a request.
    *
-   * @param services the gRPC services to expose
-   * @param tracers notified of each call, as for a gRPC call
+   * @param objects an upper bound on the number of JSON objects in the body
    */
-  public Gateway(
-      List<ServerServiceDefinition> services,
-      List<? extends ServerStreamTracer.Factory> tracers,
-      MonitoringEndpoints pages,
-      RequestMemoryBudget memory) {
-    this.routes = new Routes(services);
-    this.tracers = tracers;
-    this.pages = pages;
-    this.memory = memory;
-  }
+  record Body(Payload text, long objects) {}
 
   /**
-   * Serves a connection with HTTP/1.1.
+   * Creates a gateway.
    *
-   * @param behind the name of the pipeline handler after which the gateway adds its own handlers
-   * @param client supplies the client's current attributes
+   * @param methods the gRPC methods, of which those with an HTTP path are exposed
    */
-  public void serve(ChannelPipeline pipeline, String behind, Supplier<Attributes> client) {
-    var requests = new HttpRequestAggregator(this, client, memory);
-    pipeline.addAfter(behind, "requests", requests);
-    pipeline.addAfter(behind, "continue", new HttpServerExpectContinueHandler());
-    pipeline.addAfter(behind, "keep-alive", new HttpServerKeepAliveHandler());
-    pipeline.addAfter(
-        behind, "http", new HttpServerCodec(MAX_HEAD_BYTES, MAX_HEAD_BYTES, CHUNK_BYTES));
-    ChannelHandlerContext context = pipeline.context(requests);
-    closing(pipeline.channel(), () -> context.executor().execute(() -> requests.close(context)));
+  public Gateway(CallRegistry port, List<ApiMethod> methods, MonitoringEndpoints pages) {
+    this.port = port;
+    this.routes = new Routes(methods);
+    this.pages = pages;
   }
 
-  /** Serves a connection with HTTP/2. */
-  public void serveHttp2(ChannelPipeline pipeline, String behind, Supplier<Attributes> client) {
-    var codec =
-        Http2FrameCodecBuilder.forServer()
-            .initialSettings(
-                new Http2Settings()
-                    .maxConcurrentStreams(MAX_STREAMS)
-                    .maxHeaderListSize(MAX_HEAD_BYTES))
-            .build();
-    pipeline.addAfter(behind, "http", codec);
-    pipeline.addAfter(
-        "http",
-        "streams",
-        new Http2MultiplexHandler(
-            new ChannelInitializer<>() {
-              @Override
-              protected void initChannel(Channel stream) {
-                stream
-                    .pipeline()
-                    .addLast(new Http2StreamFrameToHttpObjectCodec(true))
-                    .addLast(new HttpRequestAggregator(Gateway.this, client, memory));
-              }
-            }));
-    ChannelHandlerContext context = pipeline.context(codec);
-    closing(
-        pipeline.channel(),
-        () -> {
-          var unused = context.close();
-        });
-  }
-
-  private void closing(Channel connection, Runnable close) {
+  /** Adds the handlers for HTTP/1.1 at the end of a connection's pipeline. */
+  public void serve(Channel connection, Attributes client) {
+    var requests = new HttpRequestAggregator(this, port, client);
+    int headBytes = Http2Streams.MAX_HEAD_BYTES;
+    connection
+        .pipeline()
+        .addLast(
+            new HttpServerCodec(headBytes, headBytes, CHUNK_BYTES),
+            new HttpServerKeepAliveHandler(),
+            new HttpServerExpectContinueHandler(),
+            requests);
+    ChannelHandlerContext context = connection.pipeline().context(requests);
+    Runnable close = () -> CallRegistry.onLoop(context.executor(), () -> requests.close(context));
     connections.add(close);
     var unused = connection.closeFuture().addListener(_ -> connections.remove(close));
   }
 
-  static Status tooLarge(long bytes, int most) {
-    return Status.RESOURCE_EXHAUSTED.withDescription(
-        "grpc: received message larger than max (%d vs. %d)".formatted(bytes, most));
+  /** Adds the handlers for one HTTP/2 stream at the end of its pipeline. */
+  public void serveStream(ChannelPipeline stream, Attributes client) {
+    stream.addLast(
+        new Http2StreamFrameToHttpObjectCodec(true), new HttpRequestAggregator(this, port, client));
   }
 
-  void answer(GatewayHttpExchange exchange) {
+  void answer(GatewayHttpExchange exchange, Body body) {
     String path = exchange.path();
     if (exchange.method().equals(HttpMethod.OPTIONS)) {
       exchange.answer(HttpResponseStatus.OK);
@@ -152,7 +112,7 @@ public final class Gateway implements AutoCloseable {
       routes
           .find(path)
           .ifPresentOrElse(
-              route -> work(exchange, () -> call(exchange, route)),
+              route -> work(exchange, () -> call(exchange, route, body)),
               () -> refuse(exchange, Status.NOT_FOUND.withDescription("Not Found")));
     }
   }
@@ -165,6 +125,10 @@ public final class Gateway implements AutoCloseable {
             answer.run();
           } catch (StatusRuntimeException refused) {
             refuse(exchange, refused.getStatus());
+          } catch (MemoryExhaustedException refused) {
+            refuse(exchange, ApiCall.overloaded(refused));
+          } catch (CancellationException _) {
+            // The client disconnected while its request waited for memory.
           } catch (RuntimeException fault) {
             log.error("an HTTP gateway request failed", fault);
             refuse(
@@ -173,24 +137,46 @@ public final class Gateway implements AutoCloseable {
         });
   }
 
-  private void call(GatewayHttpExchange exchange, Route route) {
-    boolean one = route.method().getMethodDescriptor().getType().clientSendsOneMessage();
-    List<Message> sent =
-        JsonReader.read(route.request(), exchange.body(), one ? 1 : Integer.MAX_VALUE);
-    for (Message message : sent) {
-      if (message.getSerializedSize() > MAX_REQUEST_BYTES) {
-        throw tooLarge(message.getSerializedSize(), MAX_REQUEST_BYTES).asRuntimeException();
+  private void call(GatewayHttpExchange exchange, Route route, Body body) {
+    List<Message> requests = parse(exchange, route.method(), body);
+    var call = new JsonCall(port, exchange, route, requests);
+    CallRegistry.onLoop(
+        exchange.loop(),
+        () -> {
+          call.start(GrpcMetadataConverter.of(exchange.headers()));
+          exchange.listen(call);
+        });
+  }
+
+  private static List<Message> parse(GatewayHttpExchange exchange, ApiMethod method, Body body) {
+    boolean one = method.definition().getMethodDescriptor().getType().clientSendsOneMessage();
+    try (Payload text = body.text()) {
+      if (text.size() > Payload.TINY_BYTES) {
+        MemoryPool.await(
+            exchange
+                .memory()
+                .reserveRequest(RequestWeight.of(text.size(), body.objects() * FIELDS_PER_OBJECT)));
       }
+      List<Message> sent =
+          JsonReader.read(method.request(), text.input(), one ? 1 : Integer.MAX_VALUE);
+      for (Message message : sent) {
+        if (message.getSerializedSize() > RequestWeight.MAX_REQUEST_BYTES) {
+          throw RequestWeight.tooLarge(message.getSerializedSize(), RequestWeight.MAX_REQUEST_BYTES)
+              .asRuntimeException();
+        }
+      }
+      return one && sent.isEmpty() ? List.of(method.request()) : sent;
+    } catch (UncheckedIOException e) {
+      // Closing the connection discards the body.
+      throw exchange.isGone() ? new CancellationException() : e;
     }
-    List<Message> whole = one && sent.isEmpty() ? List.of(route.request()) : sent;
-    new JsonCall(exchange, route, whole, tracers).start();
   }
 
   static void refuse(GatewayHttpExchange exchange, Status status) {
-    refuse(exchange, status, JsonWriter.text(status));
+    refuse(exchange, status, JsonErrors.single(status));
   }
 
-  static void refuse(GatewayHttpExchange exchange, Status status, ByteBuf text) {
+  static void refuse(GatewayHttpExchange exchange, Status status, String text) {
     String[] more =
         status.getCode() == Status.Code.UNAUTHENTICATED
             ? new String[] {"WWW-Authenticate", String.valueOf(status.getDescription())}

@@ -1,7 +1,6 @@
 package sys.storage.raft.node.gateway;
 
 import io.grpc.Attributes;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -16,12 +15,18 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
+import io.netty.util.concurrent.EventExecutor;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import java.util.OptionalLong;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.rpc.ByteSource;
+import sys.storage.raft.node.rpc.CallMemory;
+import sys.storage.raft.node.rpc.CallRegistry;
+import sys.storage.raft.node.rpc.ResponseSender;
 
 /** A fully received HTTP request, and the means to respond to it. Thread-safe. */
 final class GatewayHttpExchange {
@@ -42,7 +47,7 @@ final class GatewayHttpExchange {
    */
   interface Listener {
 
-    /** Called when the connection's writability changes, so the client may accept more data. */
+    /** Called when the client has read most of what was sent. */
     void onReady();
 
     /** Called when the client disconnects before the response is complete. */
@@ -61,7 +66,8 @@ final class GatewayHttpExchange {
   private final ChannelHandlerContext context;
   private final Runnable whenAnswered;
   private final HttpRequest head;
-  private final byte[] body;
+  private final CallMemory memory;
+  private final ResponseSender sender;
   private final Attributes client;
   private volatile Listener listener = NONE;
 
@@ -74,14 +80,16 @@ final class GatewayHttpExchange {
    */
   GatewayHttpExchange(
       ChannelHandlerContext context,
+      CallRegistry port,
       HttpRequest head,
-      byte[] body,
       Attributes client,
       Runnable whenAnswered) {
     this.context = context;
     this.whenAnswered = whenAnswered;
     this.head = head;
-    this.body = body;
+    this.memory = new CallMemory(port.account());
+    this.sender =
+        new ResponseSender(context, port, DefaultHttpContent::new, () -> listener.onReady());
     this.client = client;
   }
 
@@ -108,39 +116,50 @@ final class GatewayHttpExchange {
     return client;
   }
 
-  InputStream body() {
-    return new ByteArrayInputStream(body);
+  /** Returns the memory that is freed when this exchange ends. */
+  CallMemory memory() {
+    return memory;
+  }
+
+  EventExecutor loop() {
+    return context.executor();
   }
 
   /** Sets the listener. If the client has already disconnected, notifies the listener at once. */
   void listen(Listener present) {
     listener = present;
-    if (!context.channel().isActive()) {
+    if (isGone()) {
       present.onGone();
     }
   }
 
-  void ready() {
-    listener.onReady();
+  boolean isGone() {
+    return !context.channel().isActive();
   }
 
   void gone() {
     Listener last = listener;
     listener = NONE;
     last.onGone();
+    sender.close();
+    memory.close();
   }
 
   /** Returns whether the connection can accept more data now. */
   boolean isReady() {
-    return context.channel().isWritable();
+    return sender.isReady();
   }
 
-  /** Sends a complete response with a body. */
-  void answer(HttpResponseStatus status, String type, ByteBuf text, String... more) {
-    var answer = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, text);
-    complete(answer, Optional.of(type), more);
-    answer.headers().set(HttpHeaderNames.CONTENT_LENGTH, text.readableBytes());
-    finish(answer);
+  /** Sends a complete response with a short text. */
+  void answer(HttpResponseStatus status, String type, String text, String... more) {
+    answer(status, type, Payload.ofTiny(text.getBytes(StandardCharsets.UTF_8)), more);
+  }
+
+  /** Sends a complete response, and takes over the ownership of its body. */
+  void answer(HttpResponseStatus status, String type, Payload body, String... more) {
+    begin(status, type, OptionalLong.of(body.size()), more);
+    add(ByteSource.of(body));
+    end();
   }
 
   /** Sends a response without a body. */
@@ -151,34 +170,42 @@ final class GatewayHttpExchange {
     finish(answer);
   }
 
-  /** Starts a streamed response. */
-  void begin(HttpResponseStatus status, String type, String... more) {
+  /**
+   * Starts a response whose body follows.
+   *
+   * @param length the size of the body, if it is known
+   */
+  void begin(HttpResponseStatus status, String type, OptionalLong length, String... more) {
     var answer = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
     complete(answer, Optional.of(type), more);
-    // HTTP/1.0 has no chunked encoding, so such a client reads until the connection closes.
-    HttpUtil.setTransferEncodingChunked(answer, head.protocolVersion().isKeepAliveDefault());
-    var unused = context.write(answer);
+    if (length.isPresent()) {
+      HttpUtil.setContentLength(answer, length.getAsLong());
+    } else {
+      // HTTP/1.0 has no chunked encoding, so such a client reads until the connection closes.
+      HttpUtil.setTransferEncodingChunked(answer, head.protocolVersion().isKeepAliveDefault());
+    }
+    sender.addHead(answer);
   }
 
-  void send(ByteBuf part) {
-    var unused = context.writeAndFlush(new DefaultHttpContent(part));
+  /** Queues a part of the body, and takes over its ownership. */
+  void add(ByteSource part) {
+    sender.add(part);
   }
 
-  /** Completes a streamed response. */
+  void flush() {
+    sender.flush();
+  }
+
+  /** Completes the response. */
   void end() {
     finish(new DefaultLastHttpContent());
   }
 
-  /**
-   * Aborts an incomplete response by closing the channel, so that the client notices the failure.
-   */
-  void abandon() {
-    var unused = context.close();
-  }
-
   private void finish(Object last) {
     listener = NONE;
-    var unused = context.writeAndFlush(last).addListener(_ -> whenAnswered.run());
+    memory.close();
+    sender.addLast(last, whenAnswered);
+    sender.flush();
   }
 
   private void complete(HttpResponse answer, Optional<String> type, String... more) {

@@ -3,7 +3,6 @@ package sys.storage.raft.node.gateway;
 import io.grpc.Attributes;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpContent;
@@ -12,12 +11,15 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.memory.Spool;
+import sys.storage.raft.node.rpc.ApiCall;
+import sys.storage.raft.node.rpc.CallRegistry;
+import sys.storage.raft.node.rpc.RequestWeight;
 
 /**
  * Assembles the requests of an HTTP/1.1 connection, or the single request of an HTTP/2 stream.
@@ -34,8 +36,8 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   private static final int MIN_BYTES_PER_SECOND = 1 << 10;
 
   private final Gateway gateway;
-  private final Supplier<Attributes> client;
-  private final RequestMemoryBudget.Reservation memory;
+  private final CallRegistry port;
+  private final Attributes client;
 
   /** Pipelined input that arrived while an earlier request was being answered. */
   private final Queue<Object> later = new ArrayDeque<>();
@@ -49,14 +51,17 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   /** A request whose body is still arriving. */
   private static final class Coming {
     private final HttpRequest head;
-    private final ByteBuf body;
+    private final Spool body;
     private final long sinceNanos = System.nanoTime();
     private long bytes;
+
+    /** The number of opening braces. Each one can become a message. */
+    private long objects;
 
     /** Why the body is being discarded. The client gets this error after sending the whole body. */
     private Optional<Status> refusal = Optional.empty();
 
-    private Coming(HttpRequest head, ByteBuf body) {
+    private Coming(HttpRequest head, Spool body) {
       this.head = head;
       this.body = body;
     }
@@ -67,15 +72,11 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Creates the handler for one connection or stream.
-   *
-   * @param client supplies the client's current attributes
-   */
-  HttpRequestAggregator(Gateway gateway, Supplier<Attributes> client, RequestMemoryBudget memory) {
+  /** Creates the handler for one connection or stream. */
+  HttpRequestAggregator(Gateway gateway, CallRegistry port, Attributes client) {
     this.gateway = gateway;
+    this.port = port;
     this.client = client;
-    this.memory = memory.newReservation();
   }
 
   @Override
@@ -124,7 +125,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
         return;
       }
       if (message instanceof HttpRequest head) {
-        coming = Optional.of(new Coming(head, context.alloc().buffer(0)));
+        coming = Optional.of(new Coming(head, port.account().newSpool()));
       }
       if (message instanceof HttpContent part && coming.isPresent()) {
         add(coming.get(), part.content());
@@ -141,32 +142,48 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     int more = part.readableBytes();
     request.bytes += more;
     if (request.refusal.isEmpty() && request.bytes > Gateway.MAX_BODY_BYTES) {
-      request.refusal = Optional.of(Gateway.tooLarge(request.bytes, Gateway.MAX_BODY_BYTES));
-    } else if (request.refusal.isEmpty() && !memory.tryTakeAny(more)) {
-      request.refusal = Optional.of(Gateway.OVERLOADED);
+      request.refusal = Optional.of(RequestWeight.tooLarge(request.bytes, Gateway.MAX_BODY_BYTES));
     }
-    if (request.refusal.isEmpty()) {
-      request.body.writeBytes(part);
-    } else {
-      request.body.clear().capacity(0);
+    if (request.refusal.isEmpty() && more > 0) {
+      keep(request, part);
+    }
+    if (request.refusal.isPresent()) {
+      request.body.close();
+    }
+  }
+
+  private void keep(Coming request, ByteBuf part) {
+    part.forEachByte(
+        one -> {
+          request.objects += one == '{' ? 1 : 0;
+          return true;
+        });
+    try {
+      request.body.append(part.nioBuffer());
+    } catch (IOException noRoom) {
+      request.refusal = Optional.of(ApiCall.overloaded(port.account().refusal(noRoom)));
     }
   }
 
   private void answer(ChannelHandlerContext context, Coming request) {
     coming = Optional.empty();
-    byte[] body = ByteBufUtil.getBytes(request.body);
-    request.body.release();
     var exchange =
-        new GatewayHttpExchange(context, request.head, body, client.get(), () -> answered(context));
+        new GatewayHttpExchange(context, port, request.head, client, () -> answered(context));
     answered = Optional.of(exchange);
-    request.refusal.ifPresentOrElse(
-        refusal -> Gateway.refuse(exchange, refusal), () -> gateway.answer(exchange));
+    try (Spool body = request.body) {
+      request.refusal.ifPresentOrElse(
+          refusal -> Gateway.refuse(exchange, refusal),
+          () ->
+              gateway.answer(
+                  exchange,
+                  new Gateway.Body(exchange.memory().own(body.toPayload()), request.objects)));
+    }
   }
 
   private void answered(ChannelHandlerContext context) {
     answered = Optional.empty();
     idleSinceNanos = System.nanoTime();
-    memory.giveBack();
+
     if (closes) {
       var unused = context.close();
       return;
@@ -178,19 +195,14 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   }
 
   @Override
-  public void channelWritabilityChanged(ChannelHandlerContext context) {
-    answered.ifPresent(GatewayHttpExchange::ready);
-  }
-
-  @Override
   public void channelInactive(ChannelHandlerContext context) {
     looks.ifPresent(task -> task.cancel(false));
     later.forEach(ReferenceCountUtil::release);
     later.clear();
-    coming.ifPresent(request -> request.body.release());
+    coming.ifPresent(request -> request.body.close());
     coming = Optional.empty();
     answered.ifPresent(GatewayHttpExchange::gone);
-    memory.giveBack();
+
     context.fireChannelInactive();
   }
 

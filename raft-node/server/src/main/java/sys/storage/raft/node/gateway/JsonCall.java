@@ -1,235 +1,132 @@
 package sys.storage.raft.node.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
-import io.grpc.Attributes;
-import io.grpc.Context;
-import io.grpc.Context.CancellableContext;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerCall;
-import io.grpc.ServerStreamTracer;
-import io.grpc.ServerStreamTracer.ServerCallInfo;
 import io.grpc.Status;
-import io.grpc.SynchronizationContext;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.gateway.Routes.Route;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.rpc.ApiCall;
+import sys.storage.raft.node.rpc.ByteSource;
+import sys.storage.raft.node.rpc.CallRegistry;
 
-/** Presents a JSON request to its service as an ordinary gRPC call. Thread-safe. */
-final class JsonCall extends ServerCall<Message, Message> implements GatewayHttpExchange.Listener {
+/** Presents a JSON request to its service as an ordinary gRPC call. */
+final class JsonCall extends ApiCall implements GatewayHttpExchange.Listener {
 
   /** gRPC gateways send this response header, and some of their clients check for it. */
   private static final String[] BY_GRPC = {"Grpc-Metadata-Content-Type", "application/grpc"};
 
-  private static final Logger log = LoggerFactory.getLogger(JsonCall.class);
+  /** A response up to this size is converted at once, so that it has a {@code Content-Length}. */
+  private static final int SHORT_BYTES = 48 << 10;
+
+  private static final int PIECE_BYTES = 1 << 10;
 
   private final GatewayHttpExchange exchange;
-  private final Route route;
-  private final Metadata headers;
-  private final List<ServerStreamTracer> tracers;
-  private final CancellableContext context;
-  private final AtomicBoolean over = new AtomicBoolean();
-  private volatile boolean cancelled;
-
-  /** Serializes the callbacks to the service, and keeps them in order. */
-  private final SynchronizationContext turns = new SynchronizationContext((_, e) -> failed(e));
-
-  // Accessed only by tasks that are submitted through turn(), which run one at a time.
-  private final Queue<Message> sent;
-  private Listener<Message> service = new Listener<>() {};
-  private int asked;
-  private boolean halfClosed;
-
-  // Accessed only by the service, whose calls do not overlap.
-  private Optional<Message> answer = Optional.empty();
+  private final Descriptor responseType;
+  private final Queue<Message> requests;
   private boolean begun;
+  private boolean finished;
 
   /**
    * Creates a call whose request has been fully received.
    *
-   * @param sent all request messages of the client
+   * @param requests all request messages of the client
    */
-  JsonCall(
-      GatewayHttpExchange exchange,
-      Route route,
-      List<Message> sent,
-      List<? extends ServerStreamTracer.Factory> tracers) {
+  JsonCall(CallRegistry port, GatewayHttpExchange exchange, Route route, List<Message> requests) {
+    super(port, route.method().definition(), exchange.client(), exchange.memory(), exchange.loop());
     this.exchange = exchange;
-    this.route = route;
-    this.sent = new ArrayDeque<>(sent);
-    this.headers = GrpcMetadataConverter.of(exchange.headers());
-    String name = getMethodDescriptor().getFullMethodName();
-    this.tracers =
-        tracers.stream().map(factory -> factory.newServerStreamTracer(name, headers)).toList();
-    Context told = Context.ROOT;
-    for (ServerStreamTracer tracer : this.tracers) {
-      told = tracer.filterContext(told);
-    }
-    this.context = told.withCancellation();
-  }
-
-  void start() {
-    tracers.forEach(tracer -> tracer.serverCallStarted(new Info()));
-    exchange.listen(this);
-    turn(
-        () -> {
-          if (cancelled) {
-            return;
-          }
-          service = route.method().getServerCallHandler().startCall(this, headers);
-          service.onReady();
-          deliver();
-        });
-  }
-
-  private final class Info extends ServerCallInfo<Message, Message> {
-    @Override
-    public MethodDescriptor<Message, Message> getMethodDescriptor() {
-      return JsonCall.this.getMethodDescriptor();
-    }
-
-    @Override
-    public Attributes getAttributes() {
-      return JsonCall.this.getAttributes();
-    }
-
-    @Override
-    public String getAuthority() {
-      return "";
-    }
-  }
-
-  private void turn(Runnable work) {
-    turns.execute(() -> context.run(work));
-  }
-
-  private void deliver() {
-    while (asked > 0 && !sent.isEmpty()) {
-      asked--;
-      service.onMessage(sent.remove());
-    }
-    if (sent.isEmpty() && !halfClosed) {
-      halfClosed = true;
-      service.onHalfClose();
-    }
-  }
-
-  private void failed(Throwable fault) {
-    log.error("{} failed", getMethodDescriptor().getFullMethodName(), fault);
-    close(Status.UNKNOWN.withDescription("internal error: see the member's log"), new Metadata());
+    this.responseType = route.response();
+    this.requests = new ArrayDeque<>(requests);
   }
 
   @Override
-  public void request(int messages) {
-    turn(
-        () -> {
-          asked += messages;
-          deliver();
-        });
+  protected Optional<Message> nextRequest() {
+    return Optional.ofNullable(requests.poll());
   }
 
   @Override
-  public void sendHeaders(Metadata more) {
-    // The headers are sent with the first message, as in etcd.
-  }
-
-  private boolean isStream() {
-    return !getMethodDescriptor().getType().serverSendsOneMessage();
+  protected boolean hasReceivedAll() {
+    return requests.isEmpty();
   }
 
   @Override
-  public void sendMessage(Message message) {
-    if (!isStream()) {
-      answer = Optional.of(message);
+  public synchronized void send(Payload response) {
+    if (finished) {
       return;
     }
-    if (over.get()) {
-      return;
+    if (isStream()) {
+      send(JsonTranscoder.line(responseType, response.share()), OptionalLong.empty());
+      exchange.flush();
+    } else if (response.size() > SHORT_BYTES || !sendAtOnce(response)) {
+      send(JsonTranscoder.single(responseType, response.share()), OptionalLong.empty());
     }
+  }
+
+  private void send(ByteSource text, OptionalLong length) {
     if (!begun) {
       begun = true;
-      exchange.begin(HttpResponseStatus.OK, GatewayHttpExchange.JSON, BY_GRPC);
+      exchange.begin(HttpResponseStatus.OK, GatewayHttpExchange.JSON, length, BY_GRPC);
     }
-    exchange.send(JsonWriter.result(message));
+    exchange.add(text);
+  }
+
+  /** Returns false if the account has no room for the converted response. */
+  private boolean sendAtOnce(Payload response) {
+    try (ByteSource json = JsonTranscoder.single(responseType, response.share())) {
+      var text = new ByteArrayOutputStream();
+      ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+      for (boolean last = false; !last; piece.clear()) {
+        last = json.read(piece);
+        text.write(piece.array(), 0, piece.position());
+      }
+      Payload whole = memory().account().hold(text.toByteArray(), 0);
+      send(ByteSource.of(whole), OptionalLong.of(whole.size()));
+      return true;
+    } catch (IOException | MemoryExhaustedException _) {
+      return false;
+    }
   }
 
   @Override
-  public void close(Status status, Metadata trailers) {
-    if (over.getAndSet(true)) {
-      return;
-    }
+  protected synchronized void finish(Status status, Metadata trailers) {
+    finished = true;
     if (begun) {
-      if (!status.isOk()) {
-        exchange.send(JsonWriter.error(status));
+      if (isStream() && !status.isOk()) {
+        exchange.add(ByteSource.of(Payload.ofTiny(JsonErrors.line(status).getBytes(UTF_8))));
       }
       exchange.end();
-    } else if (!status.isOk()) {
-      Gateway.refuse(
-          exchange, status, isStream() ? JsonWriter.error(status) : JsonWriter.text(status));
-    } else if (answer.isPresent()) {
-      Message whole = answer.get();
-      // Use another thread, because the write blocks if the client reads slowly.
-      Thread.startVirtualThread(() -> send(whole));
-    } else {
+    } else if (status.isOk()) {
       exchange.answer(HttpResponseStatus.OK);
+    } else {
+      Gateway.refuse(
+          exchange, status, isStream() ? JsonErrors.line(status) : JsonErrors.single(status));
     }
-    end(status, () -> service.onComplete());
-  }
-
-  private void send(Message whole) {
-    try {
-      var out = new ResponseBodyStream(exchange, GatewayHttpExchange.JSON, BY_GRPC);
-      JsonWriter.write(whole, out);
-      out.finish();
-    } catch (IOException _) {
-      // The client has disconnected.
-    }
-  }
-
-  private void end(Status status, Runnable last) {
-    turn(last);
-    context.cancel(null);
-    tracers.forEach(tracer -> tracer.streamClosed(status));
   }
 
   @Override
   public void onReady() {
-    turn(() -> service.onReady());
+    ready();
   }
 
   @Override
   public void onGone() {
-    if (!over.getAndSet(true)) {
-      cancelled = true;
-      context.cancel(null);
-      end(Status.CANCELLED, () -> service.onCancel());
-    }
-  }
-
-  @Override
-  public boolean isCancelled() {
-    return cancelled;
+    cancel();
   }
 
   @Override
   public boolean isReady() {
     return exchange.isReady();
-  }
-
-  @Override
-  public MethodDescriptor<Message, Message> getMethodDescriptor() {
-    return route.method().getMethodDescriptor();
-  }
-
-  @Override
-  public Attributes getAttributes() {
-    return exchange.client();
   }
 }

@@ -72,7 +72,7 @@ final class JsonReader {
       throw invalid(
           "proto: syntax error %s: %s".formatted(place(e.getLocation()), e.getOriginalMessage()));
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // Cannot happen: the body is in memory.
+      throw new UncheckedIOException(e); // A temporary file cannot be read.
     }
     return found;
   }
@@ -204,7 +204,7 @@ final class JsonReader {
         if (number.precision() <= MAX_DIGITS && Math.abs(number.scale()) <= MAX_DIGITS) {
           BigInteger whole = number.toBigIntegerExact();
           boolean fits =
-              JsonWriter.isUnsigned(field)
+              isUnsigned(field)
                   ? whole.signum() >= 0 && whole.bitLength() <= bits
                   : whole.bitLength() < bits;
           if (fits) {
@@ -223,5 +223,12 @@ final class JsonReader {
       return field.getEnumType().findValueByNumberCreatingIfUnknown(json.getIntValue());
     }
     return field.getEnumType().findValueByName(text(field));
+  }
+
+  private static boolean isUnsigned(FieldDescriptor field) {
+    return switch (field.getType()) {
+      case UINT32, UINT64, FIXED32, FIXED64 -> true;
+      default -> false;
+    };
   }
 }

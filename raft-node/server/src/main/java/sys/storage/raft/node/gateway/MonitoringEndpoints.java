@@ -2,11 +2,9 @@ package sys.storage.raft.node.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,8 +69,7 @@ public final class MonitoringEndpoints {
       String text =
           "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\",\"storage\":\"%s\"}"
               .formatted(version, version, version);
-      exchange.answer(
-          HttpResponseStatus.OK, GatewayHttpExchange.JSON, Unpooled.copiedBuffer(text, UTF_8));
+      exchange.answer(HttpResponseStatus.OK, GatewayHttpExchange.JSON, text);
     }
   }
 
@@ -86,7 +83,7 @@ public final class MonitoringEndpoints {
 
   private static void text(
       GatewayHttpExchange exchange, HttpResponseStatus status, String text, String... headers) {
-    exchange.answer(status, GatewayHttpExchange.TEXT, Unpooled.copiedBuffer(text, UTF_8), headers);
+    exchange.answer(status, GatewayHttpExchange.TEXT, text, headers);
   }
 
   /** Returns all checks of a probe, or the single check that a subpath names. */
@@ -145,12 +142,7 @@ public final class MonitoringEndpoints {
   }
 
   private void metrics(GatewayHttpExchange exchange) {
-    try {
-      var answer = new ResponseBodyStream(exchange, METRICS);
-      answer.write(metrics.get().getBytes(UTF_8));
-      answer.finish();
-    } catch (IOException _) {
-      // The client has disconnected.
-    }
+    byte[] text = metrics.get().getBytes(UTF_8);
+    exchange.answer(HttpResponseStatus.OK, METRICS, exchange.memory().account().hold(text, 0));
   }
 }

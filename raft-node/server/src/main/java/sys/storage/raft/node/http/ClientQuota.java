@@ -13,6 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Share;
 
 /**
  * Limits how many connections or watches a port has open. Each one takes a slot. There is a total
@@ -34,7 +37,8 @@ public final class ClientQuota {
   /** The limits that a connection can exceed. */
   public enum Limit {
     PORT,
-    CLIENT
+    CLIENT,
+    MEMORY
   }
 
   private final String port;
@@ -45,7 +49,11 @@ public final class ClientQuota {
   private final Map<InetAddress, Integer> clients = new ConcurrentHashMap<>();
   private final LongAdder refusedByPort = new LongAdder();
   private final LongAdder refusedByClient = new LongAdder();
+  private final LongAdder refusedByMemory = new LongAdder();
+  private Optional<Charge> charge = Optional.empty();
   private final AtomicLong lastComplaint = new AtomicLong(System.nanoTime() - COMPLAINT_NANOS);
+
+  private record Charge(Reservation memory, int bytesEach) {}
 
   private ClientQuota(String port, String kind, int most, int mostOfOne) {
     this.port = port;
@@ -77,6 +85,12 @@ public final class ClientQuota {
     return most - most / ONE_FOR_OTHERS_IN;
   }
 
+  /** Makes each slot take memory of {@link Share#CONNECTIONS}. Call this before the first use. */
+  public ClientQuota charging(MemoryAccount account, int bytesEach) {
+    charge = Optional.of(new Charge(account.newReservation(Share.CONNECTIONS), bytesEach));
+    return this;
+  }
+
   /** Returns the number of slots in use. */
   public int open() {
     return open.get();
@@ -86,18 +100,35 @@ public final class ClientQuota {
   public Optional<Limit> take(InetAddress client) {
     int total = open.incrementAndGet();
     int own = clients.merge(client, 1, Integer::sum);
-    if (total <= most && own <= mostOfOne) {
+    if (total <= most && own <= mostOfOne && charge.map(ClientQuota::tryCharge).orElse(true)) {
       return Optional.empty();
     }
-    giveBack(client);
-    Limit reached = total > most ? Limit.PORT : Limit.CLIENT;
-    (reached == Limit.PORT ? refusedByPort : refusedByClient).increment();
+    uncount(client);
+    Limit reached = total > most ? Limit.PORT : own > mostOfOne ? Limit.CLIENT : Limit.MEMORY;
+    refused(reached).increment();
     complain(reached, client);
     return Optional.of(reached);
   }
 
+  private static boolean tryCharge(Charge slot) {
+    return slot.memory().tryCharge(slot.bytesEach(), MemoryAccount.LONG_LIVED_FILL);
+  }
+
+  private LongAdder refused(Limit limit) {
+    return switch (limit) {
+      case PORT -> refusedByPort;
+      case CLIENT -> refusedByClient;
+      case MEMORY -> refusedByMemory;
+    };
+  }
+
   /** Releases a slot that {@link #take} acquired. */
   public void giveBack(InetAddress client) {
+    charge.ifPresent(slot -> slot.memory().giveBack(slot.bytesEach()));
+    uncount(client);
+  }
+
+  private void uncount(InetAddress client) {
     open.decrementAndGet();
     clients.computeIfPresent(client, (_, held) -> held == 1 ? null : held - 1);
   }
@@ -109,6 +140,7 @@ public final class ClientQuota {
       case CLIENT ->
           "%d %s are open from one address, which is the limit per client"
               .formatted(mostOfOne, kind);
+      case MEMORY -> "connections, calls and watches have reached their memory limit";
     };
   }
 
@@ -131,7 +163,7 @@ public final class ClientQuota {
     }
     return "Make clients reuse connections, or "
         + switch (reached) {
-          case PORT -> "give the member more memory";
+          case PORT, MEMORY -> "give the member more memory";
           case CLIENT -> "raise the limit with --connections-per-client";
         };
   }
@@ -142,14 +174,15 @@ public final class ClientQuota {
         .description("Connections of clients that are open")
         .tag("api", port)
         .register(registry);
-    show(registry, Limit.PORT, refusedByPort);
-    show(registry, Limit.CLIENT, refusedByClient);
+    for (Limit limit : Limit.values()) {
+      show(registry, limit, refused(limit));
+    }
     return this;
   }
 
   private void show(MeterRegistry registry, Limit limit, LongAdder refused) {
     FunctionCounter.builder("raft.refused.connections", refused, LongAdder::sum)
-        .description("Connections beyond the limit of the port, or of one client")
+        .description("Connections beyond the limit of the port, of one client, or of memory")
         .tags("api", port, "limit", limit.name().toLowerCase(Locale.ROOT))
         .register(registry);
   }

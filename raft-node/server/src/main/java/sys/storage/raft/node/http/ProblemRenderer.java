@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
 
 /**
  * Turns every failure of a request into {@code application/problem+json} (RFC 9457).
@@ -60,12 +61,14 @@ public final class ProblemRenderer {
    * @param maxHeadBytes the port's limit for a request head, which an error message quotes
    */
   public static void install(JavalinConfig config, int maxHeadBytes) {
+    config.routes.exception(ProblemException.class, ProblemRenderer::refused);
     config.routes.exception(
-        ProblemException.class,
-        (e, ctx) -> {
-          e.headers().forEach(ctx::header);
-          write(ctx, ClientCertificates.isSecure(ctx) ? sentOnByTls(e.problem()) : e.problem());
-        });
+        MemoryExhaustedException.class,
+        (e, ctx) ->
+            refused(
+                ProblemException.retryLater(
+                    Problem.OVERLOADED, "Overloaded", String.valueOf(e.getMessage())),
+                ctx));
     config.routes.exception(HttpResponseException.class, ProblemRenderer::refusedByServer);
     config.routes.exception(Exception.class, ProblemRenderer::failed);
     config.jetty.modifyServer(
@@ -73,6 +76,11 @@ public final class ProblemRenderer {
           server.setErrorHandler(new JettyErrors(maxHeadBytes));
           server.insertHandler(new HeadAsGetHandler());
         });
+  }
+
+  private static void refused(ProblemException e, Context ctx) {
+    e.headers().forEach(ctx::header);
+    write(ctx, ClientCertificates.isSecure(ctx) ? sentOnByTls(e.problem()) : e.problem());
   }
 
   /**

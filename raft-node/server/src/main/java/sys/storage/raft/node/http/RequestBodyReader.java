@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.util.Locale;
 import java.util.Optional;
 import sys.storage.raft.client.Json;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
 
 /** Reads request bodies, and rejects invalid ones with a descriptive error. */
 public final class RequestBodyReader {
@@ -38,7 +39,8 @@ public final class RequestBodyReader {
 
   /**
    * @throws ProblemException 413 if the body is longer than {@code maxBytes}, 415 if it is
-   *     compressed, 400 if it is incomplete, 503 if other requests hold all request memory
+   *     compressed, 400 if it is incomplete
+   * @throws MemoryExhaustedException if the wait for memory takes too long
    */
   public static byte[] read(Context ctx, int maxBytes) {
     String encoding = Optional.ofNullable(ctx.header("Content-Encoding")).orElse(PLAIN);
@@ -57,8 +59,7 @@ public final class RequestBodyReader {
         throw tooLarge(maxBytes);
       }
       int length = declared < 0 ? maxBytes : (int) declared;
-      RequestMemoryBudget.of(ctx)
-          .take(mediaType(ctx).equals(BYTES) ? length : length * PARSED_COPIES);
+      RequestMemory.of(ctx).take(mediaType(ctx).equals(BYTES) ? length : length * PARSED_COPIES);
       if (declared >= 0) {
         var body = new byte[length];
         new DataInputStream(in).readFully(body);

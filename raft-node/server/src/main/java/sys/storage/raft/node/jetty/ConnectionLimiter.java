@@ -1,7 +1,5 @@
 package sys.storage.raft.node.jetty;
 
-import com.sun.management.UnixOperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -18,17 +16,6 @@ import sys.storage.raft.node.http.ClientQuota;
  */
 final class ConnectionLimiter implements Connection.Listener {
 
-  /**
-   * The most heap that one connection uses: its buffers, part of a response and a pending request.
-   */
-  private static final int HEAP_BYTES_EACH = 32 << 10;
-
-  /**
-   * The most file descriptors that one connection uses: its socket, a temporary file for the
-   * request and another for the response.
-   */
-  private static final int FILES_EACH = 3;
-
   private static final int SPARE = 64;
   private static final long BEYOND_IDLE_MILLIS = 1_000;
 
@@ -38,16 +25,6 @@ final class ConnectionLimiter implements Connection.Listener {
 
   ConnectionLimiter(ClientQuota quota) {
     this.quota = quota;
-  }
-
-  /** Returns how many connections the heap and the file descriptor limit of this process allow. */
-  static int ofProcess() {
-    long byHeap = Runtime.getRuntime().maxMemory() / HEAP_BYTES_EACH;
-    long files =
-        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-            ? system.getMaxFileDescriptorCount()
-            : Integer.MAX_VALUE;
-    return (int) Math.max(SPARE, Math.min(byHeap, files / FILES_EACH));
   }
 
   /**

@@ -18,8 +18,9 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.ProblemRenderer;
 import sys.storage.raft.node.http.RequestLog;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.tls.PortTls;
 
 /**
@@ -55,10 +56,7 @@ public final class HttpPort implements AutoCloseable {
   static final int MAX_REQUEST_HEAD_BYTES = 28 << 10;
 
   private static final int MAX_POOLED_BUFFER_BYTES = 64 << 10;
-  private static final long MAX_POOLED_BYTES = 8 << 20;
-
-  /** The memory and disk budget for buffering the data of slow clients. All ports share it. */
-  static final SpoolBudget SPOOLS = SpoolBudget.ofProcess();
+  private static final long MAX_POOLED_BYTES = 2 << 20;
 
   private static final Duration ANSWER_TIME = Duration.ofMillis(300);
   private static final long LOOK_AGAIN_MILLIS = 5;
@@ -68,6 +66,14 @@ public final class HttpPort implements AutoCloseable {
   private final RequestIntakeHandler gate;
   private final Optional<FastPathHandler> quick;
 
+  /**
+   * Where the requests of a port take their memory.
+   *
+   * @param exchanges the share for the threads and buffers of requests in progress
+   * @param bodies the share for request bodies and for the values in responses
+   */
+  public record PortMemory(MemoryAccount account, Share exchanges, Share bodies) {}
+
   private HttpPort(Javalin javalin, RequestIntakeHandler gate, Optional<FastPathHandler> quick) {
     this.javalin = javalin;
     this.gate = gate;
@@ -75,16 +81,16 @@ public final class HttpPort implements AutoCloseable {
   }
 
   /**
-   * Opens a port without a {@link FastPathHandler}.
+   * Opens an internal port, whose requests use memory that clients cannot take.
    *
    * @param connections how many connections may be open at once
-   * @see #open(String, String, int, RequestMemoryBudget, ClientQuota, Optional, Optional, Consumer)
+   * @see #open(String, String, int, PortMemory, ClientQuota, Optional, Optional, Consumer)
    */
   public static HttpPort open(
       String name,
       String bindAddress,
       int port,
-      RequestMemoryBudget memory,
+      MemoryAccount account,
       int connections,
       Optional<PortTls> tls,
       Consumer<JavalinConfig> routes) {
@@ -92,7 +98,7 @@ public final class HttpPort implements AutoCloseable {
         name,
         bindAddress,
         port,
-        memory,
+        new PortMemory(account, Share.ADMIN, Share.ADMIN),
         ClientQuota.shared(name, connections),
         tls,
         Optional.empty(),
@@ -101,7 +107,6 @@ public final class HttpPort implements AutoCloseable {
 
   /**
    * @param port 0 chooses a free port
-   * @param memory the memory budget for this port's requests
    * @param quota limits the connections
    * @param tls empty if the port accepts only plain text
    * @param quick sees each request before the routes do
@@ -112,14 +117,14 @@ public final class HttpPort implements AutoCloseable {
       String name,
       String bindAddress,
       int port,
-      RequestMemoryBudget memory,
+      PortMemory memory,
       ClientQuota quota,
       Optional<PortTls> tls,
       Optional<FastPathHandler> quick,
       Consumer<JavalinConfig> routes) {
     var limit = new ConnectionLimiter(quota);
-    var rate = new MinimumDataRateEnforcer();
-    var gate = new RequestIntakeHandler(memory, limit, SPOOLS, rate);
+    var rate = new MinimumDataRateEnforcer(memory.account());
+    var gate = new RequestIntakeHandler(memory, limit, rate);
     Javalin javalin =
         Javalin.create(
             config -> {
@@ -212,11 +217,6 @@ public final class HttpPort implements AutoCloseable {
     var pool = new QueuedThreadPool(MAX_THREADS, MIN_THREADS, IDLE_THREAD_MILLIS);
     pool.setName(name);
     return pool;
-  }
-
-  /** Returns how many client connections this process can support. */
-  public static int clientConnections() {
-    return ConnectionLimiter.ofProcess();
   }
 
   /** Returns the port that is actually bound. */

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.internal.HttpConnection;
 import org.eclipse.jetty.util.component.AbstractLifeCycle;
+import sys.storage.raft.node.memory.MemoryAccount;
 
 /**
  * Closes connections whose client sends a request or reads a response too slowly. Each such
@@ -23,9 +24,10 @@ final class MinimumDataRateEnforcer extends AbstractLifeCycle implements Connect
    */
   static final int MIN_BYTES_PER_SECOND = 1 << 10;
 
-  static final Duration GRACE = Duration.ofSeconds(30);
-  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
+  static final Duration GRACE = MemoryAccount.STALL_LIMIT;
+  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(2);
 
+  private final MemoryAccount account;
   private final Set<Transfer> transfers = ConcurrentHashMap.newKeySet();
 
   /**
@@ -36,6 +38,10 @@ final class MinimumDataRateEnforcer extends AbstractLifeCycle implements Connect
 
   private final Set<HttpConnection> connections = ConcurrentHashMap.newKeySet();
   private volatile Thread watcher = new Thread();
+
+  MinimumDataRateEnforcer(MemoryAccount account) {
+    this.account = account;
+  }
 
   /**
    * The counters of a connection at the time it was last idle.
@@ -54,6 +60,8 @@ final class MinimumDataRateEnforcer extends AbstractLifeCycle implements Connect
   abstract static class Transfer {
 
     private final long begunNanos = System.nanoTime();
+    private long seenBytes;
+    private long movedNanos = begunNanos;
 
     /** Returns the bytes that the client has sent or read since the transfer began. */
     abstract long movedBytes();
@@ -61,9 +69,21 @@ final class MinimumDataRateEnforcer extends AbstractLifeCycle implements Connect
     /** Closes the connection. */
     abstract void end();
 
-    private boolean tooSlow() {
-      long nanos = System.nanoTime() - begunNanos;
-      return nanos > GRACE.toNanos() && movedBytes() / (nanos / 1e9) < MIN_BYTES_PER_SECOND;
+    /** Whether the transfer keeps a temporary file or much memory from other clients. */
+    abstract boolean isLarge();
+
+    private boolean tooSlow(boolean urgent) {
+      long now = System.nanoTime();
+      long bytes = movedBytes();
+      movedNanos = bytes == seenBytes ? movedNanos : now;
+      seenBytes = bytes;
+      if (urgent
+          && isLarge()
+          && now - movedNanos > MemoryAccount.STALL_LIMIT_WHEN_SHORT.toNanos()) {
+        return true;
+      }
+      long nanos = now - begunNanos;
+      return nanos > GRACE.toNanos() && bytes / (nanos / 1e9) < MIN_BYTES_PER_SECOND;
     }
   }
 
@@ -125,7 +145,8 @@ final class MinimumDataRateEnforcer extends AbstractLifeCycle implements Connect
       while (true) {
         Thread.sleep(LOOK_INTERVAL);
         endSlowHeads();
-        transfers.stream().filter(Transfer::tooSlow).forEach(Transfer::end);
+        boolean urgent = account.isShortOfFiles();
+        transfers.stream().filter(transfer -> transfer.tooSlow(urgent)).forEach(Transfer::end);
       }
     } catch (InterruptedException e) {
       // The port is closing.

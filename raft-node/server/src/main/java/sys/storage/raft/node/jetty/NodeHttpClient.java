@@ -18,6 +18,7 @@ import org.eclipse.jetty.client.InputStreamResponseListener;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpFields;
+import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**
@@ -63,7 +64,7 @@ public final class NodeHttpClient implements AutoCloseable {
     http.setIdleTimeout(IDLE_TIMEOUT.toMillis());
     http.setMaxConnectionsPerDestination(MAX_AT_ONCE);
     http.setMaxRequestHeadersSize(MAX_HEAD_BYTES);
-    http.setMaxRequestsQueuedPerDestination(HttpPort.clientConnections());
+    http.setMaxRequestsQueuedPerDestination(ProcessLimits.ofThisProcess().connectionsPerPort());
     http.setFollowRedirects(false);
     http.setUserAgentField(null);
     try {

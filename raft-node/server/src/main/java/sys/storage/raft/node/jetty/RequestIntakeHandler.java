@@ -10,6 +10,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpHeaderValue;
 import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -19,8 +20,11 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryPool;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
 
 /**
  * Decides whether, when and on which thread a request reaches its route.
@@ -46,21 +50,28 @@ final class RequestIntakeHandler extends Handler.Wrapper {
 
   private static final String PROBLEM = "application/problem+json";
 
-  private final RequestMemoryBudget memory;
+  /** The heap that a request takes on the regular path: its objects, its thread and its buffers. */
+  private static final int EXCHANGE_BYTES = 12 << 10;
+
+  /** A response that waits for its client also holds TLS buffers. */
+  private static final int TLS_EXCHANGE_BYTES = EXCHANGE_BYTES + (22 << 10);
+
+  /** HTTP requests leave this much room for calls on the etcd port, which are much smaller. */
+  private static final double EXCHANGE_FILL = 0.95;
+
+  private final HttpPort.PortMemory memory;
   private final ConnectionLimiter connections;
-  private final SpoolBudget space;
+
   private final MinimumDataRateEnforcer rate;
   private final Semaphore platformSlots = new Semaphore(PLATFORM_SLOTS);
   private final AtomicInteger inHand = new AtomicInteger();
 
   RequestIntakeHandler(
-      RequestMemoryBudget memory,
-      ConnectionLimiter connections,
-      SpoolBudget space,
-      MinimumDataRateEnforcer rate) {
+      HttpPort.PortMemory memory, ConnectionLimiter connections, MinimumDataRateEnforcer rate) {
+
     this.memory = memory;
     this.connections = connections;
-    this.space = space;
+
     this.rate = rate;
   }
 
@@ -75,14 +86,26 @@ final class RequestIntakeHandler extends Handler.Wrapper {
     if (refusal.isPresent()) {
       response.getHeaders().put(HttpHeader.CONNECTION, HttpHeaderValue.CLOSE);
       if (!isHealthCheck(request)) {
-        refuse(refusal.get(), response, callback);
+        refuse(refusal.get() + ": reuse them, or retry later", response, callback);
         return true;
       }
     }
     if (isWebSocket(request)) {
       return super.handle(request, response, callback);
     }
-    new Exchange(request, response, callback).begin();
+    Reservation charge = memory.account().newReservation(memory.exchanges());
+    int bytes =
+        request.getConnectionMetaData().getConnection().getEndPoint()
+                instanceof SslConnection.SslEndPoint
+            ? TLS_EXCHANGE_BYTES
+            : EXCHANGE_BYTES;
+    double fill = stays(request) ? MemoryAccount.LONG_LIVED_FILL : EXCHANGE_FILL;
+    if (isHealthCheck(request) || charge.tryCharge(bytes, fill)) {
+      new Exchange(request, response, callback, charge).begin();
+    } else {
+      MemoryPool full = memory.account().pool(memory.exchanges());
+      refuse(String.valueOf(full.refusal().getMessage()), response, callback);
+    }
     return true;
   }
 
@@ -138,8 +161,7 @@ final class RequestIntakeHandler extends Handler.Wrapper {
 
   private static void refuse(String reason, Response response, Callback callback) {
     ProblemException refusal =
-        ProblemException.retryLater(
-            Problem.OVERLOADED, "Overloaded", reason + ": reuse them, or retry later");
+        ProblemException.retryLater(Problem.OVERLOADED, "Overloaded", reason);
     refusal.headers().forEach(response.getHeaders()::put);
     response.setStatus(refusal.problem().status());
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, PROBLEM);
@@ -154,12 +176,12 @@ final class RequestIntakeHandler extends Handler.Wrapper {
   /** One request and its answer. */
   private final class Exchange {
 
-    private final RequestMemoryBudget.Reservation taken = memory.newReservation();
+    private final Reservation taken = memory.account().newReservation(memory.bodies());
     private final SpooledRequest request;
     private final SpooledResponse response;
 
-    private Exchange(Request request, Response response, Callback callback) {
-      this.request = new SpooledRequest(request, space, rate, this::handleVirtually);
+    private Exchange(Request request, Response response, Callback callback, Reservation charge) {
+      this.request = new SpooledRequest(request, memory.account(), rate, this::handleVirtually);
       this.response =
           new SpooledResponse(
               this.request,
@@ -168,12 +190,13 @@ final class RequestIntakeHandler extends Handler.Wrapper {
                 @Override
                 public void completed() {
                   inHand.decrementAndGet();
+                  charge.close();
                 }
               },
-              space,
+              memory.account(),
               rate,
               this::written);
-      RequestMemoryBudget.note(this.request, taken);
+      RequestMemory.attach(this.request, taken);
     }
 
     private void begin() {

@@ -7,6 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Spool;
 
 /**
  * A request whose body is collected in a {@link Spool} before the handler runs. A slow client
@@ -22,7 +24,6 @@ final class SpooledRequest extends Request.Wrapper {
 
   private static final int PART_BYTES = 32 << 10;
 
-  private final SpoolBudget space;
   private final MinimumDataRateEnforcer rate;
   private final Spool spool;
   private final Runnable onSpooled;
@@ -40,11 +41,11 @@ final class SpooledRequest extends Request.Wrapper {
    *     returned false; must not block
    */
   SpooledRequest(
-      Request request, SpoolBudget space, MinimumDataRateEnforcer rate, Runnable onSpooled) {
+      Request request, MemoryAccount account, MinimumDataRateEnforcer rate, Runnable onSpooled) {
     super(request);
-    this.space = space;
+
     this.rate = rate;
-    this.spool = new Spool(space);
+    this.spool = account.newSpool();
     this.onSpooled = onSpooled;
   }
 
@@ -79,7 +80,7 @@ final class SpooledRequest extends Request.Wrapper {
       spool.append(part);
       return true;
     } catch (IOException e) {
-      space.complain(e);
+
       left = ByteBuffer.allocate(part.remaining()).put(part).flip();
       return false;
     }
@@ -93,6 +94,11 @@ final class SpooledRequest extends Request.Wrapper {
             @Override
             long movedBytes() {
               return bytes.get();
+            }
+
+            @Override
+            boolean isLarge() {
+              return bytes.get() > PART_BYTES;
             }
 
             @Override
@@ -135,7 +141,7 @@ final class SpooledRequest extends Request.Wrapper {
       spool.read(part);
     } catch (IOException e) {
       failure = Optional.of(Content.Chunk.from(e, true));
-      spool.close();
+      spool.clear();
       return failure.get();
     }
     boolean last = complete && spool.remaining() == 0 && !left.hasRemaining();
@@ -160,7 +166,7 @@ final class SpooledRequest extends Request.Wrapper {
   /** Releases the spooled body. Call this once the request has been answered. */
   void forget() {
     slow.ifPresent(rate::finish);
-    spool.close();
+    spool.clear();
     left = ByteBuffer.allocate(0);
   }
 }

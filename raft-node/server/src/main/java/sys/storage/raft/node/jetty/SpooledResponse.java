@@ -10,6 +10,8 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Spool;
 
 /**
  * A response that accepts writes even when the client is not reading. Unsent bytes go to a {@link
@@ -31,7 +33,6 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
 
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
-  private final SpoolBudget space;
   private final MinimumDataRateEnforcer rate;
   private final EndPoint client;
   private final Callback exchange;
@@ -68,16 +69,16 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
       Request request,
       Response response,
       Callback exchange,
-      SpoolBudget space,
+      MemoryAccount account,
       MinimumDataRateEnforcer rate,
       Runnable whenWritten) {
     super(request, response);
     this.exchange = exchange;
-    this.space = space;
+
     this.rate = rate;
     this.client = request.getConnectionMetaData().getConnection().getEndPoint();
     this.whenWritten = whenWritten;
-    this.spool = new Spool(space);
+    this.spool = account.newSpool();
     request.setAttribute(ATTRIBUTE, this);
   }
 
@@ -151,7 +152,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
       lastWritten |= last;
       return true;
     } catch (IOException e) {
-      space.complain(e);
+
       return false;
     }
   }
@@ -228,6 +229,13 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
     }
 
     @Override
+    boolean isLarge() {
+      synchronized (lock) {
+        return spool.isLarge();
+      }
+    }
+
+    @Override
     void end() {
       client.close(new IOException("the client reads too slowly"));
     }
@@ -285,7 +293,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
     sending = false;
     ending = false;
     waiting = SpooledResponse::nothing;
-    spool.close();
+    spool.clear();
     slow.ifPresent(rate::finish);
     slow = Optional.empty();
     lock.notifyAll();

@@ -2,16 +2,21 @@ package sys.storage.raft.node.jetty;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Spool;
 
 /**
- * Collects the parts of a WebSocket message. All but the first few bytes go to a temporary file, so
- * that a slow sender ties up little memory. Thread-safe, because a connection may close while
- * another thread is still appending.
+ * Collects the parts of a WebSocket message. The parts are spooled, so that a slow sender cannot
+ * exhaust the memory. Thread-safe, because a connection may close while another thread is still
+ * appending.
  */
 public final class WebSocketSpool implements AutoCloseable {
 
-  private final Spool spool = new Spool(HttpPort.SPOOLS);
-  private boolean closed;
+  private final Spool spool;
+
+  public WebSocketSpool(MemoryAccount account) {
+    this.spool = account.newSpool();
+  }
 
   /** Returns the number of bytes collected so far. */
   public synchronized int bytes() {
@@ -22,9 +27,7 @@ public final class WebSocketSpool implements AutoCloseable {
    * @throws IOException when there is no room, or the connection has ended
    */
   public synchronized void add(ByteBuffer part) throws IOException {
-    if (closed) {
-      throw new IOException("the connection has ended");
-    }
+
     spool.append(part);
   }
 
@@ -36,14 +39,14 @@ public final class WebSocketSpool implements AutoCloseable {
   public synchronized ByteBuffer take() throws IOException {
     ByteBuffer message = ByteBuffer.allocate(bytes());
     spool.read(message);
-    spool.close();
+    spool.clear();
     return message.flip();
   }
 
   /** Discards the collected bytes and rejects any further ones. */
   @Override
   public synchronized void close() {
-    closed = true;
+
     spool.close();
   }
 }

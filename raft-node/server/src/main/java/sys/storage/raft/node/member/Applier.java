@@ -12,6 +12,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.ApplyResult;
+import sys.storage.raft.node.state.EtcdCommandCost;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.storage.NodeStorage;
@@ -29,6 +30,8 @@ final class Applier implements Work {
    */
   private static final int SHORT_ENTRIES = 64;
 
+  private static final int SHORT_BYTES = 16 << 10;
+
   /**
    * Replies are passed to the waiting requests once their total size reaches this limit. Without a
    * limit, the replies to all entries that a member replays after a restart might not fit on its
@@ -42,12 +45,12 @@ final class Applier implements Work {
   private final Mailbox mailbox;
   private final StateHashes hashes;
 
-  private final LaneQueue<Effects.ToApply> waiting;
-
-  private List<Effects.ToApply> taken = List.of();
+  private final LaneQueue<Task> waiting;
+  private List<Task> taken = List.of();
 
   private final PriorityQueue<Reader> readers =
       new PriorityQueue<>(Comparator.comparingLong(Reader::index).thenComparing(Reader::order));
+  private volatile boolean executesLong;
   private long readersSeen;
   private final long mostUntoldBytes;
   private long untoldBytes;
@@ -57,6 +60,11 @@ final class Applier implements Work {
    * @param order arrival order among the readers that wait for the same index
    */
   private record Reader(long index, long order, CompletableFuture<Long> passed) {}
+
+  /**
+   * @param length how many ordinary entries the work is worth
+   */
+  private record Task(Effects.ToApply toApply, int length) {}
 
   Applier(
       Lane execution,
@@ -79,7 +87,7 @@ final class Applier implements Work {
   }
 
   void submit(Effects.ToApply toApply) {
-    waiting.add(toApply);
+    waiting.add(new Task(toApply, length(toApply)));
   }
 
   /**
@@ -96,6 +104,11 @@ final class Applier implements Work {
     passed.complete(index);
   }
 
+  /** Whether entries are being executed that may take long. Any thread may call this. */
+  boolean executesLong() {
+    return executesLong;
+  }
+
   int queued() {
     return waiting.size();
   }
@@ -105,31 +118,31 @@ final class Applier implements Work {
     return waiting.restNanos();
   }
 
-  /** False while the member catches up and gets a snapshot, or thousands of entries at once. */
+  /**
+   * False for a snapshot, for many entries, and for a command that may touch many keys. A thread
+   * that helps with such work could not answer other members meanwhile, and would cause an
+   * election.
+   */
   @Override
   public boolean isShort() {
-    return waiting.sum(Applier::length) <= SHORT_ENTRIES;
+    return waiting.sum(Task::length) <= SHORT_ENTRIES;
   }
 
   private static int length(Effects.ToApply toApply) {
     return switch (toApply) {
       case Effects.ToApply.Entries(List<Entry> entries) ->
-          entries.size() > SHORT_ENTRIES || copies(entries) ? SHORT_ENTRIES + 1 : entries.size();
+          entries.size() > SHORT_ENTRIES || entries.stream().anyMatch(Applier::mayBeLong)
+              ? SHORT_ENTRIES + 1
+              : entries.size();
       case Effects.ToApply.Restore _ -> SHORT_ENTRIES + 1;
     };
   }
 
-  /**
-   * Whether any entry is a standby command. Such an entry is never short work, because it may hold
-   * thousands of the primary's commands, or load a whole snapshot.
-   */
-  private static boolean copies(List<Entry> entries) {
-    for (Entry entry : entries) {
-      if (StandbyCodec.isOne(entry)) {
-        return true;
-      }
-    }
-    return false;
+  /** A standby command may hold thousands of the primary's commands, or load a whole snapshot. */
+  private static boolean mayBeLong(Entry entry) {
+    return entry.size() > SHORT_BYTES
+        || StandbyCodec.isOne(entry)
+        || (entry.kind() == Entry.Kind.COMMAND && EtcdCommandCost.isUnbounded(entry.payload()));
   }
 
   @Override
@@ -140,9 +153,13 @@ final class Applier implements Work {
 
   @Override
   public void carryOut() throws IOException {
-    for (Effects.ToApply toApply : taken) {
-      switch (toApply) {
-        case Effects.ToApply.Entries(List<Entry> entries) -> execute(entries);
+    for (Task task : taken) {
+      switch (task.toApply()) {
+        case Effects.ToApply.Entries(List<Entry> entries) -> {
+          executesLong = task.length() > SHORT_ENTRIES;
+          execute(entries);
+          executesLong = false;
+        }
         case Effects.ToApply.Restore(SnapshotMetadata snapshot) -> restore(snapshot);
       }
       letPass(state.appliedIndex());

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.UUID;
 import sys.storage.raft.core.CoreOptions;
 import sys.storage.raft.core.SafetyMode;
+import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 
@@ -39,7 +40,7 @@ public record MemberOptions(
         new HistoryLimits(historyRevisions, HistoryLimits.DEFAULTS.historyBytes()),
         snapshotInterval,
         2L * storage.segmentBytes(),
-        DirectMemory.forState(),
+        ProcessLimits.ofThisProcess().stateBytes(),
         10_000,
         4_000,
         Duration.ofSeconds(5));

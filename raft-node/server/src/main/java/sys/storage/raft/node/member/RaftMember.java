@@ -301,6 +301,11 @@ public final class RaftMember implements AutoCloseable {
     return pending.answersOne();
   }
 
+  /** Whether this member is executing commands that may take long, such as a large deletion. */
+  public boolean executesLong() {
+    return applier.executesLong();
+  }
+
   /** Completes when {@link #state} has all entries up to an index. */
   public CompletableFuture<Long> awaitExecuted(long index) {
     var passed = new CompletableFuture<Long>();

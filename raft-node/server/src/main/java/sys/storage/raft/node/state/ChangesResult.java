@@ -5,17 +5,24 @@ import java.util.List;
 /** The changes from a given revision on, up to the size limit of one response. */
 public sealed interface ChangesResult {
 
-  /** Size of all keys and values. */
+  /** The size of all keys and values. */
   int bytes();
 
   /**
    * A batch of events.
    *
-   * @param events in revision order. The events of one revision are never split across batches
-   * @param nextRevision the revision to continue from. All earlier revisions have been scanned,
-   *     including those without a matching event
+   * @param events in revision order
+   * @param next the position to continue from. All earlier changes have been scanned, including
+   *     those without a matching event. The position is within a revision only if that revision is
+   *     too large for one batch
    */
-  record Events(List<ChangeEvent> events, long nextRevision) implements ChangesResult {
+  record Events(List<ChangeEvent> events, ChangePosition next) implements ChangesResult {
+
+    /** Creates a batch that ends with a whole revision. */
+    public Events(List<ChangeEvent> events, long nextRevision) {
+      this(events, ChangePosition.startOf(nextRevision));
+    }
+
     public Events {
       events = List.copyOf(events);
     }

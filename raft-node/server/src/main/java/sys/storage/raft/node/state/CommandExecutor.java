@@ -29,7 +29,9 @@ final class CommandExecutor {
     for (int i = 0; i < conditions.size(); i++) {
       Optional<KeyValue> found = keyspace.get(conditions.get(i).key());
       if (!holds(conditions.get(i), found)) {
-        return new Outcome.ConditionFailed(keyspace.revision(), i, found);
+        // Leave the value out, so that a small command never has a large reply.
+        return new Outcome.ConditionFailed(
+            keyspace.revision(), i, found.map(KeyValue::withoutValue));
       }
     }
     return executeAll(command.operations(), keyspace);

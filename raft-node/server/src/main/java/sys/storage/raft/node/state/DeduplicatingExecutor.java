@@ -12,7 +12,6 @@ import sys.storage.raft.node.state.command.Command.ClientSequence;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
-import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
@@ -94,31 +93,17 @@ final class DeduplicatingExecutor {
                   clients,
                   waitMillis));
       case SessionTable.Lookup.Execute() -> {
-        Outcome outcome = execute(command, caller, keyspace);
+        byte[] reply = OutcomeCodec.encode(execute(command, caller, keyspace));
         if (!readsOnly(command)) {
-          byte[] kept = OutcomeCodec.encode(withoutValues(outcome));
-          table.record(session.clientId(), session.sequence(), kept, logTimeMillis);
+          table.record(session.clientId(), session.sequence(), reply, logTimeMillis);
         }
-        yield OutcomeCodec.encode(outcome);
+        yield reply;
       }
     };
   }
 
   private static byte[] rejected(Keyspace keyspace, Reason reason, String text) {
     return OutcomeCodec.encode(new Outcome.Rejected(keyspace.revision(), reason, text));
-  }
-
-  /**
-   * Returns the outcome to store for retries. If a condition failed, the value of its key is left
-   * out, because such values could make the session table as large as the store. The table must
-   * stay small, since it is held in memory and written to a snapshot in one piece.
-   */
-  private static Outcome withoutValues(Outcome outcome) {
-    return outcome
-            instanceof
-            Outcome.ConditionFailed(long revision, int condition, Optional<KeyValue> found)
-        ? new Outcome.ConditionFailed(revision, condition, found.map(KeyValue::withoutValue))
-        : outcome;
   }
 
   /** A read-only command's reply is not stored, because repeating the command is harmless. */

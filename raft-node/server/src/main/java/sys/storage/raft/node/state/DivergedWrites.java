@@ -48,12 +48,14 @@ public final class DivergedWrites {
     if (compactedRevision() > afterRevision) {
       forEachCompacted(sink);
     }
-    for (long from = compactedRevision() + 1; from <= keyspace.revision(); ) {
-      ChangesResult.Events slice = keyspace.changes(KeyRange.ALL, from, SLICE_BYTES, false);
+    var from = ChangePosition.startOf(compactedRevision() + 1);
+    while (from.revision() <= keyspace.revision()) {
+      ChangesResult.Events slice =
+          ChangeReader.read(keyspace, KeyRange.ALL, from, SLICE_BYTES, false);
       for (ChangeEvent write : slice.events()) {
         sink.add(write);
       }
-      from = slice.nextRevision();
+      from = slice.next();
     }
   }
 

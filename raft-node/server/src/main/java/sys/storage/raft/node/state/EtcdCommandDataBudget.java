@@ -31,6 +31,12 @@ final class EtcdCommandDataBudget {
   static final int LEVEL = 8;
 
   /**
+   * From this feature level on, a range counts only what it returns, and each deleted key counts as
+   * at least {@link #MIN_DELETED_BYTES}.
+   */
+  static final int LEVEL_OF_RESULTS = 9;
+
+  /**
    * The most bytes that one command may read or delete. Besides protecting the heap, this limits
    * how long the command blocks all other commands, and how much deleted data it adds to the
    * history.
@@ -41,12 +47,19 @@ final class EtcdCommandDataBudget {
    * Each returned key counts as at least this many bytes, because the Java objects for a tiny key
    * take more memory than the key itself.
    */
-  private static final int MIN_RETURNED_BYTES = 64;
+  static final int MIN_RETURNED_BYTES = 64;
+
+  /**
+   * Limits the number of keys that one command deletes. The history of a tiny key's deletion takes
+   * more memory than the key did, and must fit in the reserve of {@link MemoryLimit}.
+   */
+  static final int MIN_DELETED_BYTES = 32;
 
   private static final long ALL = Long.MAX_VALUE;
 
   private final Keyspace keyspace;
   private final boolean countsAllReads;
+  private final boolean countsResults;
 
   /** The sizes of the keys that earlier operations of the command write. */
   private final NavigableMap<Key, Integer> written = new TreeMap<>();
@@ -57,6 +70,7 @@ final class EtcdCommandDataBudget {
   EtcdCommandDataBudget(Keyspace keyspace, int featureLevel) {
     this.keyspace = keyspace;
     this.countsAllReads = featureLevel >= LEVEL;
+    this.countsResults = featureLevel >= LEVEL_OF_RESULTS;
   }
 
   void add(PutRequest put) throws EtcdFailure {
@@ -86,8 +100,12 @@ final class EtcdCommandDataBudget {
           range, revision, request.getSortOrder() == RangeRequest.SortOrder.NONE ? limit : ALL);
       return;
     }
-    long loaded = EtcdRangeReader.loadsWholeRange(request) ? ALL : limit;
     boolean seesCommand = request.getRevision() <= 0;
+    if (countsResults) {
+      addResult(request, range, revision, new Result(request, limit));
+      return;
+    }
+    long loaded = EtcdRangeOrder.needsWholeRange(request) ? ALL : limit;
     addStored(range, revision, loaded, seesCommand, MIN_RETURNED_BYTES);
     if (seesCommand) {
       addWritten(range, loaded);
@@ -99,8 +117,13 @@ final class EtcdCommandDataBudget {
     if (!countsAllReads) {
       addSlices(range, keyspace.revision(), ALL);
     } else if (!isEmpty(range)) {
+      int unreturned = countsResults ? MIN_DELETED_BYTES : 0;
       addStored(
-          range, keyspace.revision(), ALL, true, request.getPrevKv() ? MIN_RETURNED_BYTES : 0);
+          range,
+          keyspace.revision(),
+          ALL,
+          true,
+          request.getPrevKv() ? MIN_RETURNED_BYTES : unreturned);
       addWritten(range, ALL);
       writtenIn(range).clear();
       Key from = range.from().orElseThrow();
@@ -118,14 +141,72 @@ final class EtcdCommandDataBudget {
     do {
       Keyspace.Slice slice = keyspace.scan(range, after, at, Integer.MAX_VALUE);
       for (KeyValue item : slice.items()) {
-        boolean gone =
-            seesCommand && (written.containsKey(item.key()) || deleted.contains(item.key()));
-        if (!gone && items++ < limit) {
+        if (!(seesCommand && isReplaced(item)) && items++ < limit) {
           take(Math.max(item.bytes(), minBytes));
         }
       }
       after = slice.resumeAfter();
     } while (after.isPresent() && items < limit);
+  }
+
+  private boolean isReplaced(KeyValue stored) {
+    return written.containsKey(stored.key()) || deleted.contains(stored.key());
+  }
+
+  /** An upper bound on the size of the keys that a range returns. */
+  private static final class Result {
+
+    private final RangeRequest request;
+    private final long limit;
+    private long keys;
+    private long total;
+    private long largest;
+
+    private Result(RangeRequest request, long limit) {
+      this.request = request;
+      this.limit = limit;
+    }
+
+    private void add(Key key, int withValue) {
+      long size =
+          Math.max(request.getKeysOnly() ? key.bytes().length : withValue, MIN_RETURNED_BYTES);
+      keys++;
+      total += size;
+      largest = Math.max(largest, size);
+    }
+
+    /** Whether no later key can be returned. */
+    private boolean isComplete() {
+      return keys >= limit && !EtcdRangeOrder.isSorted(request);
+    }
+
+    /** Which keys a sorted range returns is not known yet, so the largest one stands for all. */
+    private long bytes() {
+      return keys <= limit ? total : Math.min(total, limit * largest);
+    }
+  }
+
+  private void addResult(RangeRequest request, KeyRange range, long at, Result stored)
+      throws EtcdFailure {
+    boolean seesCommand = request.getRevision() <= 0;
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice = keyspace.scan(range, after, at, Integer.MAX_VALUE);
+      for (KeyValue item : slice.items()) {
+        if (!stored.isComplete()
+            && !(seesCommand && isReplaced(item))
+            && EtcdRangeOrder.passes(request, item)) {
+          stored.add(item.key(), item.bytes());
+        }
+      }
+      after = slice.resumeAfter();
+    } while (after.isPresent() && !stored.isComplete() && stored.bytes() <= left);
+    take(stored.bytes());
+    if (seesCommand && !isEmpty(range)) {
+      var own = new Result(request, stored.limit);
+      writtenIn(range).forEach(own::add);
+      take(own.bytes());
+    }
   }
 
   private void addWritten(KeyRange range, long limit) throws EtcdFailure {

@@ -1,7 +1,11 @@
 package sys.storage.raft.node.state;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnknownFieldSet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -46,6 +50,12 @@ final class EtcdExecutor {
 
   private static final int MANY = Integer.MAX_VALUE;
 
+  /** {@link EtcdCommandDataBudget} has already limited the size of a response. */
+  private static final EtcdRangeEncoder.Limits RANGE_LIMITS =
+      new EtcdRangeEncoder.Limits(Integer.MAX_VALUE, 4 << 20);
+
+  private static final int BUFFER_BYTES = 256;
+
   private final Keyspace keyspace;
   private final int featureLevel;
   private boolean changed;
@@ -61,45 +71,45 @@ final class EtcdExecutor {
       var executor = new EtcdExecutor(keyspace, featureLevel);
       MessageLite request = EtcdCommand.decode(command);
       CommandAuthorizer.check(request, caller, keyspace);
-      MessageLite response = executor.execute(request);
+      byte[] reply = executor.execute(request);
       if (executor.changed) {
         keyspace.commit();
       }
-      return EtcdCommand.reply(response);
+      return reply;
     } catch (EtcdFailure refused) {
       return EtcdCommand.reply(refused.reason());
     }
   }
 
-  private MessageLite execute(MessageLite request) throws EtcdFailure {
+  private byte[] execute(MessageLite request) throws EtcdFailure {
     return switch (request) {
       case PutRequest put -> {
         EtcdChecks.check(put);
         checkLease(put); // As in etcd, a single put reports a missing lease before a missing key.
         checkPut(put);
-        yield put(put);
+        yield EtcdCommand.reply(put(put));
       }
       case DeleteRangeRequest deletion -> {
         EtcdChecks.check(deletion);
         new EtcdCommandDataBudget(keyspace, featureLevel).add(deletion);
-        yield delete(deletion);
+        yield EtcdCommand.reply(delete(deletion));
       }
       case TxnRequest txn -> {
         EtcdChecks.check(txn);
         List<Boolean> path = new ArrayList<>();
         choose(txn, path);
         checkPath(txn, path.iterator(), new EtcdCommandDataBudget(keyspace, featureLevel));
-        yield txn(txn, path.iterator()).toBuilder().setHeader(header()).build();
+        yield EtcdCommand.reply(txn(txn, path.iterator()).toBuilder().setHeader(header()).build());
       }
-      case CompactionRequest compaction -> compact(compaction);
-      case LeaseGrantRequest lease -> grant(lease);
-      case LeaseRevokeRequest lease -> revoke(lease);
+      case CompactionRequest compaction -> EtcdCommand.reply(compact(compaction));
+      case LeaseGrantRequest lease -> EtcdCommand.reply(grant(lease));
+      case LeaseRevokeRequest lease -> EtcdCommand.reply(revoke(lease));
       default -> {
         Accounts accounts = AccountChanges.apply(request, keyspace.rights().accounts());
         keyspace.setRights(new PermissionChecker(accounts));
         // This type can stand in for the response to any auth change, because each of those
         // responses consists only of a header with the same protobuf field number.
-        yield AuthEnableResponse.newBuilder().setHeader(header()).build();
+        yield EtcdCommand.reply(AuthEnableResponse.newBuilder().setHeader(header()).build());
       }
     };
   }
@@ -233,10 +243,15 @@ final class EtcdExecutor {
     for (RequestOp operation : branch(txn, succeeded)) {
       var part = ResponseOp.newBuilder();
       switch (operation.getRequestCase()) {
-        case REQUEST_RANGE -> part.setResponseRange(range(operation.getRequestRange()));
+        case REQUEST_RANGE ->
+            part.setUnknownFields(
+                field(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(operation.getRequestRange())));
         case REQUEST_PUT -> part.setResponsePut(put(operation.getRequestPut()));
         case REQUEST_DELETE_RANGE ->
-            part.setResponseDeleteRange(delete(operation.getRequestDeleteRange()));
+            part.setUnknownFields(
+                field(
+                    ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER,
+                    delete(operation.getRequestDeleteRange())));
         case REQUEST_TXN -> part.setResponseTxn(txn(operation.getRequestTxn(), path));
         case REQUEST_NOT_SET -> {}
       }
@@ -245,24 +260,27 @@ final class EtcdExecutor {
     return response.build();
   }
 
-  private RangeResponse range(RangeRequest request) throws EtcdFailure {
-    long at =
-        request.getRevision() > 0
-            ? request.getRevision() - EtcdRangeReader.FIRST_REVISION
-            : revision();
-    var slices =
-        new EtcdRangeReader.Slices() {
-          @Override
-          public Keyspace.Slice read(KeyRange range, Optional<Key> after) {
-            return keyspace.scan(range, after, at, MANY);
-          }
+  /**
+   * Embeds a message that is already encoded. On the wire, an unknown field looks like the known
+   * field with its number. The response therefore needs no object for each returned key.
+   */
+  private static UnknownFieldSet field(int number, ByteString message) {
+    return UnknownFieldSet.newBuilder()
+        .addField(number, UnknownFieldSet.Field.newBuilder().addLengthDelimited(message).build())
+        .build();
+  }
 
-          @Override
-          public Keyspace.Count count(KeyRange range, Optional<Key> after) {
-            return keyspace.count(range, after, at);
-          }
-        };
-    return EtcdRangeReader.answer(request, slices).toBuilder().setHeader(header()).build();
+  private ByteString range(RangeRequest request) throws EtcdFailure {
+    var source = RangeSource.of(keyspace, EtcdRangeReader.revision(request).orElse(revision()));
+    ByteString.Output bytes = ByteString.newOutput();
+    var out = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
+    try {
+      out.writeMessage(RangeResponse.HEADER_FIELD_NUMBER, header());
+      EtcdRangeEncoder.encode(request, source, RANGE_LIMITS, out);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return bytes.toByteString();
   }
 
   private static Key key(PutRequest put) {
@@ -291,23 +309,31 @@ final class EtcdExecutor {
     return response.build();
   }
 
-  private DeleteRangeResponse delete(DeleteRangeRequest request) throws EtcdFailure {
+  private ByteString delete(DeleteRangeRequest request) throws EtcdFailure {
     KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
-    var response = DeleteRangeResponse.newBuilder();
+    ByteString.Output previous = ByteString.newOutput();
+    var out = CodedOutputStream.newInstance(previous, BUFFER_BYTES);
     long deleted = 0;
     Optional<Key> after = Optional.empty();
-    do {
-      Keyspace.Slice slice = keyspace.scan(range, after, revision(), MANY);
-      for (KeyValue item : slice.items()) {
-        if (request.getPrevKv()) {
-          response.addPrevKvs(EtcdRangeReader.message(item));
+    try {
+      do {
+        Keyspace.Slice slice = keyspace.deleteSlice(range, after);
+        for (KeyValue item : slice.items()) {
+          if (request.getPrevKv()) {
+            out.writeMessage(
+                DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, EtcdRangeReader.message(item));
+          }
         }
-        delete(item.key());
-      }
-      deleted += slice.items().size();
-      after = slice.resumeAfter();
-    } while (after.isPresent());
-    return response.setDeleted(deleted).setHeader(header()).build();
+        changed |= !slice.items().isEmpty();
+        deleted += slice.items().size();
+        after = slice.resumeAfter();
+      } while (after.isPresent());
+      out.flush();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    var counted = DeleteRangeResponse.newBuilder().setDeleted(deleted).setHeader(header()).build();
+    return counted.toByteString().concat(previous.toByteString());
   }
 
   private void delete(Key key) {

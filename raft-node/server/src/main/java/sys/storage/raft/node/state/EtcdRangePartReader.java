@@ -1,7 +1,6 @@
 package sys.storage.raft.node.state;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -13,15 +12,15 @@ import sys.storage.raft.node.state.command.KeyValue;
  * Together, the parts equal the response that {@link EtcdRangeReader} gives to the same request.
  * Not thread-safe.
  *
- * <p>The read fails if the revision is compacted before the last part has been read.
+ * <p>The revision is {@linkplain PinnedRevision pinned} until this reader is closed.
  */
-public final class EtcdRangePartReader {
+public final class EtcdRangePartReader implements AutoCloseable {
 
-  private final KeyValueState state;
+  private final PinnedRevision source;
   private final RangeRequest request;
   private final KeyRange range;
   private final long newest;
-  private final long revision;
+
   private final long limit;
   private Optional<Key> after = Optional.empty();
   private long found;
@@ -33,12 +32,11 @@ public final class EtcdRangePartReader {
    * @param request must ask for ascending key order, and have no revision filter
    */
   public EtcdRangePartReader(KeyValueState state, RangeRequest request) throws EtcdFailure {
-    this.state = state;
+
     this.request = request;
     this.range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
-    this.newest = state.revision();
-    this.revision =
-        request.getRevision() > 0 ? request.getRevision() - EtcdRangeReader.FIRST_REVISION : newest;
+    this.source = EtcdRangeReader.found(state.pin(EtcdRangeReader.revision(request)));
+    this.newest = request.getRevision() > 0 ? state.revision() : source.revision();
     this.limit = request.getLimit() > 0 ? request.getLimit() : Long.MAX_VALUE;
   }
 
@@ -54,11 +52,10 @@ public final class EtcdRangePartReader {
   public RangeResponse next() throws EtcdFailure {
     var part = RangeResponse.newBuilder();
     if (request.getCountOnly()) {
-      return last(part, count());
+      return last(part, source.countAll(range, after));
     }
     int most = (int) Math.min(limit - found, Integer.MAX_VALUE);
-    Keyspace.Slice slice =
-        EtcdRangeReader.found(state.slice(range, after, OptionalLong.of(revision), most));
+    Keyspace.Slice slice = source.read(range, after, most);
     for (KeyValue item : slice.items()) {
       part.addKvs(EtcdRangeReader.message(request.getKeysOnly() ? item.withoutValue() : item));
     }
@@ -67,18 +64,7 @@ public final class EtcdRangePartReader {
     if (after.isEmpty()) {
       return last(part, 0);
     }
-    return found == limit ? last(part, count()) : part.build();
-  }
-
-  /** Counts the keys of the range that have not been read yet. */
-  private long count() throws EtcdFailure {
-    long keys = 0;
-    do {
-      Keyspace.Count counted = EtcdRangeReader.found(state.count(range, after, revision));
-      keys += counted.keys();
-      after = counted.resumeAfter();
-    } while (after.isPresent());
-    return keys;
+    return found == limit ? last(part, source.countAll(range, after)) : part.build();
   }
 
   private RangeResponse last(RangeResponse.Builder part, long left) {
@@ -87,5 +73,10 @@ public final class EtcdRangePartReader {
         .setMore(left > 0 && !request.getCountOnly())
         .setCount(found + left)
         .build();
+  }
+
+  @Override
+  public void close() {
+    source.close();
   }
 }

@@ -1,8 +1,13 @@
 package sys.storage.raft.node.state;
 
+import com.google.common.collect.Comparators;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sys.storage.raft.node.state.command.Key;
 
 /**
  * The changes of the most recent revisions, in order. The changes of each key form a linked list.
@@ -12,7 +17,7 @@ import java.util.List;
 final class History implements AutoCloseable {
 
   private static final int SLICE_BYTES = 256 << 10;
-  private static final int SLICE_CHANGES = 512;
+  static final int SLICE_CHANGES = 512;
 
   private final ByteRing ring = new ByteRing();
 
@@ -23,6 +28,20 @@ final class History implements AutoCloseable {
   private long forgotten;
 
   private long newest;
+
+  /** The span of each revision that has more changes than a slice. */
+  private final Map<Long, Span> largeRevisions = new HashMap<>();
+
+  /** The span of the newest revision so far. */
+  private Optional<Span> newestSpan = Optional.empty();
+
+  /** The lowest and the highest key that a revision changes. */
+  private record Span(Key first, Key last, int changes) {
+
+    private Span with(Key key) {
+      return new Span(Comparators.min(first, key), Comparators.max(last, key), changes + 1);
+    }
+  }
 
   /** Creates an empty history whose first change will follow {@code revision}. */
   History(long revision) {
@@ -49,11 +68,13 @@ final class History implements AutoCloseable {
     if (change.revision() == newest + 1) {
       newest++;
       rememberPosition(position);
+      newestSpan = Optional.empty();
     } else if (change.revision() != newest) {
       throw new IllegalStateException(
           "a change at revision %d is out of order after revision %d"
               .formatted(change.revision(), newest));
     }
+    rememberSpan(change.key());
     byte[] encoded = change.encode();
     ring.append(encoded, encoded.length);
     if (holds(change.previous())) {
@@ -62,6 +83,23 @@ final class History implements AutoCloseable {
           ByteBuffer.allocate(8).putLong(position).array());
     }
     return position;
+  }
+
+  private void rememberSpan(Key key) {
+    Span span = newestSpan.isPresent() ? newestSpan.get().with(key) : new Span(key, key, 1);
+    newestSpan = Optional.of(span);
+    if (span.changes() > SLICE_CHANGES) {
+      largeRevisions.put(newest, span);
+    }
+  }
+
+  /**
+   * Returns false if a revision certainly changes no key of a range. Watches of other keys can then
+   * skip a large revision without reading it.
+   */
+  boolean mayTouch(long revision, KeyRange range) {
+    Span span = largeRevisions.get(revision);
+    return span == null || range.overlaps(span.first(), span.last());
   }
 
   /**
@@ -97,6 +135,15 @@ final class History implements AutoCloseable {
     return number(position + HistoryRecord.REVISION_AT);
   }
 
+  /** Returns the key of the change at a position, without copying the value. */
+  Key keyAt(long position) {
+    byte[] length = new byte[Short.BYTES];
+    ring.read(position + HistoryRecord.KEY_LENGTH_AT, length, length.length);
+    byte[] key = new byte[ByteBuffer.wrap(length).getShort()];
+    ring.read(position + HistoryRecord.FIXED_BYTES, key, key.length);
+    return Key.of(key);
+  }
+
   long previousOf(long position) {
     return number(position + HistoryRecord.PREVIOUS_AT);
   }
@@ -110,9 +157,9 @@ final class History implements AutoCloseable {
     return revision > newest ? ring.end() : positions[slot(revision)];
   }
 
-  /** Returns the size of the retained changes. */
-  long bytes() {
-    return ring.end() - ring.start();
+  /** Returns the size of the retained changes before a revision. */
+  long bytesBefore(long revision) {
+    return startOf(revision) - ring.start();
   }
 
   /** Returns the position at which the next change will be appended. */
@@ -123,6 +170,7 @@ final class History implements AutoCloseable {
   /** Discards the oldest retained revision. */
   void forgetOldest() {
     forgotten++;
+    largeRevisions.remove(forgotten);
     ring.dropBefore(startOf(forgotten + 1));
   }
 

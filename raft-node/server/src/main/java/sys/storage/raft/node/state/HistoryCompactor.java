@@ -8,8 +8,16 @@ package sys.storage.raft.node.state;
  */
 final class HistoryCompactor {
 
-  /** The most revisions that one call of {@link #compact} discards, so that no write is slow. */
-  private static final int FORGOTTEN_PER_CHANGE = 64;
+  /**
+   * How much history one call of {@link #compact} discards at most, besides twice the size of the
+   * newest revision. No write is therefore slow, and discarding outpaces writing.
+   */
+  private static final int DISCARDED_BYTES = 128 << 10;
+
+  /** The most revisions that are kept only for pins, because each takes a few bytes of heap. */
+  private static final int SURPLUS_REVISIONS = 400_000;
+
+  private static final long NOT_CAPTURED = Long.MAX_VALUE;
 
   private final History history;
   private final KeyRecordStore records;
@@ -17,7 +25,13 @@ final class HistoryCompactor {
   private boolean agreed;
   private long oldest;
   private long oldestForAll;
-  private boolean pinned;
+  private HistoryPins pins = new HistoryPins(HistoryPins.Limits.DEFAULTS);
+
+  /** The first revision whose changes a {@link StateCapture} needs. */
+  private long captured = NOT_CAPTURED;
+
+  /** The position in the history up to which the tombstones of deletions have been removed. */
+  private long swept;
 
   /**
    * The compaction state that a snapshot stores.
@@ -38,6 +52,7 @@ final class HistoryCompactor {
 
   HistoryCompactor(History history, KeyRecordStore records, Reach reach) {
     this.history = history;
+    this.swept = history.startOf(history.forgotten() + 1);
     this.records = records;
     this.limits = reach.limits();
     this.agreed = reach.agreed();
@@ -59,9 +74,15 @@ final class HistoryCompactor {
     return oldestForAll;
   }
 
-  /** The oldest revision whose changes are still available to watches. */
+  /**
+   * The oldest revision from which a new watch can start. The changes of the oldest readable
+   * revision are kept for such watches, unless the history would exceed its size limit.
+   */
   long firstWatched() {
-    return Math.max(oldest, history.forgotten() + 1);
+    if (oldest <= history.forgotten()) {
+      return history.forgotten() + 1;
+    }
+    return history.end() - history.startOf(oldest) > limits.historyBytes() ? oldest + 1 : oldest;
   }
 
   /** Returns a hash of the fields that the log determines, or 0 until the log sets the limits. */
@@ -80,35 +101,68 @@ final class HistoryCompactor {
         || history.end() - history.startOf(within + 1) > limits.historyBytes()) {
       within++;
     }
-    compact(within);
+    compact(within, history.end() - history.startOf(Math.max(newest, history.forgotten() + 1)));
   }
 
   /** Compacts the history before a revision, which must exist. That revision stays readable. */
   void compact(long revision) {
+    compact(revision, 0);
+  }
+
+  private void compact(long revision, long newBytes) {
     oldest = Math.max(oldest, revision);
     // Even if members kept different amounts of history, each can read from this revision on.
     oldestForAll = Math.max(oldestForAll, revision);
-    for (int i = 0; i < FORGOTTEN_PER_CHANGE && !pinned && keepsTooMuch(); i++) {
-      forgetOldest();
+    long needed = firstNeeded();
+    long stop = swept + DISCARDED_BYTES + 2 * newBytes;
+    while (swept < stop && history.forgotten() + 1 < needed) {
+      long next = history.forgotten() + 1;
+      if (pins.need(next)) {
+        if (needed - next <= SURPLUS_REVISIONS && surplusBytes() <= pins.limits().surplusBytes()) {
+          return;
+        }
+        pins.releaseBefore(next + 1);
+      }
+      forgetOldest(stop);
     }
+  }
+
+  private long firstNeeded() {
+    return Math.max(history.forgotten() + 1, Math.min(firstWatched(), captured));
+  }
+
+  /** Returns the size of the changes that can be discarded at any time. */
+  long surplusBytes() {
+    return history.bytesBefore(firstNeeded());
+  }
+
+  /** Discards the whole surplus if the state is about to run out of memory. */
+  void makeRoom(long stateBytes) {
+    if (stateBytes > pins.limits().stateBytes() && surplusBytes() > 0) {
+      long needed = firstNeeded();
+      pins.releaseBefore(needed);
+      forgetAll(needed - 1);
+    }
+  }
+
+  /** Sets the readers for which a surplus is kept. */
+  void keepFor(HistoryPins readers) {
+    pins = readers;
   }
 
   /**
-   * Whether a revision should be discarded. The changes of the oldest readable revision are kept
-   * for watches that start there, unless the history would exceed its size limit.
+   * Discards the oldest revision, or a part of it.
+   *
+   * @param stop the position in the history at which to pause
    */
-  private boolean keepsTooMuch() {
-    long surplus = oldest - history.forgotten();
-    return surplus > 1 || (surplus == 1 && history.bytes() > limits.historyBytes());
-  }
-
-  private void forgetOldest() {
-    long forgotten = history.forgotten() + 1;
-    long end = history.startOf(forgotten + 1);
-    for (long at = history.startOf(forgotten); at < end; at = history.after(at)) {
-      dropMarkOfDeletion(at);
+  private void forgetOldest(long stop) {
+    long end = history.startOf(history.forgotten() + 2);
+    for (; swept < Math.min(end, stop); swept = history.after(swept)) {
+      dropMarkOfDeletion(swept);
     }
-    history.forgetOldest();
+    if (swept == end) {
+      history.forgetOldest();
+    }
   }
 
   private void dropMarkOfDeletion(long position) {
@@ -130,19 +184,19 @@ final class HistoryCompactor {
     advance(newest);
   }
 
-  /** Discards the whole history, even if a capture has pinned it. */
+  /** Discards the changes up to a revision, even if a capture or a reader needs them. */
   void forgetAll(long newest) {
     while (history.forgotten() < newest) {
-      forgetOldest();
+      forgetOldest(Long.MAX_VALUE);
     }
   }
 
-  /** Prevents compaction from discarding any change until {@link #unpin} is called. */
+  /** Keeps all changes that a snapshot of the current state holds, until {@link #unpin}. */
   void pin() {
-    pinned = true;
+    captured = firstWatched();
   }
 
   void unpin() {
-    pinned = false;
+    captured = NOT_CAPTURED;
   }
 }

@@ -35,6 +35,11 @@ public record KeyRange(Optional<Key> from, Optional<Key> to) {
     return from.map(first -> first.compareTo(key) <= 0).orElse(true) && endsBehind(key);
   }
 
+  /** Whether this range has a key from {@code first} to {@code last}, both inclusive. */
+  boolean overlaps(Key first, Key last) {
+    return endsBehind(first) && from.map(start -> start.compareTo(last) <= 0).orElse(true);
+  }
+
   /** Whether the end of the range is greater than a key. */
   boolean endsBehind(Key key) {
     return to.map(end -> key.compareTo(end) < 0).orElse(true);

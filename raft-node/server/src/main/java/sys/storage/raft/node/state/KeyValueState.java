@@ -6,14 +6,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
@@ -35,15 +38,12 @@ import sys.storage.raft.node.state.session.Retention;
 public final class KeyValueState implements StateMachine, AutoCloseable {
 
   static final List<Retention> LEVELS =
-      List.of(
-          Retention.OF_A_THOUSAND,
-          Retention.OF_TWO_MINUTES,
-          Retention.OF_TWO_MINUTES,
-          Retention.OF_TWO_MINUTES,
-          Retention.OF_TWO_MINUTES,
-          Retention.OF_TWO_MINUTES,
-          Retention.OF_TWO_MINUTES,
-          Retention.OF_TWO_MINUTES);
+      Stream.concat(
+              Stream.of(Retention.OF_A_THOUSAND),
+              Collections.nCopies(
+                  EtcdCommandDataBudget.LEVEL_OF_RESULTS - 1, Retention.OF_TWO_MINUTES)
+                  .stream())
+          .toList();
 
   /** The feature level that adds leases and the commands of the etcd API. */
   public static final int LEVEL_OF_ETCD = 3;
@@ -56,6 +56,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
   private final RevisionSignal signal = new RevisionSignal();
+  private final HistoryPins pins;
   private final StoredData data;
   private final EntryExecutor executor;
 
@@ -69,6 +70,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   private volatile int featureLevel;
   private volatile long memoryBytes;
+  private volatile int leaseCount;
   private volatile PermissionChecker rights = PermissionChecker.OF_ALL;
 
   private volatile Lineage lineage = Lineage.NONE;
@@ -78,8 +80,14 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     this(options, StandbyStorage.inMemory(_ -> {}));
   }
 
-  /** Creates an empty state. */
+  /** Creates an empty state, for a process without a memory limit. */
   public KeyValueState(HistoryLimits options, StandbyStorage storage) {
+    this(options, storage, HistoryPins.Limits.DEFAULTS);
+  }
+
+  /** Creates an empty state. */
+  public KeyValueState(HistoryLimits options, StandbyStorage storage, HistoryPins.Limits pinned) {
+    this.pins = new HistoryPins(pinned);
     this.data = new StoredData(options);
     this.executor = new EntryExecutor(data, storage);
     this.keyspace = data.keyspace();
@@ -125,10 +133,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   /** Updates the fields that are read without the lock. */
   private void publish() {
     keyspace = data.keyspace();
+    keyspace.compactor().keepFor(pins);
     lineage = executor.lineage();
     revision = keyspace.revision();
     featureLevel = data.sessions().level();
-    memoryBytes = keyspace.memoryBytes();
+    memoryBytes = keyspace.memoryBytes() - keyspace.compactor().surplusBytes();
+    leaseCount = keyspace.leases().count();
     rights = keyspace.rights();
   }
 
@@ -210,6 +220,22 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     }
   }
 
+  <T> T read(Function<Keyspace, T> read) {
+    return read(() -> read.apply(keyspace));
+  }
+
+  /** Runs reads of this state, or returns empty if they would have to wait for a command. */
+  <T> Optional<T> readAtOnce(Supplier<T> reads) {
+    if (!lock.readLock().tryLock()) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(reads.get());
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
   @Override
   public long appliedIndex() {
     return read(() -> applied.index());
@@ -245,7 +271,11 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return read(() -> keyspace.size());
   }
 
-  /** The off-heap memory of keys, values and history, as of the last entry. Never blocks. */
+  /**
+   * The off-heap memory of keys, values and history, as of the last entry. Excludes the history
+   * that is kept only for {@link HistoryPins}, because that history gives way to new data. Never
+   * blocks.
+   */
   @Override
   public long memoryBytes() {
     return memoryBytes;
@@ -291,9 +321,13 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
         });
   }
 
-  /** Counts the keys in the slice of a range that follows {@code after}. */
-  StateReadResult<Keyspace.Count> count(KeyRange range, Optional<Key> after, long revision) {
-    return read(() -> at(revision, () -> keyspace.count(range, after, revision)));
+  /** Keeps a revision readable, by default the newest one. The caller must close the result. */
+  StateReadResult<PinnedRevision> pin(OptionalLong revision) {
+    return read(
+        () -> {
+          long at = revision.orElse(keyspace.revision());
+          return at(at, () -> new PinnedRevision(this, at, pins.add(at + 1)));
+        });
   }
 
   /** Runs a read if the revision is readable. The caller must hold the lock. */
@@ -307,31 +341,42 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return new StateReadResult.Found<>(read.get(), revision, applied.index());
   }
 
-  /**
-   * Returns a batch of the changes from a revision on.
-   *
-   * @param prefix selects the keys; empty for all keys
-   * @param fromRevision the first revision to include
-   * @param maxBytes a soft size limit: once it is reached, the batch ends after the current
-   *     revision
-   */
-  public ChangesResult changes(Optional<Key> prefix, long fromRevision, int maxBytes) {
-    KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
-    return changes(range, fromRevision, maxBytes, false);
+  /** The oldest revision from which a new watch can start. */
+  public long firstWatched() {
+    return read(() -> keyspace.compactor().firstWatched());
   }
 
   /**
-   * Returns a batch of the changes in a range; see {@link #changes(Optional, long, int)}.
+   * Keeps the changes from a revision on for a watch, which must close the pin.
    *
-   * @param withBefore whether the events include the previous version of the key
+   * @param from empty for the next revision
+   * @return a released pin if the revision is already compacted
+   */
+  public HistoryPins.Pin pinChanges(OptionalLong from) {
+    return read(
+        () -> {
+          long first = from.orElse(keyspace.revision() + 1);
+          return first < keyspace.compactor().firstWatched() ? pins.released() : pins.add(first);
+        });
+  }
+
+  /**
+   * Returns a batch of the changes in a range; see {@link ChangeReader#read}.
+   *
+   * @param pin lets the reader see compacted changes that were kept for it
    */
   public ChangesResult changes(
-      KeyRange range, long fromRevision, int maxBytes, boolean withBefore) {
+      KeyRange range, ChangePosition from, int maxBytes, boolean withBefore, HistoryPins.Pin pin) {
     return read(
-        () ->
-            fromRevision < keyspace.compactor().firstWatched()
-                ? new ChangesResult.Compacted(keyspace.compactor().firstWatched())
-                : keyspace.changes(range, fromRevision, maxBytes, withBefore));
+        () -> {
+          long first = keyspace.compactor().firstWatched();
+          boolean kept =
+              from.revision() >= Math.min(first, pin.revision())
+                  && from.revision() > keyspace.history().forgotten();
+          return kept
+              ? ChangeReader.read(keyspace, range, from, maxBytes, withBefore)
+              : new ChangesResult.Compacted(first);
+        });
   }
 
   /** The permissions of callers, as of the last applied entry. Never blocks. */
@@ -360,9 +405,14 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return read(() -> keyspace.leases().secondsOf(id));
   }
 
-  /** Returns the first {@code limit} keys that are attached to a lease, in key order. */
-  public List<Key> keysOfLease(long id, int limit) {
-    return read(() -> keyspace.leases().keysOf(id, limit));
+  /** Returns the next {@code limit} keys that are attached to a lease, in key order. */
+  public List<Key> keysOfLease(long id, Optional<Key> after, int limit) {
+    return read(() -> keyspace.leases().keysOf(id, after, limit));
+  }
+
+  /** Returns the number of leases. Never blocks. */
+  public int leaseCount() {
+    return leaseCount;
   }
 
   /** Waits until the state reaches a revision. Returns false if the timeout elapses first. */

@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -174,6 +175,7 @@ final class Keyspace implements AutoCloseable {
    * @return whether the key did not exist
    */
   boolean put(Key key, Value value, long lease) {
+    compactor.makeRoom(memoryBytes());
     OptionalInt block = records.find(key);
     Optional<KeyRecord> old = records.read(key, block);
     Optional<KeyValue> before = old.flatMap(KeyRecord::live);
@@ -204,8 +206,30 @@ final class Keyspace implements AutoCloseable {
    * @return whether the key existed; if not, nothing has changed
    */
   boolean delete(Key key) {
+    compactor.makeRoom(memoryBytes());
     OptionalInt block = records.find(key);
-    Optional<KeyRecord> old = records.read(key, block);
+    return delete(key, block, records.read(key, block));
+  }
+
+  /**
+   * Deletes one slice of a range as part of the next revision, and returns the deleted keys. This
+   * is faster than {@link #delete} for each key, because no key is looked up again.
+   */
+  Slice deleteSlice(KeyRange range, Optional<Key> after) {
+    compactor.makeRoom(memoryBytes());
+    // A tombstone replaces each record in its block, so the index and its iterator do not change.
+    return scan(
+        range,
+        after,
+        Integer.MAX_VALUE,
+        entry -> {
+          KeyRecord old = records.read(entry);
+          var unused = delete(entry.key(), OptionalInt.of(entry.block()), Optional.of(old));
+          return old.live();
+        });
+  }
+
+  private boolean delete(Key key, OptionalInt block, Optional<KeyRecord> old) {
     Optional<KeyValue> before = old.flatMap(KeyRecord::live);
     if (before.isEmpty()) {
       return false;
@@ -244,6 +268,14 @@ final class Keyspace implements AutoCloseable {
    * @param limit the maximum number of items
    */
   Slice scan(KeyRange range, Optional<Key> after, long at, int limit) {
+    return scan(range, after, limit, entry -> versionAt(records.read(entry), at));
+  }
+
+  private Slice scan(
+      KeyRange range,
+      Optional<Key> after,
+      int limit,
+      Function<KeyRecordStore.Entry, Optional<KeyValue>> visit) {
     var items = new ArrayList<KeyValue>();
     int looked = 0;
     int bytes = 0;
@@ -254,7 +286,7 @@ final class Keyspace implements AutoCloseable {
       if (!range.endsBehind(key)) {
         return new Slice(items, Optional.empty());
       }
-      Optional<KeyValue> found = versionAt(records.read(entry), at);
+      Optional<KeyValue> found = visit.apply(entry);
       if (found.isPresent()) {
         items.add(found.get());
         bytes += key.bytes().length + found.get().value().bytes().length;
@@ -302,49 +334,6 @@ final class Keyspace implements AutoCloseable {
       return records.from(after.get(), false);
     }
     return range.from().map(first -> records.from(first, true)).orElseGet(records::all);
-  }
-
-  /**
-   * Returns a batch of the events in a range.
-   *
-   * @param from the first revision, which must be at least {@link HistoryCompactor#firstWatched}
-   * @param maxBytes a soft size limit: once it is reached, the batch ends after the current
-   *     revision
-   * @param withBefore whether the events include the previous version of the key
-   */
-  ChangesResult.Events changes(KeyRange range, long from, int maxBytes, boolean withBefore) {
-    var events = new ArrayList<ChangeEvent>();
-    int bytes = 0;
-    int looked = 0;
-    long at = from;
-    while (at <= revision && bytes < maxBytes && looked < SLICE_RECORDS) {
-      long end = history.startOf(at + 1);
-      for (long position = history.startOf(at);
-          position < end;
-          position = history.after(position)) {
-        HistoryRecord change = history.at(position);
-        looked++;
-        if (range.contains(change.key())) {
-          ChangeEvent event = event(change, withBefore);
-          events.add(event);
-          bytes += event.bytes();
-        }
-      }
-      at++;
-    }
-    return new ChangesResult.Events(events, at);
-  }
-
-  private ChangeEvent event(HistoryRecord change, boolean withBefore) {
-    Optional<KeyValue> before = withBefore ? change.before() : Optional.empty();
-    if (change.deletion()) {
-      return new ChangeEvent.Deleted(change.key(), change.revision(), before);
-    }
-    Optional<KeyValue> written =
-        change.next() == HistoryRecord.NONE
-            ? get(change.key())
-            : history.at(change.next()).before();
-    return new ChangeEvent.Written(written.orElseThrow(), before);
   }
 
   Leases leases() {

@@ -43,6 +43,10 @@ final class Leases implements AutoCloseable {
     return sum;
   }
 
+  int count() {
+    return granted.size();
+  }
+
   boolean has(long id) {
     return granted.containsKey(id);
   }
@@ -91,12 +95,17 @@ final class Leases implements AutoCloseable {
 
   /** Returns the first {@code limit} keys of a lease, in key order. */
   List<Key> keysOf(long id, int limit) {
+    return keysOf(id, Optional.empty(), limit);
+  }
+
+  /** Returns the {@code limit} keys of a lease that follow {@code after}, in key order. */
+  List<Key> keysOf(long id, Optional<Key> after, int limit) {
     var found = new ArrayList<Key>();
     if (keys.isEmpty()) {
       return found;
     }
-    byte[] start = entry(id, new byte[0]);
-    Iterator<Map.Entry<byte[], Integer>> entries = keys.get().from(start, true);
+    byte[] start = entry(id, after.map(Key::bytes).orElse(new byte[0]));
+    Iterator<Map.Entry<byte[], Integer>> entries = keys.get().from(start, false);
     while (entries.hasNext() && found.size() < limit) {
       byte[] entry = entries.next().getKey();
       if (!Arrays.equals(entry, 0, Long.BYTES, start, 0, Long.BYTES)) {

@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
@@ -21,7 +22,7 @@ import sys.storage.raft.node.transport.LeaderLink;
  */
 public final class Store implements AutoCloseable {
 
-  /** The longest time that a client waits for the outcome of a request. */
+  /** How long a client waits for the outcome of a request; see {@link TimeoutSweeper}. */
   public static final long TIMEOUT_MILLIS = 5_000;
 
   private static final long LAG_MILLIS = 1_000;
@@ -29,8 +30,8 @@ public final class Store implements AutoCloseable {
   private final RaftNode node;
   private final LeaderLink leader;
   private final ReadBarrier reads;
-  private final TimeoutSweeper limit = new TimeoutSweeper(TIMEOUT_MILLIS);
-  private final TimeoutSweeper lag = new TimeoutSweeper(LAG_MILLIS);
+  private final TimeoutSweeper limit;
+  private final TimeoutSweeper lag = new TimeoutSweeper(LAG_MILLIS, () -> false);
 
   /**
    * What a follower does when the leader has executed a write, but the follower lags too far behind
@@ -46,6 +47,9 @@ public final class Store implements AutoCloseable {
   public Store(RaftNode node, LeaderLink leader) {
     this.node = node;
     this.leader = leader;
+    this.limit =
+        new TimeoutSweeper(
+            TIMEOUT_MILLIS, () -> node.member().filter(RaftMember::executesLong).isPresent());
     this.reads = new ReadBarrier(node, leader);
   }
 
@@ -85,21 +89,46 @@ public final class Store implements AutoCloseable {
    */
   public CompletableFuture<CommandResult> execute(
       byte[] command, WhenBehind whenBehind, Executor eventLoop) {
+    return execute(command, whenBehind, eventLoop, result -> result);
+  }
+
+  /**
+   * Has the leader execute a command whose reply may be large.
+   *
+   * @param receive converts the result as soon as it arrives, and must neither block nor throw. No
+   *     reply therefore stays on the heap while a follower waits to execute the command
+   */
+  public <T> CompletableFuture<T> execute(
+      byte[] command,
+      WhenBehind whenBehind,
+      Executor eventLoop,
+      Function<CommandResult, T> receive) {
     if (node.member().isEmpty()) {
-      return CompletableFuture.completedFuture(noMember());
+      return CompletableFuture.completedFuture(receive.apply(noMember()));
     }
     RaftMember member = node.member().get();
     boolean leads = member.status().role() == Role.LEADER;
-    CompletableFuture<CommandResult> result = leader.execute(member, command, eventLoop);
+    CompletableFuture<Received<T>> result =
+        leader.execute(member, command, eventLoop).thenApply(end -> Received.of(end, receive));
     limit.watch(result);
-    CompletableFuture<CommandResult> inTime = result.exceptionally(Store::late);
-    return leads
-        ? inTime
-        : inTime.thenCompose(
+    return result
+        .exceptionally(failure -> Received.of(late(failure), receive))
+        .thenCompose(
             end ->
-                end instanceof CommandResult.Executed(long index, byte[] _)
-                    ? executedHere(member, index, whenBehind).thenApply(_ -> end)
-                    : CompletableFuture.completedFuture(end));
+                leads || end.index() == 0
+                    ? CompletableFuture.completedFuture(end.value())
+                    : executedHere(member, end.index(), whenBehind).thenApply(_ -> end.value()));
+  }
+
+  /**
+   * @param index the command's log index, or 0 if the command was not executed
+   */
+  private record Received<T>(long index, T value) {
+
+    private static <T> Received<T> of(CommandResult result, Function<CommandResult, T> receive) {
+      long index = result instanceof CommandResult.Executed executed ? executed.index() : 0;
+      return new Received<>(index, receive.apply(result));
+    }
   }
 
   /** Completes when this member has executed the log up to an index that the leader reported. */

@@ -157,7 +157,7 @@ public final class NodeMetrics {
     load("raft.log.bytes", "Bytes of the log's segments", MemberLoad::logBytes);
     gauge("raft.revision", "Newest revision of the store", m -> m.state().revision());
     gauge("raft.keys", "Number of keys", _ -> state.size());
-    gauge("raft.leases", "Leases that were granted", _ -> state.leases().size());
+    gauge("raft.leases", "Leases that were granted", _ -> state.leaseCount());
     gauge("raft.state.bytes", "Memory used by keys and values", m -> m.state().memoryBytes());
     gauge("raft.full", "1 while the member rejects new data", m -> m.full().isPresent() ? 1 : 0);
     room("volume", RaftMember::volumeRoom);

@@ -13,6 +13,11 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.memory.Share;
 
 /**
  * Answers the requests that other members forward to this member as their leader. {@link
@@ -29,14 +34,16 @@ final class ForwardedRequestHandler {
   private static final Duration IDLE = Duration.ofMinutes(15);
 
   private final Supplier<Optional<RaftMember>> member;
+  private final MemoryAccount account;
 
   /**
    * Creates the handler.
    *
    * @param member supplies this node's Raft member; empty until the node joins a cluster
    */
-  ForwardedRequestHandler(Supplier<Optional<RaftMember>> member) {
+  ForwardedRequestHandler(Supplier<Optional<RaftMember>> member, MemoryAccount account) {
     this.member = member;
+    this.account = account;
   }
 
   /** The connection from one member, which carries its requests and their responses. */
@@ -46,7 +53,7 @@ final class ForwardedRequestHandler {
 
     private Connection(Session session) {
       session.setIdleTimeout(IDLE);
-      this.outbox = new Outbox(session::sendBinary, session::disconnect);
+      this.outbox = new Outbox(session::sendPartialBinary, account, session::disconnect);
     }
 
     /**
@@ -66,11 +73,24 @@ final class ForwardedRequestHandler {
               .exceptionally(failure -> failed(ask, failure))
               .thenAccept(
                   answer -> {
-                    outbox.add(ForwardingCodec.encode(answer));
+                    queue(answer);
                     if (!member.get().map(it -> it.afterAnswers(outbox::flush)).orElse(false)) {
                       outbox.flush();
                     }
                   });
+    }
+
+    private void queue(ForwardedResponse answer) {
+      try {
+        outbox.add(ForwardingCodec.head(answer), answer.payload());
+      } catch (MemoryExhaustedException noRoom) {
+        queue(ForwardedResponse.unknown(answer.id(), "the leader had no room for the reply"));
+      }
+    }
+
+    /** Discards the responses that have not been sent. */
+    void close() {
+      outbox.close();
     }
   }
 
@@ -88,15 +108,27 @@ final class ForwardedRequestHandler {
     }
     RaftMember leader = here.get();
     return switch (ask.kind()) {
-      case EXECUTE ->
-          leader
-              .execute(ask.payload())
-              .thenApply(result -> ForwardedResponse.of(ask.id(), leader.status().term(), result));
+      case EXECUTE -> execute(leader, ask);
       case POSITION ->
           leader.readable(false).thenApply(result -> ForwardedResponse.of(ask.id(), result));
       case POSITION_BY_LEASE ->
           leader.readable(true).thenApply(result -> ForwardedResponse.of(ask.id(), result));
     };
+  }
+
+  private CompletableFuture<ForwardedResponse> execute(RaftMember leader, ForwardedRequest ask) {
+    long id = ask.id();
+    Reservation memory = account.newReservation(Share.MEMBERS);
+    // The leader cannot wait for memory, because it already holds the command. The member that
+    // forwarded the command waits instead, and then sends the command again.
+    if (ask.payload().length > Payload.TINY_BYTES && !memory.tryTake(ask.payload().length)) {
+      return CompletableFuture.completedFuture(
+          ForwardedResponse.overloaded(id, account.pool(Share.MEMBERS).refusal()));
+    }
+    return leader
+        .execute(ask.payload())
+        .whenComplete((_, _) -> memory.giveBack())
+        .thenApply(result -> ForwardedResponse.of(id, leader.status().term(), result));
   }
 
   private static ForwardedResponse failed(ForwardedRequest ask, Throwable failure) {

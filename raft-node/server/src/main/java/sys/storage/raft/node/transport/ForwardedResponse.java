@@ -6,6 +6,7 @@ import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.RetryableRefusal.Why;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
 
 /**
  * The leader's response to a {@link ForwardedRequest}.
@@ -79,6 +80,10 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
           case STANDBY -> Status.STANDBY;
         };
     return new ForwardedResponse(id, status, 0, 0, notNow.text().getBytes(UTF_8));
+  }
+
+  static ForwardedResponse overloaded(long id, MemoryExhaustedException reason) {
+    return of(id, new RetryableRefusal(Why.OVERLOADED, String.valueOf(reason.getMessage())));
   }
 
   static ForwardedResponse unknown(long id, String why) {

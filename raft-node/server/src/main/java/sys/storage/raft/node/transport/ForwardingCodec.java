@@ -14,7 +14,7 @@ import java.util.List;
 final class ForwardingCodec {
 
   private static final int ASK_BYTES = Long.BYTES + 1 + Integer.BYTES;
-  private static final int ANSWER_BYTES = 3 * Long.BYTES + 1 + Integer.BYTES;
+  static final int ANSWER_BYTES = 3 * Long.BYTES + 1 + Integer.BYTES;
   private static final ForwardedRequest.Kind[] KINDS = ForwardedRequest.Kind.values();
   private static final ForwardedResponse.Status[] STATUSES = ForwardedResponse.Status.values();
 
@@ -25,23 +25,23 @@ final class ForwardingCodec {
     byte code();
   }
 
-  static byte[] encode(ForwardedRequest ask) {
-    return ByteBuffer.allocate(ASK_BYTES + ask.payload().length)
+  /** Encodes what precedes the payload of a request. */
+  static byte[] head(ForwardedRequest ask) {
+    return ByteBuffer.allocate(ASK_BYTES)
         .putLong(ask.id())
         .put(ask.kind().code())
         .putInt(ask.payload().length)
-        .put(ask.payload())
         .array();
   }
 
-  static byte[] encode(ForwardedResponse answer) {
-    return ByteBuffer.allocate(ANSWER_BYTES + answer.payload().length)
+  /** Encodes what precedes the payload of a response. */
+  static byte[] head(ForwardedResponse answer) {
+    return ByteBuffer.allocate(ANSWER_BYTES)
         .putLong(answer.id())
         .put(answer.status().code())
         .putLong(answer.index())
         .putLong(answer.term())
         .putInt(answer.payload().length)
-        .put(answer.payload())
         .array();
   }
 
@@ -60,25 +60,19 @@ final class ForwardingCodec {
     return asks;
   }
 
-  /**
-   * @throws MalformedFrameException if the frame is not a sequence of complete responses
-   */
-  static List<ForwardedResponse> answers(ByteBuffer frame) throws MalformedFrameException {
-    var answers = new ArrayList<ForwardedResponse>();
-    try {
-      while (frame.hasRemaining()) {
-        answers.add(
-            new ForwardedResponse(
-                frame.getLong(),
-                of(STATUSES, frame.get()),
-                frame.getLong(),
-                frame.getLong(),
-                bytes(frame)));
-      }
-    } catch (BufferUnderflowException e) {
-      throw new MalformedFrameException("a frame ends in the middle of a field", e);
+  /** Decodes the head of a response. The caller fills the payload. */
+  static ForwardedResponse emptyAnswer(ByteBuffer head, int maxPayloadBytes)
+      throws MalformedFrameException {
+    long id = head.getLong();
+    ForwardedResponse.Status status = of(STATUSES, head.get());
+    long index = head.getLong();
+    long term = head.getLong();
+    int length = head.getInt();
+    if (length < 0 || length > maxPayloadBytes) {
+      throw new MalformedFrameException(
+          "a length of %d is outside 0..%d".formatted(length, maxPayloadBytes));
     }
-    return answers;
+    return new ForwardedResponse(id, status, index, term, new byte[length]);
   }
 
   private static <T extends Coded> T of(T[] all, byte code) throws MalformedFrameException {

@@ -11,6 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.ThreadLanes;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
 
 /** A connection to a current or former leader, with the requests that are pending on it. */
 public final class ForwardingConnection extends PongListener {
@@ -22,10 +24,12 @@ public final class ForwardingConnection extends PongListener {
   private final AtomicLong nextId = new AtomicLong();
   private final Map<Long, CompletableFuture<ForwardedResponse>> asked = new ConcurrentHashMap<>();
   private final CompletableFuture<PeerConnector.Connection> connection = new CompletableFuture<>();
-  private final Outbox outbox = new Outbox(this::write, this::close);
+  private final ForwardedResponseReader reader = new ForwardedResponseReader();
+  private final Outbox outbox;
   private volatile boolean closed;
 
-  ForwardingConnection(MemberId leader) {
+  ForwardingConnection(MemberId leader, MemoryAccount account) {
+    this.outbox = new Outbox(this::write, account, this::close);
     this.leader = leader;
   }
 
@@ -54,7 +58,11 @@ public final class ForwardingConnection extends PongListener {
     long id = nextId.incrementAndGet();
     var answer = new CompletableFuture<ForwardedResponse>();
     asked.put(id, answer);
-    outbox.add(ForwardingCodec.encode(new ForwardedRequest(id, kind, payload)));
+    try {
+      outbox.add(ForwardingCodec.head(new ForwardedRequest(id, kind, payload)), payload);
+    } catch (MemoryExhaustedException noRoom) {
+      answered(ForwardedResponse.overloaded(id, noRoom));
+    }
     outbox.flushOn(sender);
     if (closed) {
       lose();
@@ -62,8 +70,8 @@ public final class ForwardingConnection extends PongListener {
     return answer;
   }
 
-  private void write(ByteBuffer frame, Callback written) {
-    connection.join().send(frame, written);
+  private void write(ByteBuffer part, boolean last, Callback written) {
+    connection.join().send(part, last, written);
   }
 
   /**
@@ -71,9 +79,9 @@ public final class ForwardingConnection extends PongListener {
    * so the work that they trigger runs as one batch after the last of them.
    */
   @Override
-  public void onWebSocketBinary(ByteBuffer payload, Callback callback) {
+  public void onWebSocketPartialBinary(ByteBuffer fragment, boolean last, Callback callback) {
     try {
-      var answers = ForwardingCodec.answers(payload);
+      var answers = reader.read(fragment, last);
       callback.succeed();
       ThreadLanes.helpAfter(() -> answers.forEach(this::answered));
     } catch (MalformedFrameException e) {
@@ -108,6 +116,7 @@ public final class ForwardingConnection extends PongListener {
    */
   void close() {
     closed = true;
+    outbox.close();
     if (connection.isDone()) {
       connection.join().close();
     }

@@ -16,6 +16,7 @@ import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.memory.MemoryAccount;
 
 /**
  * Sends commands and read index requests to the leader, which may be this member. A remote leader
@@ -39,12 +40,14 @@ public final class LeaderLink implements AutoCloseable {
           RetryableRefusal.Why.NOT_LEADING, "this member has no connection to a leader");
 
   private final PeerConnector connector;
+  private final MemoryAccount account;
   private Optional<ForwardingConnection> present = Optional.empty();
   private boolean opening;
   private long triedNanos = System.nanoTime() - REST_NANOS;
   private boolean closed;
 
-  LeaderLink(PeerConnector connector) {
+  LeaderLink(PeerConnector connector, MemoryAccount account) {
+    this.account = account;
     this.connector = connector;
   }
 
@@ -120,7 +123,7 @@ public final class LeaderLink implements AutoCloseable {
   }
 
   private void open(RaftMember member, MemberId leader) {
-    var fresh = new ForwardingConnection(leader);
+    var fresh = new ForwardingConnection(leader, account);
     boolean opened = false;
     try {
       fresh.opened(connector.connect(member.clusterId(), leader, HttpRoute.ASK.path(), fresh));

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.transport;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,44 +10,64 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.websocket.api.Callback;
+import sys.storage.raft.node.jetty.FragmentWriter;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.Payload;
 
 /**
  * The sending side of a connection that many threads share. It has no thread of its own: the thread
  * that calls {@link #flush} does the writing. Messages that are added during a write go into the
- * next frame. Non-blocking.
+ * next frame. Messages wait in the account's spools, so a paused receiver cannot fill the heap.
+ * Non-blocking.
  */
 final class Outbox {
 
   private static final int FRAME_TARGET_BYTES = 256 << 10;
   private static final long NOBODY = 0;
 
-  /** Writes a frame, and tells the callback when its buffer may be used again. */
-  @FunctionalInterface
-  interface Wire {
-    void write(ByteBuffer frame, Callback written);
-  }
-
-  private final Wire wire;
+  private final FragmentWriter.Wire wire;
+  private final MemoryAccount account;
   private final Runnable broken;
-  private final Queue<byte[]> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<Payload> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean writing = new AtomicBoolean();
 
   /** The thread that is in {@link Wire#write}. */
   private volatile long writer;
+
+  private volatile boolean closed;
 
   /**
    * Creates an empty outbox.
    *
    * @param broken runs if a write fails, after which nothing more is written
    */
-  Outbox(Wire wire, Runnable broken) {
+  Outbox(FragmentWriter.Wire wire, MemoryAccount account, Runnable broken) {
+    this.account = account;
     this.wire = wire;
     this.broken = broken;
   }
 
-  /** Adds a message without sending it. */
-  void add(byte[] message) {
-    waiting.add(message);
+  /**
+   * Adds a message without sending it.
+   *
+   * @throws MemoryExhaustedException if there is no room for the message
+   */
+  void add(byte[] head, byte[] payload) {
+    try (Payload held = account.hold(payload, 0)) {
+      waiting.add(held.withPrefix(head));
+    }
+    if (closed) {
+      close();
+    }
+  }
+
+  /** Discards the queued messages, and any that are added later. */
+  void close() {
+    closed = true;
+    for (Payload message = waiting.poll(); message != null; message = waiting.poll()) {
+      message.close();
+    }
   }
 
   /** Has the executor send the queued messages. Sends them now if the executor has shut down. */
@@ -63,12 +84,12 @@ final class Outbox {
     long self = Thread.currentThread().threadId();
     while (!waiting.isEmpty() && writing.compareAndSet(false, true)) {
       writer = self;
-      ByteBuffer frame = next();
-      if (!frame.hasRemaining()) {
+      List<Payload> messages = next();
+      if (messages.isEmpty()) {
         writing.set(false);
         continue;
       }
-      wire.write(frame, Callback.from(this::written, _ -> broken.run()));
+      write(messages, Callback.from(this::written, _ -> fail()));
       writer = NOBODY;
     }
   }
@@ -85,22 +106,51 @@ final class Outbox {
     }
   }
 
-  private ByteBuffer next() {
-    List<byte[]> messages = new ArrayList<>();
-    int bytes = 0;
-    while (bytes < FRAME_TARGET_BYTES) {
-      byte[] message = waiting.poll();
-      if (message == null) {
+  private void fail() {
+    close();
+    broken.run();
+  }
+
+  /** Takes small messages that fill about a frame, or else one large message. */
+  private List<Payload> next() {
+    List<Payload> messages = new ArrayList<>();
+    long bytes = 0;
+    for (Payload next = waiting.peek();
+        next != null && bytes < FRAME_TARGET_BYTES;
+        next = waiting.peek()) {
+      boolean large = next.size() > FragmentWriter.FRAGMENT_BYTES;
+      if (large && !messages.isEmpty()) {
         break;
       }
-      messages.add(message);
-      bytes += message.length;
+      // The removal fails if another thread has just closed the outbox.
+      if (waiting.remove(next)) {
+        messages.add(next);
+        bytes += large ? FRAME_TARGET_BYTES : next.size();
+      }
     }
-    if (messages.size() == 1) {
-      return ByteBuffer.wrap(messages.getFirst());
+    return messages;
+  }
+
+  private void write(List<Payload> messages, Callback written) {
+    if (messages.getFirst().size() > FragmentWriter.FRAGMENT_BYTES) {
+      FragmentWriter.send(wire, messages.getFirst(), account, written);
+      return;
+    }
+    int bytes = 0;
+    for (Payload message : messages) {
+      bytes += (int) message.size();
     }
     ByteBuffer frame = ByteBuffer.allocate(bytes);
-    messages.forEach(frame::put);
-    return frame.flip();
+    try {
+      for (Payload message : messages) {
+        var unused = message.read(0, frame);
+      }
+    } catch (IOException e) {
+      written.fail(e);
+      return;
+    } finally {
+      messages.forEach(Payload::close);
+    }
+    wire.write(frame.flip(), true, written);
   }
 }

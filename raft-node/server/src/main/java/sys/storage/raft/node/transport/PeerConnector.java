@@ -36,12 +36,6 @@ final class PeerConnector implements AutoCloseable {
   /** A peer that has not answered a ping for this long is considered dead. */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /**
-   * The size limit of a received frame. It is high, because a response from the leader may contain
-   * everything that a transaction has read.
-   */
-  private static final int MAX_ANSWER_BYTES = 64 << 20;
-
   private static final long PING_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   static final long WRITE_TIMEOUT_MILLIS = 5_000;
 
@@ -85,8 +79,8 @@ final class PeerConnector implements AutoCloseable {
     }
     var client = new WebSocketClient(http);
     client.setIdleTimeout(Duration.ZERO);
-    client.setMaxFrameSize(MAX_ANSWER_BYTES);
-    client.setMaxBinaryMessageSize(MAX_ANSWER_BYTES);
+    client.setMaxFrameSize(ForwardedResponseReader.MAX_REPLY_BYTES);
+
     client.setAutoFragment(false);
     return client;
   }
@@ -229,6 +223,15 @@ final class PeerConnector implements AutoCloseable {
 
     /** Tells the callback when the frame is written: its buffer may then be used again. */
     void send(ByteBuffer frame, Callback written) {
+      send(frame, true, written);
+    }
+
+    /**
+     * Sends a part of a frame.
+     *
+     * @param last whether this part ends the frame
+     */
+    void send(ByteBuffer part, boolean last, Callback written) {
       long now = System.nanoTime();
       if (now - lastPingNanos > PING_INTERVAL_NANOS) {
         long silenceNanos = pongs.pinged(now);
@@ -239,7 +242,7 @@ final class PeerConnector implements AutoCloseable {
         lastPingNanos = now;
         session.sendPing(ByteBuffer.allocate(0), Callback.NOOP);
       }
-      session.sendBinary(frame, written);
+      session.sendPartialBinary(part, last, written);
     }
 
     /** Blocks until the frame is written. */

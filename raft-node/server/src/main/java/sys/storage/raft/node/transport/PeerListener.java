@@ -110,6 +110,10 @@ final class PeerListener {
 
   private void answerAsks(WsConfig ws) {
     ws.onConnect(asking -> asking.attribute(FORWARDING, forwarded.accept(asking.session)));
+    ws.onClose(
+        asking ->
+            Optional.ofNullable(asking.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
+                .ifPresent(ForwardedRequestHandler.Connection::close));
     ws.onBinaryMessage(
         message -> {
           try {

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
@@ -24,6 +24,7 @@ import sys.storage.raft.node.tls.PortTls;
 public final class PeerTransport implements AutoCloseable {
 
   private final Optional<NodeTls> tls;
+  private final MemoryAccount account;
   private final PeerConnector connector;
   private final TransportCounters counters = new TransportCounters();
   private final PeerLinks links;
@@ -51,15 +52,17 @@ public final class PeerTransport implements AutoCloseable {
       CopiedMemberGuard locationCheck,
       long promisedNanos,
       Optional<NodeTls> tls,
+      MemoryAccount account,
       Supplier<Optional<UUID>> clusterId,
       Supplier<Optional<RaftMember>> member,
       Consumer<Message> inbound,
       Consumer<MemberId> unreachable) {
     this.tls = tls;
+    this.account = account;
     var seen = new InboundPeerAddressCache();
     this.connector = new PeerConnector(addresses, seen, self, locationCheck, promisedNanos, tls);
     this.links = new PeerLinks(self, connector, counters, unreachable);
-    this.leader = new LeaderLink(connector);
+    this.leader = new LeaderLink(connector, account);
     this.listener =
         new PeerListener(
             self,
@@ -69,7 +72,7 @@ public final class PeerTransport implements AutoCloseable {
             clusterId,
             counters,
             inbound,
-            new ForwardedRequestHandler(member));
+            new ForwardedRequestHandler(member, account));
   }
 
   /** Opens the peer port. The caller must close the port before it closes this transport. */
@@ -79,7 +82,7 @@ public final class PeerTransport implements AutoCloseable {
         "peer",
         bindAddress,
         port,
-        RequestMemoryBudget.ofHeap(),
+        account,
         HttpPort.INTERNAL_CONNECTIONS,
         tls.map(node -> new PortTls(node, CallerKind.MEMBERS)),
         listener::routes);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.WatchResponse;
+import sys.storage.raft.node.memory.Payload;
 
 /** The client at the other end of a stream of watches. */
 public interface WatchResponseSink {
@@ -14,8 +15,18 @@ public interface WatchResponseSink {
    */
   void awaitReady() throws InterruptedException;
 
+  /** Whether {@link #awaitReady} would return at once. */
+  boolean isReady();
+
   /** Sends a response, whether or not the client is ready. */
   void send(WatchResponse response);
+
+  /**
+   * Sends a response whose events are already encoded. The caller still has to close them.
+   *
+   * @param head the response without its events
+   */
+  void send(WatchResponse head, Payload events);
 
   /** Whether the stream has ended, so that no more responses need to be sent. */
   boolean isGone();

@@ -2,24 +2,27 @@ package sys.storage.raft.node.watch;
 
 import com.google.protobuf.ByteString;
 import java.util.Optional;
-import sys.storage.raft.etcd.api.Event;
+import java.util.stream.Stream;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchCreateRequest.FilterType;
 import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.command.EtcdFailure;
-import sys.storage.raft.node.state.command.Key;
-import sys.storage.raft.node.state.command.KeyValue;
 
 /** One watch on a stream: its key range and filters, and its position in the history. */
 final class Watcher {
 
   private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
+  /** The heap for the objects of a watch, besides its keys. */
+  private static final int OBJECT_BYTES = 320;
+
   private final long id;
-  private final WatchCreateRequest request;
-  private final KeyRange range;
+  private final Selection selection;
+  private final long startRevision;
+  private final boolean wantsProgress;
+  private final boolean takesFragments;
   private final long oldest;
 
   /** The next revision to process, as an internal revision (the etcd revision minus one). */
@@ -33,10 +36,17 @@ final class Watcher {
    */
   Watcher(long id, WatchCreateRequest request, long next, long oldest) throws EtcdFailure {
     this.id = id;
-    this.request = request;
+    this.startRevision = request.getStartRevision();
+    this.wantsProgress = request.getProgressNotify();
+    this.takesFragments = request.getFragment();
     this.next = next;
     this.oldest = oldest;
-    this.range = EtcdRangeReader.range(key(request), request.getRangeEnd());
+    this.selection =
+        new Selection(
+            EtcdRangeReader.range(key(request), request.getRangeEnd()),
+            !request.getFiltersList().contains(FilterType.NOPUT),
+            !request.getFiltersList().contains(FilterType.NODELETE),
+            request.getPrevKv());
   }
 
   /** Returns the start key of a request. An empty key stands for the smallest possible key. */
@@ -49,7 +59,16 @@ final class Watcher {
   }
 
   KeyRange range() {
-    return range;
+    return selection.range();
+  }
+
+  /** Returns the heap that this watch takes. */
+  int heapBytes() {
+    return OBJECT_BYTES
+        + Stream.of(range().from(), range().to())
+            .flatMap(Optional::stream)
+            .mapToInt(key -> key.bytes().length)
+            .sum();
   }
 
   long next() {
@@ -62,7 +81,7 @@ final class Watcher {
 
   /** Whether the client requested periodic progress notifications. */
   boolean wantsProgress() {
-    return request.getProgressNotify();
+    return wantsProgress;
   }
 
   /**
@@ -71,11 +90,11 @@ final class Watcher {
    * @param revision an etcd revision, not an internal one
    */
   boolean hasBegun(long revision) {
-    return request.getStartRevision() <= revision;
+    return startRevision <= revision;
   }
 
   boolean takesFragments() {
-    return request.getFragment();
+    return takesFragments;
   }
 
   /**
@@ -86,31 +105,14 @@ final class Watcher {
     return change.revision() >= next;
   }
 
-  /** Converts a change to an event for this watch, or returns empty if the watch skips it. */
-  Optional<Event> event(ChangeEvent change) {
-    boolean deletion = change instanceof ChangeEvent.Deleted;
-    if (!isNew(change)
-        || !range.contains(change.key())
-        || request.getFiltersList().contains(deletion ? FilterType.NODELETE : FilterType.NOPUT)) {
-      return Optional.empty();
-    }
-    var event = Event.newBuilder();
-    switch (change) {
-      case ChangeEvent.Written(KeyValue written, Optional<KeyValue> _) ->
-          event.setKv(EtcdRangeReader.message(written));
-      case ChangeEvent.Deleted(Key key, long revision, Optional<KeyValue> _) ->
-          event
-              .setType(Event.EventType.DELETE)
-              .setKv(
-                  sys.storage.raft.etcd.api.KeyValue.newBuilder()
-                      .setKey(ByteString.copyFrom(key.bytes()))
-                      .setModRevision(revision + EtcdRangeReader.FIRST_REVISION));
-    }
+  boolean wants(ChangeEvent change) {
+    return isNew(change) && selection.wants(change);
+  }
+
+  /** Returns what this watch wants of a revision. */
+  Selection selection(long revision) {
     // As in etcd, the previous value is omitted if its revision has been compacted. Kubernetes
     // reacts to the missing value by listing its objects again.
-    if (request.getPrevKv() && change.revision() > oldest) {
-      change.before().map(EtcdRangeReader::message).ifPresent(event::setPrevKv);
-    }
-    return Optional.of(event.build());
+    return revision > oldest ? selection : selection.withoutPrevious();
   }
 }

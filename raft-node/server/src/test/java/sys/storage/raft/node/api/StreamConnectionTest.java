@@ -27,9 +27,11 @@ import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.http.RequestMemoryBudget;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryPool;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Caller;
@@ -40,7 +42,10 @@ import sys.storage.raft.node.transport.PeerAddresses;
 /** A blank node answers each request at once; here the client takes the answers when it likes. */
 class StreamConnectionTest {
 
-  private static final int MEMORY_BYTES = 10;
+  private static final int LARGE = 400_000;
+
+  /** Requests have 750 KiB with this heap, so only one large value fits at a time. */
+  private final MemoryAccount account = TestAccounts.withHeap(8_000 << 10);
 
   private final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
   private final AtomicBoolean disconnected = new AtomicBoolean();
@@ -62,7 +67,7 @@ class StreamConnectionTest {
     try (RaftNode node = blankNode(directory)) {
       StreamConnection connection = connection(node);
 
-      assertThat(connection.acceptAtOnce(List.of(put(1, 10), put(2, 10), put(3, 1))))
+      assertThat(connection.acceptAtOnce(List.of(put(1, LARGE), put(2, LARGE), put(3, LARGE))))
           .extracting(StreamRequest::id)
           .containsExactly(2L, 3L);
 
@@ -70,13 +75,13 @@ class StreamConnectionTest {
       await()
           .untilAsserted(
               () ->
-                  assertThat(connection.acceptAtOnce(List.of(put(2, 10), put(3, 1))))
+                  assertThat(connection.acceptAtOnce(List.of(put(2, LARGE), put(3, LARGE))))
                       .extracting(StreamRequest::id)
                       .containsExactly(3L));
 
       nextFrame().taken().fail(new IOException("the client is gone"));
       await().until(disconnected::get);
-      await().until(() -> connection.acceptAtOnce(List.of(put(3, 1))).isEmpty());
+      await().until(() -> connection.acceptAtOnce(List.of(put(3, LARGE))).isEmpty());
     }
   }
 
@@ -103,14 +108,12 @@ class StreamConnectionTest {
     try (RaftNode node = blankNode(directory)) {
       var socket =
           new StreamWebSocketListener(
-              _ -> connection(node),
-              new RequestMemoryBudget(MEMORY_BYTES),
-              new StreamMetrics(new SimpleMeterRegistry()));
+              _ -> connection(node), account, new StreamMetrics(new SimpleMeterRegistry()));
       socket.onWebSocketOpen(session);
       mayDemand.set(false);
 
       var taken = new Callback.Completable();
-      ByteBuffer part = ByteBuffer.allocate(RequestMemoryBudget.SMALL_BYTES + 1);
+      ByteBuffer part = ByteBuffer.allocate(MemoryPool.SMALL_BYTES + 1);
       Invocable.invokeNonBlocking(() -> socket.onWebSocketPartialBinary(part, false, taken));
 
       taken.get();
@@ -139,7 +142,7 @@ class StreamConnectionTest {
         state,
         new StreamRouter.Redirecting(),
         proxy(PeerAddresses.class, (_, _) -> fail("a blank node knows no others")),
-        new RequestMemoryBudget(MEMORY_BYTES),
+        account,
         user,
         new StreamMetrics(new SimpleMeterRegistry()),
         session);

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.memory.TestAccounts;
 
 /** A server answers 500 and goes on after everything; what is an {@link Error} must be heard of. */
 class ErrorInRequestTest {
@@ -38,7 +38,7 @@ class ErrorInRequestTest {
                 "test",
                 "127.0.0.1",
                 0,
-                new RequestMemoryBudget(1 << 20),
+                TestAccounts.ordinary(),
                 8,
                 Optional.empty(),
                 config ->

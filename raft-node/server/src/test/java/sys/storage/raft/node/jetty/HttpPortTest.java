@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestBodyReader;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 class HttpPortTest {
@@ -35,7 +38,9 @@ class HttpPortTest {
 
   private static final int LIMIT = 5;
 
-  private final RequestMemoryBudget memory = new RequestMemoryBudget(1 << 20);
+  /** With this heap, an internal port has memory for one value of 1 MiB. */
+  private final MemoryAccount memory = TestAccounts.withHeap(64 << 20);
+
   private final List<Client> clients = new ArrayList<>();
   private final HttpPort port =
       HttpPort.open(
@@ -59,7 +64,7 @@ class HttpPortTest {
             config.routes.get(
                 "/large",
                 ctx -> {
-                  RequestMemoryBudget.of(ctx).take(1 << 20);
+                  RequestMemory.of(ctx).take(1 << 20);
                   ctx.result(new byte[1 << 20]);
                 });
           });
@@ -139,7 +144,7 @@ class HttpPortTest {
             "test",
             "127.0.0.1",
             0,
-            memory,
+            new HttpPort.PortMemory(memory, Share.CONNECTIONS, Share.REQUESTS),
             ClientQuota.divided("test", LIMIT, 1),
             Optional.empty(),
             Optional.empty(),
@@ -175,7 +180,7 @@ class HttpPortTest {
             "test",
             "127.0.0.1",
             0,
-            memory,
+            new HttpPort.PortMemory(memory, Share.CONNECTIONS, Share.REQUESTS),
             ClientQuota.shared("test", 1_000),
             Optional.empty(),
             Optional.of(new TakesNothing()),

@@ -16,7 +16,8 @@ import org.eclipse.jetty.util.thread.Invocable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 class InlineWebSocketConnectorTest {
@@ -44,7 +45,7 @@ class InlineWebSocketConnectorTest {
           "test",
           "127.0.0.1",
           0,
-          new RequestMemoryBudget(1 << 20),
+          new HttpPort.PortMemory(TestAccounts.ordinary(), Share.CONNECTIONS, Share.REQUESTS),
           ClientQuota.shared("test", 5),
           Optional.empty(),
           Optional.of(new HttpPortTest.TakesNothing()),

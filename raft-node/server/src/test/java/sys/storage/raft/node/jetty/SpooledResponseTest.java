@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 /** Answers that the socket cannot take at once. Between pods that begins at about 100 KB. */
@@ -31,7 +33,7 @@ class SpooledResponseTest {
   void aClientThatReadsOnlyAfterTheRouteHasEndedGetsEveryByte(boolean withLength) throws Exception {
     var value = new byte[BYTES];
     new Random(1).nextBytes(value);
-    var memory = new RequestMemoryBudget(BYTES);
+    var memory = TestAccounts.ordinary();
     try (HttpPort port =
             HttpPort.open(
                 "test",
@@ -44,7 +46,7 @@ class SpooledResponseTest {
                     config.routes.get(
                         "/large",
                         ctx -> {
-                          RequestMemoryBudget.of(ctx).take(BYTES);
+                          RequestMemory.of(ctx).take(BYTES);
                           if (withLength) {
                             ctx.res().setContentLength(BYTES);
                           }
@@ -56,7 +58,7 @@ class SpooledResponseTest {
       try (InputStream body =
           client.send(request, HttpResponse.BodyHandlers.ofInputStream()).body()) {
         await("the route has given its memory back")
-            .until(() -> memory.newReservation().tryTakeAny(BYTES));
+            .until(() -> memory.newReservation(Share.ADMIN).tryTake(BYTES));
 
         assertThat(Arrays.mismatch(body.readAllBytes(), value)).isEqualTo(-1);
       }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.tls.TlsFiles;
-import sys.storage.raft.node.http.RequestMemoryBudget;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
@@ -56,7 +56,7 @@ class TlsPortTest {
             "test",
             HERE,
             0,
-            new RequestMemoryBudget(1 << 20),
+            TestAccounts.ordinary(),
             LIMIT,
             Optional.of(new PortTls(tls, CallerKind.CLIENTS)),
             config -> {

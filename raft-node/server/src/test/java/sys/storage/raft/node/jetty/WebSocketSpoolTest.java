@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.memory.TestAccounts;
 
 class WebSocketSpoolTest {
 
   /** Memory that an inbox took after its connection has ended would never be given back. */
   @Test
   void whatComesAfterTheEndOfAConnectionTakesNoRoom() throws IOException {
-    var inbox = new WebSocketSpool();
+    var inbox = new WebSocketSpool(TestAccounts.ordinary());
     inbox.add(ByteBuffer.allocate(3));
     assertThat(inbox.take().remaining()).isEqualTo(3);
     inbox.add(ByteBuffer.allocate(5));

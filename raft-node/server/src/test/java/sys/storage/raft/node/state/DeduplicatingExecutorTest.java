@@ -80,10 +80,10 @@ class DeduplicatingExecutorTest {
   @Test
   void aLevelThatTheProgramDoesNotKnowStopsIt() {
     try (var driver = StateDriver.keepingAll()) {
-      assertThatThrownBy(() -> raise(driver, 9))
+      assertThatThrownBy(() -> raise(driver, 99))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining(
-              "feature level 9, but this member supports only levels up to %d"
+              "feature level 99, but this member supports only levels up to %d"
                   .formatted(KeyValueState.HIGHEST_FEATURE_LEVEL));
     }
   }

@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
@@ -146,9 +148,38 @@ class EtcdCommandDataBudgetTest {
     assertThat(reply(first).length).isBetween(LARGE.length(), LARGE.length() + 100);
   }
 
+  /** The Go client's {@code WithLastKey} and {@code WithKeysOnly} send these requests. */
   @Test
-  void noRandomTransactionHasAResponseBeyondTheLimit() {
-    activate(EtcdCommandDataBudget.LEVEL);
+  void aRangeCountsOnlyWhatItReturns() {
+    List<RequestOp> last =
+        List.of(read(range("b", "c").setLimit(1).setSortOrder(SortOrder.DESCEND)));
+    List<RequestOp> keys = List.of(read(range("b", "c").setKeysOnly(true)));
+    activate(EtcdCommandDataBudget.LEVEL_OF_RESULTS - 1);
+    assertThat(List.of(reply(last), reply(keys))).containsOnly(TOO_LARGE);
+    activate(EtcdCommandDataBudget.LEVEL_OF_RESULTS);
+    assertThat(reply(last).length).isBetween(LARGE.length(), LARGE.length() + 100);
+    assertThat(reply(keys).length).isBetween(LARGE_KEYS * 10, LARGE_KEYS * 20);
+  }
+
+  @Test
+  void tinyDeletedKeysCountWithTheirHistory() {
+    activate(EtcdCommandDataBudget.LEVEL_OF_RESULTS);
+    // The 16 large values leave less room than 25,000 keys take with 32 bytes each.
+    driver.apply(StateDriver.delete("b0"), StateDriver.delete("b1"));
+    for (int first = 0; first < 25_000; first += 1_000) {
+      driver.apply(
+          IntStream.range(first, first + 1_000)
+              .mapToObj(i -> put("c" + i, ""))
+              .toArray(Operation[]::new));
+    }
+    assertThat(reply(List.of(delete("b", "d")))).isEqualTo(TOO_LARGE);
+    assertThat(reply(List.of(delete("b", "c2")))).isNotEqualTo(TOO_LARGE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {EtcdCommandDataBudget.LEVEL, EtcdCommandDataBudget.LEVEL_OF_RESULTS})
+  void noRandomTransactionHasAResponseBeyondTheLimit(int level) {
+    activate(level);
     var random = new Random(1);
     List<String> keys = List.of("\0", "a", "a5", "b", "b1", "b5", "c", "new");
     int refused = 0;
@@ -164,7 +195,12 @@ class EtcdCommandDataBudgetTest {
       for (int i = random.nextInt(8); i >= 0; i--) {
         String from = keys.get(random.nextInt(keys.size()));
         String to = keys.get(random.nextInt(keys.size()));
-        operations.add(read(range(from, to).setLimit(random.nextInt(12))));
+        RangeRequest.Builder range = range(from, to).setLimit(random.nextInt(12));
+        if (level >= EtcdCommandDataBudget.LEVEL_OF_RESULTS) {
+          range.setSortOrderValue(random.nextInt(3)).setSortTargetValue(random.nextInt(5));
+          range.setKeysOnly(random.nextInt(4) == 0).setMinModRevision(random.nextInt(10));
+        }
+        operations.add(read(range));
       }
       byte[] reply = reply(operations);
       assertThat(reply.length)

@@ -72,7 +72,7 @@ final class FreedMemoryTest {
           instanceof StateReadResult.Found<RangePage>(RangePage page, long _, long _)) {
         page.items().forEach(FreedMemoryTest::check);
       }
-      if (state.changes(Optional.empty(), state.revision() - 5, 100_000)
+      if (Changes.of(state, Optional.empty(), state.revision() - 5, 100_000)
           instanceof ChangesResult.Events events) {
         for (ChangeEvent event : events.events()) {
           if (event instanceof ChangeEvent.Written(KeyValue written, Optional<KeyValue> _)) {

@@ -112,9 +112,9 @@ final class KeyValueStateConcurrencyTest {
     long next = 1;
     while (next <= 20_000) {
       assertThat(state.awaitRevision(next, Duration.ofSeconds(20))).isTrue();
-      var changes = (ChangesResult.Events) state.changes(Optional.empty(), next, 10_000);
+      var changes = (ChangesResult.Events) Changes.of(state, Optional.empty(), next, 10_000);
       changes.events().forEach(event -> seen.add(event.revision()));
-      next = changes.nextRevision();
+      next = changes.next().revision();
     }
     return seen;
   }

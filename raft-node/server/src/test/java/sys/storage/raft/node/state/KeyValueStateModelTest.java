@@ -180,19 +180,20 @@ final class KeyValueStateModelTest {
   }
 
   private static void assertEventsEqual(KeyValueState state, Model model, long oldest) {
-    assertThat(state.changes(Optional.empty(), oldest - 1, 1))
+    assertThat(Changes.of(state, Optional.empty(), oldest - 1, 1))
         .isInstanceOf(ChangesResult.Compacted.class);
     long first =
-        state.changes(Optional.empty(), oldest, 1) instanceof ChangesResult.Compacted(long later)
+        Changes.of(state, Optional.empty(), oldest, 1)
+                instanceof ChangesResult.Compacted(long later)
             ? later
             : oldest;
     assertThat(first).as("only large changes of the oldest revision go").isLessThan(oldest + 2);
     var events = new ArrayList<ChangeEvent>();
-    for (long next = first; next <= model.revision(); ) {
-      var part = (ChangesResult.Events) state.changes(Optional.empty(), next, 50);
-      assertThat(part.nextRevision()).isGreaterThan(next);
+    for (var next = ChangePosition.startOf(first); next.revision() <= model.revision(); ) {
+      var part = (ChangesResult.Events) Changes.of(state, KeyRange.ALL, next, 50);
+      assertThat(part.next()).isNotEqualTo(next);
       events.addAll(part.events());
-      next = part.nextRevision();
+      next = part.next();
     }
     assertThat(events)
         .containsExactlyElementsOf(

@@ -55,7 +55,7 @@ final class KeyValueStateTest {
     assertThat(driver.applyIf(absent, put("k", "1")))
         .isEqualTo(new Outcome.Done(1, List.of(new PutDone(true))));
     assertThat(driver.applyIf(absent, put("k", "2")))
-        .isEqualTo(new Outcome.ConditionFailed(1, 0, Optional.of(version("1", 1, 1, 1))));
+        .isEqualTo(new Outcome.ConditionFailed(1, 0, Optional.of(version("", 1, 1, 1))));
     assertThat(driver.applyIf(exists, put("k", "2")))
         .isEqualTo(new Outcome.Done(2, List.of(new PutDone(false))));
     assertThat(driver.apply(delete("k")))
@@ -251,8 +251,9 @@ final class KeyValueStateTest {
     assertThat(state.hash().hash()).isEqualTo(hash);
     assertThat(state.get(K, 7)).isEqualTo(new StateReadResult.Compacted<>(7, 8));
     assertThat(state.get(K, 8)).isEqualTo(found(Optional.of(version("v8", 1, 8, 8)), 8));
-    assertThat(state.changes(Optional.empty(), 7, 100)).isEqualTo(new ChangesResult.Compacted(8));
-    assertThat(state.changes(Optional.of(K), 8, 1))
+    assertThat(Changes.of(state, Optional.empty(), 7, 100))
+        .isEqualTo(new ChangesResult.Compacted(8));
+    assertThat(Changes.of(state, Optional.of(K), 8, "kv8".length()))
         .as("who goes on from the oldest revision sees its changes, as in etcd")
         .isEqualTo(
             new ChangesResult.Events(List.of(new ChangeEvent.Written(version("v8", 1, 8, 8))), 9));
@@ -270,7 +271,7 @@ final class KeyValueStateTest {
       }
       assertThat(small.state.oldestRevision()).isEqualTo(4_000);
       assertThat(small.state.size()).isLessThanOrEqualTo(10);
-      assertThat(small.state.changes(Optional.empty(), 4_001, Integer.MAX_VALUE))
+      assertThat(Changes.of(small.state, Optional.empty(), 4_001, Integer.MAX_VALUE))
           .isInstanceOf(ChangesResult.Events.class);
     }
   }
@@ -291,7 +292,7 @@ final class KeyValueStateTest {
     driver.apply(put("k", "1"));
     driver.apply(put("other", "x"));
     driver.apply(delete("k"));
-    assertThat(state.changes(Optional.of(K), 1, 10_000))
+    assertThat(Changes.of(state, Optional.of(K), 1, 10_000))
         .isEqualTo(
             new ChangesResult.Events(
                 List.of(

@@ -73,11 +73,11 @@ class ReplicatedSettingsTest {
       driver.goOnBy(NEW_CLUSTER);
       assertThat(driver.state.revision()).isEqualTo(MICROS);
       for (long old : List.of(1L, 3L, 4L, 1_000_000L, MICROS - 1)) {
-        assertThat(driver.state.changes(Optional.empty(), old, 100))
+        assertThat(Changes.of(driver.state, Optional.empty(), old, 100))
             .as("a watch from revision %s", old)
             .isEqualTo(new ChangesResult.Compacted(MICROS));
       }
-      assertThat(driver.state.changes(Optional.empty(), MICROS, 100))
+      assertThat(Changes.of(driver.state, Optional.empty(), MICROS, 100))
           .as("who reads anew can go on from there")
           .isEqualTo(new ChangesResult.Events(List.of(), MICROS + 1));
       assertThat(driver.state.get(Key.of("k"), 2))
@@ -88,7 +88,7 @@ class ReplicatedSettingsTest {
       driver.apply(put("k", "new"));
       driver.apply(put("gone", "back"));
       assertThat(driver.state.revision()).isEqualTo(MICROS + 2);
-      assertThat(driver.state.changes(Optional.empty(), MICROS, 1_000))
+      assertThat(Changes.of(driver.state, Optional.empty(), MICROS, 1_000))
           .isInstanceOfSatisfying(
               ChangesResult.Events.class, found -> assertThat(found.events()).hasSize(2));
       restartAndCompare(driver);
@@ -102,9 +102,9 @@ class ReplicatedSettingsTest {
                 new HistoryLimits(1, 1), capture.metadata(), StateDriver.write(capture))) {
       assertThat(restored.state.hash()).isEqualTo(driver.state.hash());
       assertThat(restored.state.historyLimits()).isEqualTo(driver.state.historyLimits());
-      assertThat(restored.state.changes(Optional.empty(), MICROS, 1_000))
-          .isEqualTo(driver.state.changes(Optional.empty(), MICROS, 1_000));
-      assertThat(restored.state.changes(Optional.empty(), 2, 1))
+      assertThat(Changes.of(restored.state, Optional.empty(), MICROS, 1_000))
+          .isEqualTo(Changes.of(driver.state, Optional.empty(), MICROS, 1_000));
+      assertThat(Changes.of(restored.state, Optional.empty(), 2, 1))
           .isEqualTo(new ChangesResult.Compacted(MICROS));
     }
   }

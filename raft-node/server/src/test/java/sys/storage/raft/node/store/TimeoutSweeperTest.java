@@ -2,9 +2,12 @@ package sys.storage.raft.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static sys.storage.harness.patience.Eventually.await;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class TimeoutSweeperTest {
@@ -13,12 +16,27 @@ class TimeoutSweeperTest {
   void anAnswerThatDoesNotComeFailsAndTheOthersStay() throws Exception {
     var answered = new CompletableFuture<String>();
     var late = new CompletableFuture<String>();
-    try (var limit = new TimeoutSweeper(300)) {
+    try (var limit = new TimeoutSweeper(300, () -> false)) {
       limit.watch(answered);
       limit.watch(late);
       answered.complete("in time");
       assertThatThrownBy(() -> late.get()).hasCauseInstanceOf(TimeoutException.class);
     }
     assertThat(answered.get()).isEqualTo("in time");
+  }
+
+  @Test
+  void theTimeOfALongCommandDoesNotCount() {
+    var looks = new AtomicInteger();
+    var busy = new AtomicBoolean(true);
+    try (var sweeper = new TimeoutSweeper(150, () -> looks.incrementAndGet() > 0 && busy.get())) {
+      var answer = new CompletableFuture<String>();
+      sweeper.watch(answer);
+      await().until(() -> looks.get() > 3);
+      assertThat(answer).isNotDone();
+
+      busy.set(false);
+      await().until(answer::isCompletedExceptionally);
+    }
   }
 }

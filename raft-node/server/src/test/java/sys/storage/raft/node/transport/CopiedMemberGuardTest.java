@@ -25,6 +25,7 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 /** Two copies of one disk have one identity: members tell them apart by where they run. */
@@ -67,6 +68,7 @@ class CopiedMemberGuardTest {
                 Optional.of(place).filter(known -> !known.isEmpty()), allNameTheirs::get),
             300_000_000,
             Optional.empty(),
+            TestAccounts.ordinary(),
             () -> Optional.of(CLUSTER),
             Optional::empty,
             received::add,

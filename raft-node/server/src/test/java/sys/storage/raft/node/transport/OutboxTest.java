@@ -3,17 +3,26 @@ package sys.storage.raft.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
+import com.google.common.primitives.Bytes;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.eclipse.jetty.websocket.api.Callback;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.memory.TestAccounts;
 
 class OutboxTest {
 
@@ -21,6 +30,7 @@ class OutboxTest {
   private static final int SENDERS = 8;
   private static final int MESSAGES = 2_000;
 
+  private final MemoryAccount account = TestAccounts.ordinary();
   private final List<Integer> arrived = new ArrayList<>();
   private final AtomicBoolean inUse = new AtomicBoolean();
   private final AtomicInteger count = new AtomicInteger();
@@ -45,7 +55,7 @@ class OutboxTest {
       // Some frames are written before the call returns, as sockets with room do it.
       var outbox =
           new Outbox(
-              (frame, written) -> {
+              (frame, _, written) -> {
                 if (frames.incrementAndGet() % 3 == 0) {
                   io.execute(
                       () -> {
@@ -57,6 +67,7 @@ class OutboxTest {
                   written.succeed();
                 }
               },
+              account,
               () -> {});
       var senders = new ConcurrentLinkedQueue<CompletableFuture<Void>>();
       for (int sender = 0; sender < SENDERS; sender++) {
@@ -65,7 +76,7 @@ class OutboxTest {
             CompletableFuture.runAsync(
                 () -> {
                   for (int i = 0; i < MESSAGES; i++) {
-                    outbox.add(message(first + i));
+                    outbox.add(message(first + i), new byte[0]);
                     outbox.flush();
                   }
                 },
@@ -88,13 +99,14 @@ class OutboxTest {
     var broken = new AtomicInteger();
     var outbox =
         new Outbox(
-            (_, written) -> {
+            (_, _, written) -> {
               frames.incrementAndGet();
               written.fail(new IllegalStateException("broken"));
             },
+            account,
             broken::incrementAndGet);
     for (int i = 0; i < 3; i++) {
-      outbox.add(message(i));
+      outbox.add(message(i), new byte[0]);
       outbox.flush();
     }
     assertThat(frames).hasValue(1);
@@ -106,7 +118,7 @@ class OutboxTest {
     Outbox outbox = countingOutbox();
     var tasks = new ArrayList<Runnable>();
     for (int i = 0; i < 3; i++) {
-      outbox.add(message(i));
+      outbox.add(message(i), new byte[0]);
       outbox.flushOn(tasks::add);
     }
     tasks.forEach(Runnable::run);
@@ -119,18 +131,47 @@ class OutboxTest {
     Outbox outbox = countingOutbox();
     ExecutorService eventLoop = Executors.newSingleThreadExecutor();
     eventLoop.shutdown();
-    outbox.add(message(7));
+    outbox.add(message(7), new byte[0]);
     outbox.flushOn(eventLoop);
     assertThat(arrived).containsExactly(7);
   }
 
+  @Test
+  void largeMessagesWaitForAPausedReceiverOutsideTheHeap() {
+    var value = new byte[5 << 20];
+    new Random(1).nextBytes(value);
+    var received = new ByteArrayOutputStream();
+    var unconfirmed = new ArrayDeque<Callback>();
+    var outbox =
+        new Outbox(
+            (part, _, written) -> {
+              received.write(part.array(), part.arrayOffset(), part.limit());
+              unconfirmed.add(written);
+            },
+            account,
+            () -> {});
+    for (int i = 0; i < 3; i++) {
+      outbox.add(new byte[0], value);
+      outbox.flush();
+    }
+    assertThat(account.pool(Share.FILES).usage().usedBytes()).isEqualTo(3L * value.length);
+
+    while (!unconfirmed.isEmpty()) {
+      unconfirmed.remove().succeed();
+    }
+    assertThat(Arrays.mismatch(received.toByteArray(), Bytes.concat(value, value, value)))
+        .isEqualTo(-1);
+    assertThat(TestAccounts.usedBytes(account)).isZero();
+  }
+
   private Outbox countingOutbox() {
     return new Outbox(
-        (frame, written) -> {
+        (frame, _, written) -> {
           frames.incrementAndGet();
           arrive(frame);
           written.succeed();
         },
+        account,
         () -> {});
   }
 }

@@ -20,6 +20,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 /** What waits for what on the way to a peer. */
@@ -47,6 +48,7 @@ class PeerLinksTest {
         new CopiedMemberGuard(Optional.empty(), () -> true),
         electionTimeoutNanos,
         Optional.empty(),
+        TestAccounts.ordinary(),
         () -> Optional.of(CLUSTER),
         Optional::empty,
         received::add,

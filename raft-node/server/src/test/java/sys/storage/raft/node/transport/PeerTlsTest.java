@@ -25,6 +25,7 @@ import sys.storage.raft.core.message.Envelope;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.TestAuthority;
@@ -79,6 +80,7 @@ class PeerTlsTest {
             new CopiedMemberGuard(Optional.empty(), () -> true),
             300_000_000,
             Optional.of(tls),
+            TestAccounts.ordinary(),
             () -> Optional.of(CLUSTER),
             Optional::empty,
             received::add,

@@ -3,21 +3,32 @@ package sys.storage.raft.node.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.ReplicatedSettings;
+import sys.storage.raft.node.state.StandbyStorage;
 import sys.storage.raft.node.state.command.EtcdCommand;
 
 /** Watches of one stream whose client reads slowly. */
@@ -26,20 +37,59 @@ class WatchMultiplexerTest {
   private static final ByteString KEY = ByteString.copyFromUtf8("k");
   private static final int KEPT_REVISIONS = 3;
 
-  private final KeyValueState state = new KeyValueState(HistoryLimits.DEFAULTS);
+  private static final int PIECE_BYTES = 100;
+
+  /** The history that is kept only for watches. */
+  private static final int SURPLUS_BYTES = 4 << 20;
+
+  /** More than the history holds. */
+  private static final int LARGE_BYTES = 1_200_000;
+
+  private final KeyValueState state =
+      new KeyValueState(
+          HistoryLimits.DEFAULTS,
+          StandbyStorage.inMemory(_ -> {}),
+          new HistoryPins.Limits(SURPLUS_BYTES, Long.MAX_VALUE));
+  private final MemoryAccount account = TestAccounts.ordinary();
+  private final LargeRevisions largeRevisions = new LargeRevisions(state, account, PIECE_BYTES);
   private final Answers answers = new Answers();
-  private final WatchMultiplexer watches = new WatchMultiplexer(state, answers, 100);
+  private final WatchMultiplexer watches =
+      new WatchMultiplexer(state, answers, largeRevisions, account);
+
+  @FunctionalInterface
+  private interface Step {
+    void run() throws InterruptedException;
+  }
 
   private static final class Answers implements WatchResponseSink {
 
     private final List<WatchResponse> all = new ArrayList<>();
+
+    /** Runs while the stream waits for this client. */
+    private Step meanwhile = () -> {};
 
     private List<WatchResponse> of(long id) {
       return all.stream().filter(it -> it.getWatchId() == id && !it.getCreated()).toList();
     }
 
     @Override
-    public void awaitReady() {}
+    public void awaitReady() throws InterruptedException {
+      meanwhile.run();
+    }
+
+    @Override
+    public boolean isReady() {
+      return false;
+    }
+
+    @Override
+    public void send(WatchResponse head, Payload events) {
+      try {
+        all.add(head.toBuilder().mergeFrom(events.input()).build());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
 
     @Override
     public void send(WatchResponse response) {
@@ -96,16 +146,99 @@ class WatchMultiplexerTest {
             .build());
   }
 
+  private void put(String key, int valueBytes) {
+    var put =
+        PutRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8(key))
+            .setValue(ByteString.copyFrom(new byte[valueBytes]));
+    execute(Entry.Kind.COMMAND, EtcdCommand.encode(EtcdCommand.Kind.PUT, put.build()));
+  }
+
+  private static WatchRequest ofPrefix(UnaryOperator<WatchCreateRequest.Builder> options) {
+    var create =
+        WatchCreateRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("p"))
+            .setRangeEnd(ByteString.copyFromUtf8("q"));
+    return WatchRequest.newBuilder().setCreateRequest(options.apply(create)).build();
+  }
+
+  private void deletePrefix() {
+    var deletion =
+        DeleteRangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("p"))
+            .setRangeEnd(ByteString.copyFromUtf8("q"));
+    execute(
+        Entry.Kind.COMMAND, EtcdCommand.encode(EtcdCommand.Kind.DELETE_RANGE, deletion.build()));
+  }
+
   @Test
-  void onlyTheWatchWhosePastIsForgottenEnds() throws InterruptedException {
+  void aDeletionThatExceedsTheHistoryCancelsNoWatch() throws InterruptedException {
+    int keys = 1_200;
+    IntStream.range(0, keys).forEach(i -> put("p" + i, LARGE_BYTES / keys));
+    watch(1);
+    watches.take(ofPrefix(it -> it.setWatchId(2).setPrevKv(true)));
+    watches.take(ofPrefix(it -> it.setWatchId(3).setFragment(true)));
+    put(1);
+    deletePrefix();
+    put(KEPT_REVISIONS + 1);
+    watches.follow();
+
+    assertThat(answers.all).noneMatch(WatchResponse::getCanceled);
+    assertThat(answers.of(1))
+        .flatExtracting(WatchResponse::getEventsList)
+        .hasSize(KEPT_REVISIONS + 2);
+    assertThat(answers.of(2)).singleElement().returns(keys, WatchResponse::getEventsCount);
+    assertThat(answers.of(2).getFirst().getEventsList()).allMatch(event -> event.hasPrevKv());
+    assertThat(answers.of(3)).flatExtracting(WatchResponse::getEventsList).hasSize(keys);
+    assertThat(answers.of(3))
+        .filteredOn(it -> !it.getFragment())
+        .containsExactly(answers.of(3).getLast());
+    watches.close();
+    assertThat(TestAccounts.usedBytes(account)).isZero();
+  }
+
+  @Test
+  void streamsThatSendTheSameLargeEventShareItsBytes() throws InterruptedException {
+    var otherAnswers = new Answers();
+    var other = new WatchMultiplexer(state, otherAnswers, largeRevisions, account);
+    watches.take(ofPrefix(it -> it.setWatchId(1)));
+    other.take(ofPrefix(it -> it.setWatchId(1)));
+    put("p", LARGE_BYTES);
+    var held = new ArrayList<Long>();
+    otherAnswers.meanwhile = () -> held.add(account.pool(Share.BUFFERS).usage().usedBytes());
+    answers.meanwhile =
+        () -> {
+          if (!answers.of(1).isEmpty()) {
+            other.follow();
+          }
+        };
+    watches.follow();
+
+    assertThat(otherAnswers.of(1)).hasSize(1).isEqualTo(answers.of(1));
+    assertThat(held.getLast()).isGreaterThan(LARGE_BYTES).isEqualTo(held.getFirst());
+  }
+
+  @Test
+  void aNewWatchCannotStartInHistoryThatIsKeptForAnother() throws InterruptedException {
     watch(1);
     put(10);
+    watches.take(ofPrefix(it -> it.setWatchId(2).setStartRevision(3)));
+
+    assertThat(answers.of(2)).extracting(WatchResponse::getCompactRevision).containsExactly(8L);
+  }
+
+  @Test
+  void onlyTheWatchThatFallsTooFarBehindEnds() throws InterruptedException {
+    watch(1);
+    for (int i = 0; i < 10; i++) {
+      put("large", LARGE_BYTES);
+    }
     watch(2);
     put(1);
     watches.follow();
 
-    // The empty store is revision 1: the newest is 12, and three before it are kept.
-    assertThat(answers.of(1)).extracting(WatchResponse::getCompactRevision).containsExactly(9L);
+    // The empty store is revision 1, and the history has room only for the last, small change.
+    assertThat(answers.of(1)).extracting(WatchResponse::getCompactRevision).containsExactly(12L);
     assertThat(answers.of(2))
         .flatExtracting(WatchResponse::getEventsList)
         .extracting(event -> event.getKv().getModRevision())

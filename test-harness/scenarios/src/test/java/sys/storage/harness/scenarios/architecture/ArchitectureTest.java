@@ -160,6 +160,17 @@ class ArchitectureTest {
           .because("a route can be written without knowing how its port runs");
 
   @ArchTest
+  static final ArchRule onlyTheMemoryAccountDividesTheHeap =
+      noClasses()
+          .that()
+          .resideInAPackage(NODE)
+          .and()
+          .resideOutsideOfPackage("sys.storage.raft.node.memory..")
+          .should()
+          .callMethod(Runtime.class, "maxMemory")
+          .because("budgets that nothing adds up can exceed the heap (docs/storage.md)");
+
+  @ArchTest
   static final ArchRule theDiskIsTheFileSystemAlone =
       classes()
           .that()

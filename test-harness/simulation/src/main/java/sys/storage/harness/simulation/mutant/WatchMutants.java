@@ -44,6 +44,11 @@ final class WatchMutants {
             "progress is told to a watch that begins later",
             "Its client goes back to revisions that it knows (etcd #21367).",
             killedBy("WatchesAreBookmarkable"),
-            server("watch.WatchMultiplexer", new Returns("hasBegun", true))));
+            server("watch.WatchMultiplexer", new Returns("hasBegun", true))),
+        mutant(
+            "a write discards changes that a running watch has not sent yet",
+            "One large deletion then cancels the watches of all other keys.",
+            killedBy("WatchesSurviveWrites"),
+            server("state.HistoryPins", new Returns("need", false))));
   }
 }

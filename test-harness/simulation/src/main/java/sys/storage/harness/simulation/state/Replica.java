@@ -11,6 +11,7 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StandbyStorage;
 import sys.storage.raft.node.state.StateMachine;
@@ -19,6 +20,7 @@ import sys.storage.raft.node.state.StateMachine;
 public final class Replica implements AutoCloseable {
 
   private final StandbyStorage storage;
+  private final HistoryPins.Limits pinned;
   private HistoryLimits settings;
   private KeyValueState state;
 
@@ -29,9 +31,19 @@ public final class Replica implements AutoCloseable {
 
   /** A process that begins without data, and whose storage outlives its restarts. */
   public Replica(HistoryLimits settings, StandbyStorage storage) {
+    this(settings, storage, HistoryPins.Limits.DEFAULTS);
+  }
+
+  /** A process that begins without data, and keeps a limited history for its watches. */
+  public Replica(HistoryLimits settings, HistoryPins.Limits pinned) {
+    this(settings, StandbyStorage.inMemory(_ -> {}), pinned);
+  }
+
+  private Replica(HistoryLimits settings, StandbyStorage storage, HistoryPins.Limits pinned) {
+    this.pinned = pinned;
     this.storage = storage;
     this.settings = settings;
-    this.state = new KeyValueState(settings, storage);
+    this.state = new KeyValueState(settings, storage, pinned);
   }
 
   /** What a snapshot file holds. */
@@ -67,7 +79,7 @@ public final class Replica implements AutoCloseable {
   public void restore(Backup from, HistoryLimits changed) {
     state.close();
     settings = changed;
-    state = new KeyValueState(changed, storage);
+    state = new KeyValueState(changed, storage, pinned);
     receive(from);
   }
 

@@ -11,7 +11,6 @@ import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.state.ChangesResult;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.ReplicatedSettings;
@@ -113,7 +112,7 @@ public final class StateRun {
     for (Replica replica : replicas) {
       for (long old : List.of(1L, newestUsed, newestUsed + 1)) {
         require(
-            replica.state().changes(Optional.empty(), old, 1) instanceof ChangesResult.Compacted,
+            old < replica.state().firstWatched(),
             "RevisionsAreUsedOnce",
             "a watch of the former cluster goes on from revision " + old);
       }

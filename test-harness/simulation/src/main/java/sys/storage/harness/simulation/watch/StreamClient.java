@@ -1,6 +1,9 @@
 package sys.storage.harness.simulation.watch;
 
 import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +14,11 @@ import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.WatchProgressRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.watch.LargeRevisions;
 import sys.storage.raft.node.watch.WatchMultiplexer;
 import sys.storage.raft.node.watch.WatchResponseSink;
 
@@ -30,12 +37,22 @@ final class StreamClient implements WatchResponseSink {
           .setProgressRequest(WatchProgressRequest.getDefaultInstance())
           .build();
 
+  /** Large enough that no response waits for memory or needs a temporary file. */
+  private static final ProcessLimits MEMORY = new ProcessLimits(1L << 30, 1L << 30, 1L << 30, 0);
+
   private final Draws draws;
   private final IntConsumer meanwhile;
   private final List<ResumingWatch> followings = new ArrayList<>();
   private final List<WatchResponse> underWay = new ArrayList<>();
   private Optional<Connection> connection = Optional.empty();
+  private final boolean roomy;
   private boolean calm;
+
+  /** Whether the connected member has all changes that the open watches still need. */
+  private boolean historyKept;
+
+  /** Whether the member is sending new events, rather than starting a watch. */
+  private boolean following;
 
   /**
    * @param member the index of the member that serves the connection
@@ -48,9 +65,11 @@ final class StreamClient implements WatchResponseSink {
   }
 
   /**
+   * @param roomy whether the members have room for all history that watches pin
    * @param meanwhile advances the given member while the client is reading
    */
-  StreamClient(String name, WatchedLog log, Draws draws, IntConsumer meanwhile) {
+  StreamClient(String name, WatchedLog log, Draws draws, boolean roomy, IntConsumer meanwhile) {
+    this.roomy = roomy;
     this.draws = draws;
     this.meanwhile = meanwhile;
     for (long number = draws.between(1, MOST_WATCHES); number > 0; number--) {
@@ -71,7 +90,9 @@ final class StreamClient implements WatchResponseSink {
       if (!calm && draws.chance(PROGRESS)) {
         served.watches().take(PROGRESS_REQUEST);
       }
+      following = true;
       served.watches().follow();
+      following = false;
       read(underWay.size());
     } catch (ConnectionLost lost) {
       loseConnection();
@@ -81,7 +102,15 @@ final class StreamClient implements WatchResponseSink {
   }
 
   private WatchMultiplexer watches(KeyValueState state) {
-    return new WatchMultiplexer(state, this, PIECE_BYTES);
+    historyKept = roomy;
+    var account = new MemoryAccount(MEMORY, Path.of(""), MemoryAccount.PATIENCE);
+    return new WatchMultiplexer(
+        state, this, new LargeRevisions(state, account, PIECE_BYTES), account);
+  }
+
+  /** Notes that a member has installed a snapshot, and so never had the changes before it. */
+  void skippedEntries(int member) {
+    historyKept &= connection.filter(it -> it.member() == member).isEmpty();
   }
 
   /** Follows as usual, but without random connection losses or progress requests from now on. */
@@ -116,7 +145,9 @@ final class StreamClient implements WatchResponseSink {
     read(draws.below(underWay.size() + 1));
     underWay.clear();
     followings.forEach(ResumingWatch::end);
+    connection.ifPresent(it -> it.watches().close());
     connection = Optional.empty();
+    following = false;
   }
 
   void loseConnectionTo(int member) {
@@ -154,8 +185,28 @@ final class StreamClient implements WatchResponseSink {
   }
 
   @Override
+  public boolean isReady() {
+    return calm || draws.chance(0.5);
+  }
+
+  @Override
   public void send(WatchResponse response) {
+    if (following && historyKept && response.getCompactRevision() > 0) {
+      throw new Violation(
+          "WatchesSurviveWrites",
+          "a running watch was cancelled at revision %d, although its member had room for its events"
+              .formatted(response.getCompactRevision()));
+    }
     underWay.add(response);
+  }
+
+  @Override
+  public void send(WatchResponse head, Payload events) {
+    try {
+      send(head.toBuilder().mergeFrom(events.input()).build());
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
   }
 
   @Override

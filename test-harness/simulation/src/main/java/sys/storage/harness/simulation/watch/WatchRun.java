@@ -6,6 +6,7 @@ import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.state.Replica;
+import sys.storage.raft.node.state.HistoryPins;
 
 /**
  * Simulates watches on members that each apply the same log at their own pace. Members fall behind,
@@ -41,12 +42,16 @@ public final class WatchRun {
    */
   public void run() {
     try {
+      // Without room for pinned history, watches fall behind and are cancelled.
+      boolean roomy = draws.chance(0.5);
+      var pinned = roomy ? HistoryPins.Limits.DEFAULTS : new HistoryPins.Limits(0, Long.MAX_VALUE);
       for (int member = 0; member < MEMBERS; member++) {
-        members.add(new Replica(log.history()));
+        members.add(new Replica(log.history(), pinned));
         snapshots.add(members.getLast().backup());
       }
       for (int client = 0; client < CLIENTS; client++) {
-        clients.add(new StreamClient("client " + client, log, draws, this::whileAClientReads));
+        clients.add(
+            new StreamClient("client " + client, log, draws, roomy, this::whileAClientReads));
       }
       for (int i = 0; i < STEPS; i++) {
         step();
@@ -97,6 +102,7 @@ public final class WatchRun {
     Replica from = members.get(draws.below(MEMBERS));
     if (from.state().appliedIndex() > members.get(member).state().appliedIndex()) {
       members.get(member).receive(from.backup());
+      clients.forEach(client -> client.skippedEntries(member));
     }
   }
 

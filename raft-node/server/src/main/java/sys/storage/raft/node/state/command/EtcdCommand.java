@@ -98,6 +98,11 @@ public final class EtcdCommand {
     return command.remaining() >= HEAD_BYTES && command.get(command.position()) == VERSION;
   }
 
+  /** Whether an etcd API command is a single put. */
+  public static boolean isPut(ByteBuffer command) {
+    return command.get(command.position() + 1) == Kind.PUT.number;
+  }
+
   /** Decodes a command's request. The class of the result identifies the kind of command. */
   public static MessageLite decode(ByteBuffer command) throws EtcdFailure {
     int number = command.get(command.position() + 1);
@@ -133,9 +138,29 @@ public final class EtcdCommand {
     return encoded(new byte[] {DONE}, response);
   }
 
+  /** Encodes the reply to an executed command whose response is already encoded. */
+  public static byte[] reply(ByteString response) {
+    var reply = new byte[1 + response.size()];
+    reply[0] = DONE;
+    response.copyTo(reply, 1);
+    return reply;
+  }
+
   /** Encodes the reply to a refused command. */
   public static byte[] reply(Reason reason) {
     return new byte[] {REFUSED, (byte) reason.number()};
+  }
+
+  /**
+   * Returns the position of the encoded response in a reply.
+   *
+   * @throws EtcdFailure if the command was refused
+   */
+  public static int responseAt(byte[] reply) throws EtcdFailure {
+    if (reply[0] == REFUSED) {
+      throw new EtcdFailure(Reason.of(reply[1]));
+    }
+    return 1;
   }
 
   /**
@@ -147,16 +172,14 @@ public final class EtcdCommand {
    */
   public static <T extends MessageLite> T response(
       byte[] reply, Parser<T> parser, ResponseHeader member) throws EtcdFailure {
-    if (reply[0] == REFUSED) {
-      throw new EtcdFailure(Reason.of(reply[1]));
-    }
+    int at = responseAt(reply);
     try {
       // Appending a second header adds the member's fields to the first, because protobuf merges
       // duplicate fields. PutResponse works for any response type, because the header has the same
       // field number in all of them.
       ByteString header = PutResponse.newBuilder().setHeader(member).build().toByteString();
       return parser.parseFrom(
-          UnsafeByteOperations.unsafeWrap(reply, 1, reply.length - 1).concat(header));
+          UnsafeByteOperations.unsafeWrap(reply, at, reply.length - at).concat(header));
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("the state machine's reply cannot be read", e);
     }

@@ -57,7 +57,10 @@ public final class EtcdFailure extends Exception {
     AUTH_NOT_ENABLED(31, "etcdserver: authentication is not enabled"),
     INVALID_AUTH_MANAGEMENT(32, "etcdserver: invalid auth management"),
     TOO_MANY_ACCOUNTS(33, "etcdserver: all users and roles together take 8 MiB at most"),
-    PASSWORD_TOO_LONG(34, "etcdserver: a password has 72 bytes at most");
+    PASSWORD_TOO_LONG(34, "etcdserver: a password has 72 bytes at most"),
+    RESPONSE_TOO_LARGE(
+        35,
+        "etcdserver: the answer is larger than 500 MiB: ask for fewer keys at once, with a limit");
 
     private final int number;
     private final String text;

@@ -11,6 +11,9 @@ package sys.storage.raft.node.state.command;
 public record KeyValue(
     Key key, Value value, long createRevision, long modRevision, long version, long lease) {
 
+  /** The heap that the objects of a key-value pair take, besides its key and value. */
+  public static final int OBJECT_BYTES = 112;
+
   /** A key without a lease. */
   public KeyValue(Key key, Value value, long createRevision, long modRevision, long version) {
     this(key, value, createRevision, modRevision, version, 0);

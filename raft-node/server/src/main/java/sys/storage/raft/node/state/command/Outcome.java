@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The state machine's reply to a command, which is the same on every member. A retry of an executed
- * write gets the same outcome, but without the values that were read.
+ * write gets the same outcome. No outcome contains a value.
  */
 public sealed interface Outcome {
 
@@ -27,7 +27,8 @@ public sealed interface Outcome {
    * A condition did not hold; nothing was changed.
    *
    * @param condition the zero-based index of the first condition that did not hold
-   * @param found the current version of that condition's key; empty if the key does not exist
+   * @param found the current version of that condition's key, without its value; empty if the key
+   *     does not exist
    */
   record ConditionFailed(long revision, int condition, Optional<KeyValue> found)
       implements Outcome {}

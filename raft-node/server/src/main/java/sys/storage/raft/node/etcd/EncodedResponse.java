@@ -1,0 +1,114 @@
+package sys.storage.raft.node.etcd;
+
+import com.google.common.io.ByteStreams;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import sys.storage.raft.etcd.api.PutResponse;
+import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.rpc.ApiCall;
+import sys.storage.raft.node.rpc.CallMemory;
+import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.command.EtcdFailure;
+
+/**
+ * A response that may be large, and therefore stays encoded on its way to the client. Every
+ * response of the etcd API starts with its header, which is the only part that a member changes.
+ *
+ * @param body the fields after the header. The {@link CallMemory} of the call owns them
+ */
+record EncodedResponse(ResponseHeader header, Payload body) {
+
+  /**
+   * Takes the state machine's reply off the heap, unless the account has room for it there.
+   *
+   * @param member the header fields that the responding member adds
+   */
+  static EncodedResponse ofReply(byte[] reply, ResponseHeader member, CallMemory memory)
+      throws EtcdFailure {
+    EncodedResponse response = split(reply, EtcdCommand.responseAt(reply), memory);
+    return response.with(member.toBuilder().setRevision(response.header.getRevision()).build());
+  }
+
+  private static EncodedResponse split(byte[] bytes, int from, CallMemory memory) {
+    try {
+      var in = CodedInputStream.newInstance(bytes, from, bytes.length - from);
+      var unused = in.readTag();
+      ResponseHeader header = ResponseHeader.parseFrom(in.readByteArray());
+      Payload body = memory.account().hold(bytes, from + in.getTotalBytesRead());
+      return new EncodedResponse(header, memory.own(body));
+    } catch (IOException e) {
+      throw new IllegalStateException("a response does not start with its header", e);
+    }
+  }
+
+  /** Returns a method that receives the leader's response without parsing it. */
+  static <Q> MethodDescriptor<Q, EncodedResponse> forwarding(MethodDescriptor<Q, ?> method) {
+    var responses =
+        new MethodDescriptor.Marshaller<EncodedResponse>() {
+          @Override
+          public InputStream stream(EncodedResponse response) {
+            return response.encoded().input();
+          }
+
+          @Override
+          public EncodedResponse parse(InputStream in) {
+            try {
+              var bytes = new byte[in.available()];
+              ByteStreams.readFully(in, bytes);
+              return split(bytes, 0, CallMemory.current());
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          }
+        };
+    return method.toBuilder(method.getRequestMarshaller(), responses).build();
+  }
+
+  EncodedResponse with(ResponseHeader changed) {
+    return new EncodedResponse(changed, body);
+  }
+
+  private Payload encoded() {
+    // PutResponse stands for any response, because the header has the same field number in all.
+    return body.withPrefix(PutResponse.newBuilder().setHeader(header).build().toByteArray());
+  }
+
+  /** Parses a response that is known to be small, and frees its bytes. */
+  <A extends Message> A parse(Parser<A> parser) {
+    try (body;
+        Payload whole = encoded()) {
+      return parser.parseFrom(whole.input());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Answers the current call once its response is known. */
+  static void respond(CompletableFuture<EncodedResponse> answer, StreamObserver<?> out) {
+    ApiCall call = ApiCall.current();
+    var unused =
+        answer
+            .thenAccept(
+                response -> {
+                  try (Payload whole = response.encoded()) {
+                    call.send(whole);
+                  }
+                })
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    out.onCompleted();
+                  } else {
+                    out.onError(EtcdErrors.of(failure));
+                  }
+                });
+  }
+}

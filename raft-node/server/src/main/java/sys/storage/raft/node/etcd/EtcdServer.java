@@ -1,0 +1,223 @@
+package sys.storage.raft.node.etcd;
+
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Grpc;
+import io.grpc.InternalServer;
+import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerStreamTracer;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameCodec;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import sys.storage.raft.node.gateway.Gateway;
+import sys.storage.raft.node.gateway.MonitoringEndpoints;
+import sys.storage.raft.node.http.ClientQuota;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.rpc.ApiMethod;
+import sys.storage.raft.node.rpc.CallRegistry;
+import sys.storage.raft.node.rpc.Http2Streams;
+import sys.storage.raft.node.rpc.SlowClients;
+
+/**
+ * Accepts the connections of the etcd port, and ends them at shutdown. The class extends gRPC's
+ * {@link Server}, because the reflection service asks its server for the list of services.
+ */
+final class EtcdServer extends Server {
+
+  private static final int PAGE_BYTES = 8 << 10;
+
+  /** Netty allocates memory in chunks of {@code PAGE_BYTES << CHUNK_ORDER} bytes. */
+  private static final int CHUNK_ORDER = 5;
+
+  /** How many buffers each thread caches for reuse. */
+  private static final int SMALL_BUFFERS = 64;
+
+  private static final int LARGE_BUFFERS = 16;
+
+  /** Calls that were sent before a client saw the GOAWAY frame are accepted for this long. */
+  private static final long GO_AWAY_MILLIS = 200;
+
+  private final InetSocketAddress address;
+  private final EventLoopGroup loop;
+  private final List<ServerServiceDefinition> services;
+  private final ClientQuota quota;
+  private final Optional<OptionalTlsNegotiator> tls;
+  private final CallRegistry calls;
+  private final Gateway gateway;
+  private final Http2Streams http2;
+  private final ChannelGroup connections;
+  private volatile Optional<Channel> listener = Optional.empty();
+  private volatile boolean shutDown;
+
+  /**
+   * What the port offers.
+   *
+   * @param tracers notified of each call
+   */
+  record Api(
+      List<ServerServiceDefinition> services,
+      List<? extends ServerStreamTracer.Factory> tracers,
+      MonitoringEndpoints pages) {}
+
+  /**
+   * @param loop a group of one thread
+   * @param tls empty if the port accepts only plain text
+   */
+  EtcdServer(
+      InetSocketAddress address,
+      EventLoopGroup loop,
+      Api api,
+      MemoryAccount account,
+      ClientQuota quota,
+      Optional<OptionalTlsNegotiator> tls) {
+    this.address = address;
+    this.loop = loop;
+    this.services = api.services();
+    this.quota = quota;
+    this.tls = tls;
+    this.calls =
+        new CallRegistry(
+            account,
+            api.tracers(),
+            Context.ROOT.withValue(InternalServer.SERVER_CONTEXT_KEY, this));
+    List<ApiMethod> methods = ApiMethod.allOf(services);
+    this.gateway = new Gateway(calls, methods, api.pages());
+    this.http2 = new Http2Streams(calls, methods, gateway::serveStream);
+    this.connections = new DefaultChannelGroup(loop.next());
+  }
+
+  @Override
+  public List<ServerServiceDefinition> getImmutableServices() {
+    return services;
+  }
+
+  @Override
+  public Server start() throws IOException {
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loop)
+            .channel(NioServerSocketChannel.class)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childOption(
+                ChannelOption.ALLOCATOR,
+                new PooledByteBufAllocator(
+                    true, 1, 1, PAGE_BYTES, CHUNK_ORDER, SMALL_BUFFERS, LARGE_BUFFERS, false))
+            .childHandler(
+                new ChannelInitializer<SocketChannel>() {
+                  @Override
+                  protected void initChannel(SocketChannel connection) {
+                    accept(connection);
+                  }
+                })
+            .bind(address)
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      throw new IOException("cannot bind to %s: %s".formatted(address, bound.cause()));
+    }
+    listener = Optional.of(bound.channel());
+    return this;
+  }
+
+  private void accept(SocketChannel connection) {
+    InetSocketAddress remote = connection.remoteAddress();
+    if (remote == null || shutDown || quota.take(remote.getAddress()).isPresent()) {
+      var unused = connection.close();
+      return;
+    }
+    InetAddress host = remote.getAddress();
+    var unused = connection.closeFuture().addListener(_ -> quota.giveBack(host));
+    connections.add(connection);
+    Attributes client =
+        Attributes.newBuilder()
+            .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, remote)
+            .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, connection.localAddress())
+            .build();
+    connection
+        .pipeline()
+        .addLast(
+            new ProtocolSwitch(
+                () -> gateway.serve(connection, client), () -> http2.serve(connection, client)));
+    tls.ifPresent(it -> it.take(connection));
+  }
+
+  /** Call this periodically on the event loop. */
+  void cutOffStalledClients() {
+    calls.slowClients().cutOffStalled();
+  }
+
+  /** Fails all unanswered calls. Their requests may or may not have been executed. */
+  void failCalls() {
+    CallRegistry.onLoop(loop, () -> calls.failAll(EtcdErrors.stopped().getStatus()));
+  }
+
+  /** Stops listening, and closes each connection once its calls are answered. */
+  @Override
+  public Server shutdown() {
+    shutDown = true;
+    listener.ifPresent(channel -> channel.close().awaitUninterruptibly());
+    gateway.close();
+    CallRegistry.onLoop(loop, () -> connections.forEach(EtcdServer::goAway));
+    return this;
+  }
+
+  private static void goAway(Channel connection) {
+    if (connection.pipeline().get(Http2FrameCodec.class) != null) {
+      var notice =
+          new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR).setExtraStreamIds(Integer.MAX_VALUE);
+      var unused = connection.writeAndFlush(notice);
+      Runnable close =
+          () -> {
+            var _ = connection.close();
+          };
+      var unused2 = connection.eventLoop().schedule(close, GO_AWAY_MILLIS, TimeUnit.MILLISECONDS);
+    } else if (connection.pipeline().get(ProtocolSwitch.class) != null) {
+      SlowClients.disconnect(connection);
+    }
+  }
+
+  @Override
+  public Server shutdownNow() {
+    shutDown = true;
+    listener.ifPresent(channel -> channel.close().awaitUninterruptibly());
+    connections.forEach(SlowClients::disconnect);
+    return this;
+  }
+
+  @Override
+  public boolean isShutdown() {
+    return shutDown;
+  }
+
+  @Override
+  public boolean isTerminated() {
+    return shutDown && connections.isEmpty();
+  }
+
+  @Override
+  public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+    return connections.newCloseFuture().await(timeout, unit);
+  }
+
+  @Override
+  public void awaitTermination() throws InterruptedException {
+    var unused = connections.newCloseFuture().await();
+  }
+}

@@ -1,0 +1,13 @@
+/**
+ * Divides the memory of a member, and counts what requests and connections use. {@link
+ * sys.storage.raft.node.memory.MemoryAccount} is the entry point.
+ *
+ * <p>All ports follow one rule: code that waits, for a client, a peer or more memory, holds only
+ * data that the account has counted. Data that waits for a slow reader or sender is held in a
+ * {@link sys.storage.raft.node.memory.Spool}, which moves it to a temporary file if memory is
+ * short.
+ */
+@NullMarked
+package sys.storage.raft.node.memory;
+
+import org.jspecify.annotations.NullMarked;

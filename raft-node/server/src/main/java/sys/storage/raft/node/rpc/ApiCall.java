@@ -1,0 +1,284 @@
+package sys.storage.raft.node.rpc;
+
+import com.google.protobuf.Message;
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Context.CancellableContext;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerStreamTracer;
+import io.grpc.ServerStreamTracer.ServerCallInfo;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.Payload;
+
+/**
+ * One call of a gRPC service, whichever protocol its client speaks. The service's callbacks run on
+ * the connection's event loop, so they must not block. The service may respond on any thread.
+ */
+public abstract class ApiCall extends ServerCall<Message, Message> {
+
+  private static final Logger log = LoggerFactory.getLogger(ApiCall.class);
+  private static final Context.Key<ApiCall> CURRENT = Context.key("call");
+
+  private final CallRegistry port;
+  private final ServerMethodDefinition<Message, Message> method;
+  private final Attributes client;
+  private final CallMemory memory;
+  private final EventExecutor loop;
+  private final AtomicBoolean over = new AtomicBoolean();
+  private volatile boolean cancelled;
+
+  // Only the event loop uses the following fields.
+  private final List<ServerStreamTracer> tracers = new ArrayList<>(2);
+  private Context context = Context.ROOT;
+  private Optional<CancellableContext> cancellation = Optional.empty();
+  private Listener<Message> service = new Listener<>() {};
+  private long asked;
+  private boolean halfClosed;
+
+  /** Whether a callback of the service is running. Callbacks must not nest. */
+  private boolean inService;
+
+  /**
+   * @param memory closed when the call ends
+   */
+  protected ApiCall(
+      CallRegistry port,
+      ServerMethodDefinition<Message, Message> method,
+      Attributes client,
+      CallMemory memory,
+      EventExecutor loop) {
+    this.port = port;
+    this.method = method;
+    this.client = client;
+    this.memory = memory;
+    this.loop = loop;
+  }
+
+  /** Returns the call that the current context belongs to. */
+  public static ApiCall current() {
+    ApiCall call = CURRENT.get();
+    if (call == null) {
+      throw new IllegalStateException("the current context belongs to no call");
+    }
+    return call;
+  }
+
+  /** Returns the status for a request that got no memory. */
+  public static Status overloaded(MemoryExhaustedException reason) {
+    return Status.RESOURCE_EXHAUSTED.withDescription(
+        "etcdserver: too many requests: " + reason.getMessage());
+  }
+
+  /** Returns the next request, or empty if none is available yet. Runs on the event loop. */
+  protected abstract Optional<Message> nextRequest();
+
+  /** Whether {@link #nextRequest} has returned the client's last request. */
+  protected abstract boolean hasReceivedAll();
+
+  /** Sends an encoded response. The caller still has to close the payload. */
+  public abstract void send(Payload response);
+
+  /** Ends the response. Runs on the event loop. */
+  protected abstract void finish(Status status, Metadata trailers);
+
+  /** Hands the call to its service. Must run on the event loop. */
+  public final void start(Metadata headers) {
+    context = memory.addTo(port.root()).withValue(CURRENT, this);
+    for (ServerStreamTracer.Factory factory : port.tracers()) {
+      ServerStreamTracer tracer =
+          factory.newServerStreamTracer(getMethodDescriptor().getFullMethodName(), headers);
+      context = tracer.filterContext(context);
+      tracer.serverCallStarted(new Info());
+      tracers.add(tracer);
+    }
+    cancellation = Optional.of(context.withCancellation());
+    context = cancellation.get();
+    port.add(this);
+    callService(
+        () -> {
+          stayOpenIfStream();
+          service = method.getServerCallHandler().startCall(this, headers);
+          service.onReady();
+        });
+    deliver();
+  }
+
+  private void stayOpenIfStream() {
+    if (getMethodDescriptor().getType() != MethodType.UNARY) {
+      memory.stayOpen();
+    }
+  }
+
+  private final class Info extends ServerCallInfo<Message, Message> {
+
+    @Override
+    public MethodDescriptor<Message, Message> getMethodDescriptor() {
+      return method.getMethodDescriptor();
+    }
+
+    @Override
+    public Attributes getAttributes() {
+      return client;
+    }
+
+    @Override
+    public String getAuthority() {
+      return "";
+    }
+  }
+
+  private void callService(Runnable callback) {
+    inService = true;
+    Context previous = context.attach();
+    try {
+      callback.run();
+    } catch (StatusRuntimeException refused) {
+      fail(refused.getStatus(), Optional.ofNullable(refused.getTrailers()).orElse(new Metadata()));
+    } catch (MemoryExhaustedException refused) {
+      fail(overloaded(refused));
+    } catch (RuntimeException | Error fault) {
+      UncaughtErrors.report(fault);
+      log.error("{} failed", getMethodDescriptor().getFullMethodName(), fault);
+      fail(Status.UNKNOWN.withDescription("internal error: see the member's log"));
+    } finally {
+      context.detach(previous);
+      inService = false;
+    }
+  }
+
+  /** Passes the available requests to the service. Must run on the event loop. */
+  protected final void deliver() {
+    if (!inService && !halfClosed && !over.get()) {
+      callService(this::deliverRequests);
+    }
+  }
+
+  private void deliverRequests() {
+    // A client that does not read its responses gets no further requests through.
+    while (asked > 0 && !over.get() && isReady()) {
+      Optional<Message> request = nextRequest();
+      if (request.isEmpty()) {
+        break;
+      }
+      asked--;
+      service.onMessage(request.get());
+    }
+    if (!over.get() && hasReceivedAll()) {
+      halfClosed = true;
+      stayOpenIfStream();
+      service.onHalfClose();
+    }
+  }
+
+  /** Tells the service that the client has read responses. Must run on the event loop. */
+  protected final void ready() {
+    if (inService) {
+      CallRegistry.onLoop(loop, this::ready);
+    } else if (!over.get()) {
+      callService(service::onReady);
+      deliver();
+    }
+  }
+
+  @Override
+  public final void request(int messages) {
+    if (loop.inEventLoop()) {
+      asked += messages;
+      deliver();
+    } else {
+      CallRegistry.onLoop(loop, () -> request(messages));
+    }
+  }
+
+  @Override
+  public final void sendHeaders(Metadata headers) {
+    // The headers are sent with the first message, as in etcd.
+  }
+
+  @Override
+  public final void sendMessage(Message message) {
+    try (Payload encoded = port.account().hold(message.toByteArray(), 0)) {
+      send(encoded);
+    } catch (MemoryExhaustedException refused) {
+      fail(Status.UNAVAILABLE.withDescription("etcdserver: " + refused.getMessage()));
+    }
+  }
+
+  @Override
+  public final void close(Status status, Metadata trailers) {
+    if (!over.getAndSet(true)) {
+      end(status, () -> finish(status, trailers));
+    }
+  }
+
+  /** Ends the call with an error that does not come from the service. */
+  protected final void fail(Status status) {
+    fail(status, new Metadata());
+  }
+
+  private void fail(Status status, Metadata trailers) {
+    if (!over.getAndSet(true)) {
+      cancelled = true;
+      end(status, () -> finish(status, trailers));
+    }
+  }
+
+  /** Ends the call without a response, because the client has gone. */
+  protected final void cancel() {
+    if (!over.getAndSet(true)) {
+      cancelled = true;
+      end(Status.CANCELLED, () -> {});
+    }
+  }
+
+  private void end(Status status, Runnable respond) {
+    CallRegistry.onLoop(
+        loop,
+        () -> {
+          // Count the call first, so that a client with the response also sees it in the metrics.
+          tracers.forEach(tracer -> tracer.streamClosed(status));
+          respond.run();
+          port.remove(this);
+          cancellation.ifPresent(CancellableContext::close);
+          memory.close();
+          callService(cancelled ? service::onCancel : service::onComplete);
+        });
+  }
+
+  protected final CallMemory memory() {
+    return memory;
+  }
+
+  protected final boolean isStream() {
+    return !getMethodDescriptor().getType().serverSendsOneMessage();
+  }
+
+  @Override
+  public final boolean isCancelled() {
+    return cancelled;
+  }
+
+  @Override
+  public final MethodDescriptor<Message, Message> getMethodDescriptor() {
+    return method.getMethodDescriptor();
+  }
+
+  @Override
+  public final Attributes getAttributes() {
+    return client;
+  }
+}

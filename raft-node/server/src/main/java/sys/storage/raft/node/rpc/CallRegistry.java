@@ -1,0 +1,74 @@
+package sys.storage.raft.node.rpc;
+
+import io.grpc.Context;
+import io.grpc.ServerStreamTracer;
+import io.grpc.Status;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import sys.storage.raft.node.memory.MemoryAccount;
+
+/** The calls in progress on a port, and what they share. Runs on the port's event loop. */
+public final class CallRegistry {
+
+  private final MemoryAccount account;
+  private final List<? extends ServerStreamTracer.Factory> tracers;
+  private final Context root;
+  private final SlowClients slowClients;
+  private final Set<ApiCall> open = new HashSet<>();
+
+  /**
+   * @param tracers notified of each call
+   * @param root the context from which the context of each call is derived
+   */
+  public CallRegistry(
+      MemoryAccount account, List<? extends ServerStreamTracer.Factory> tracers, Context root) {
+    this.account = account;
+    this.tracers = tracers;
+    this.root = root;
+    this.slowClients = new SlowClients(account);
+  }
+
+  public MemoryAccount account() {
+    return account;
+  }
+
+  public SlowClients slowClients() {
+    return slowClients;
+  }
+
+  List<? extends ServerStreamTracer.Factory> tracers() {
+    return tracers;
+  }
+
+  Context root() {
+    return root;
+  }
+
+  void add(ApiCall call) {
+    open.add(call);
+  }
+
+  void remove(ApiCall call) {
+    open.remove(call);
+  }
+
+  /**
+   * Fails all unanswered calls before the port closes. Closing the port would end them as
+   * cancelled, and etcd clients retry cancelled calls, even writes.
+   */
+  public void failAll(Status status) {
+    List.copyOf(open).forEach(call -> call.fail(status));
+  }
+
+  /** Runs a task on an event loop, or drops the task if the port has closed. */
+  public static void onLoop(Executor loop, Runnable task) {
+    try {
+      loop.execute(task);
+    } catch (RejectedExecutionException _) {
+      // All connections are closed, so no client waits for the task.
+    }
+  }
+}

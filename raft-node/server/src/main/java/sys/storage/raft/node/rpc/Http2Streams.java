@@ -1,0 +1,207 @@
+package sys.storage.raft.node.rpc;
+
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
+import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
+import io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2DataFrame;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2HeadersFrame;
+import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2StreamChannelOption;
+import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.util.AsciiString;
+import io.netty.util.AttributeKey;
+import io.netty.util.ReferenceCountUtil;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Share;
+
+/** Serves HTTP/2 connections. A stream becomes a gRPC call, or goes to another protocol. */
+public final class Http2Streams {
+
+  /** The size limit for the headers of a request. */
+  public static final int MAX_HEAD_BYTES = 28 << 10;
+
+  /** The heap for the objects of a stream and its call, and for a tiny request and response. */
+  private static final int STREAM_BYTES = 2 << 10;
+
+  private static final int STREAM_WINDOW_BYTES = 256 << 10;
+
+  /** Only streams have a real limit, so that a stream that waits does not block the others. */
+  private static final int CONNECTION_WINDOW_BYTES = 1 << 30;
+
+  private static final int FLUSHES_PER_WRITE = 256;
+  private static final long GRACEFUL_CLOSE_MILLIS = 5_000;
+  private static final AttributeKey<GrpcCall> CALL = AttributeKey.valueOf("grpc-call");
+
+  private final CallRegistry port;
+  private final Map<AsciiString, ApiMethod> methods;
+  private final BiConsumer<ChannelPipeline, Attributes> otherProtocol;
+
+  /**
+   * @param otherProtocol adds the handlers for a stream whose client does not speak gRPC
+   */
+  public Http2Streams(
+      CallRegistry port,
+      List<ApiMethod> methods,
+      BiConsumer<ChannelPipeline, Attributes> otherProtocol) {
+    this.port = port;
+    this.methods =
+        methods.stream().collect(Collectors.toUnmodifiableMap(Http2Streams::path, it -> it));
+    this.otherProtocol = otherProtocol;
+  }
+
+  private static AsciiString path(ApiMethod method) {
+    return AsciiString.of("/" + method.definition().getMethodDescriptor().getFullMethodName());
+  }
+
+  /** Adds the handlers for HTTP/2 at the end of a connection's pipeline. */
+  public void serve(Channel connection, Attributes client) {
+    var settings =
+        new Http2Settings()
+            .maxConcurrentStreams(Integer.MAX_VALUE) // The account limits the streams instead.
+            .initialWindowSize(STREAM_WINDOW_BYTES)
+            .maxHeaderListSize(MAX_HEAD_BYTES);
+    connection
+        .pipeline()
+        .addLast(
+            Http2FrameCodecBuilder.forServer()
+                .initialSettings(settings)
+                .gracefulShutdownTimeoutMillis(GRACEFUL_CLOSE_MILLIS)
+                // Cancelling thousands of watches at once is normal for an etcd client.
+                .decoderEnforceMaxRstFramesPerWindow(0, 0)
+                .encoderEnforceMaxRstFramesPerWindow(0, 0)
+                .build(),
+            new FlushConsolidationHandler(FLUSHES_PER_WRITE, true),
+            new Http2MultiplexHandler(new Streams(client)),
+            new ConnectionErrors());
+    var unused =
+        connection.writeAndFlush(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
+  }
+
+  /** Drops what concerns no stream. The codec has already answered pings and protocol errors. */
+  private static final class ConnectionErrors extends ChannelInboundHandlerAdapter {
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object frame) {
+      ReferenceCountUtil.release(frame);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      UncaughtErrors.report(cause);
+      if (Http2CodecUtil.getEmbeddedHttp2Exception(cause) == null) {
+        SlowClients.disconnect(context.channel());
+      }
+    }
+  }
+
+  /** Handles all streams of one connection. */
+  @ChannelHandler.Sharable
+  private final class Streams extends ChannelInboundHandlerAdapter {
+
+    private final Attributes client;
+
+    private Streams(Attributes client) {
+      this.client = client;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext stream, Object frame) {
+      GrpcCall call = stream.channel().attr(CALL).get();
+      if (call == null && frame instanceof Http2HeadersFrame head) {
+        open(stream, head);
+        return;
+      }
+      try {
+        if (call != null && frame instanceof Http2DataFrame data) {
+          call.receive(data);
+        } else if (call != null && frame instanceof Http2HeadersFrame last && last.isEndStream()) {
+          call.clientEnded();
+        }
+      } finally {
+        ReferenceCountUtil.release(frame);
+      }
+    }
+
+    private void open(ChannelHandlerContext stream, Http2HeadersFrame head) {
+      Reservation charge = port.account().newReservation(Share.CONNECTIONS);
+      var unused = stream.channel().closeFuture().addListener(_ -> charge.close());
+      boolean charged = charge.tryCharge(STREAM_BYTES + GrpcHeaders.bytesOf(head.headers()), 1);
+      if (GrpcHeaders.isGrpc(head.headers())) {
+        try {
+          if (!charged) {
+            throw ApiCall.overloaded(port.account().pool(Share.CONNECTIONS).refusal())
+                .asRuntimeException();
+          }
+          startCall(stream, head);
+        } catch (StatusRuntimeException refused) {
+          refuse(stream, refused.getStatus());
+        }
+      } else if (!charged) {
+        var unused2 = stream.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.REFUSED_STREAM));
+      } else {
+        ChannelPipeline pipeline = stream.pipeline();
+        otherProtocol.accept(pipeline, client);
+        pipeline.remove(this).fireChannelRead(head);
+      }
+    }
+
+    private void startCall(ChannelHandlerContext stream, Http2HeadersFrame head) {
+      Http2Headers headers = head.headers();
+      CharSequence path = Optional.ofNullable(headers.path()).orElse("");
+      ApiMethod method = methods.get(AsciiString.of(path));
+      if (method == null) {
+        throw Status.UNIMPLEMENTED.withDescription("unknown method " + path).asRuntimeException();
+      }
+      OptionalLong timeout = GrpcHeaders.timeoutNanos(headers);
+      stream.channel().config().setOption(Http2StreamChannelOption.AUTO_STREAM_FLOW_CONTROL, false);
+      var call = new GrpcCall(port, method, client, stream, GrpcHeaders.encoding(headers));
+      stream.channel().attr(CALL).set(call);
+      timeout.ifPresent(call::cancelAfter);
+      call.start(GrpcHeaders.metadata(headers));
+      if (head.isEndStream()) {
+        call.clientEnded();
+      }
+    }
+
+    private static void refuse(ChannelHandlerContext stream, Status status) {
+      Http2Headers trailers = GrpcHeaders.trailers(status, new Metadata(), true);
+      var unused =
+          stream
+              .writeAndFlush(new DefaultHttp2HeadersFrame(trailers, true))
+              .addListener(ChannelFutureListener.CLOSE);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext stream) {
+      Optional.ofNullable(stream.channel().attr(CALL).get()).ifPresent(GrpcCall::closed);
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext stream, Throwable cause) {
+      UncaughtErrors.report(cause);
+      var unused = stream.close();
+    }
+  }
+}

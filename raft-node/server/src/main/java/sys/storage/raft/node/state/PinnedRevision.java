@@ -1,0 +1,70 @@
+package sys.storage.raft.node.state;
+
+import java.util.Optional;
+import java.util.function.Function;
+import sys.storage.raft.node.memory.ResponseBuilder;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyValue;
+
+/**
+ * A revision that stays readable while the state changes and its history is compacted. Each read
+ * holds the state's lock only for one slice. A read fails as compacted only if the {@linkplain
+ * HistoryPins.Limits limits for pins} are exceeded.
+ */
+final class PinnedRevision implements RangeSource, AutoCloseable {
+
+  private final KeyValueState state;
+  private final long revision;
+  private final HistoryPins.Pin pin;
+
+  PinnedRevision(KeyValueState state, long revision, HistoryPins.Pin pin) {
+    this.state = state;
+    this.revision = revision;
+    this.pin = pin;
+  }
+
+  long revision() {
+    return revision;
+  }
+
+  @Override
+  public Keyspace.Slice read(KeyRange range, Optional<Key> after) throws EtcdFailure {
+    return read(range, after, Integer.MAX_VALUE);
+  }
+
+  /** Reads a slice of at most {@code limit} keys. */
+  Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) throws EtcdFailure {
+    ResponseBuilder.letOthersRun();
+    return reading(keyspace -> keyspace.scan(range, after, revision, limit));
+  }
+
+  @Override
+  public Keyspace.Count count(KeyRange range, Optional<Key> after) throws EtcdFailure {
+    ResponseBuilder.letOthersRun();
+    return reading(keyspace -> keyspace.count(range, after, revision));
+  }
+
+  @Override
+  public KeyValue get(Key key) throws EtcdFailure {
+    return reading(keyspace -> keyspace.get(key, revision).orElseThrow());
+  }
+
+  private <T> T reading(Function<Keyspace, T> read) throws EtcdFailure {
+    return state
+        .read(
+            keyspace ->
+                isReadable(keyspace) ? Optional.of(read.apply(keyspace)) : Optional.<T>empty())
+        .orElseThrow(() -> new EtcdFailure(EtcdFailure.Reason.COMPACTED));
+  }
+
+  private boolean isReadable(Keyspace keyspace) {
+    long oldest = pin.isReleased() ? keyspace.oldestRevision() : keyspace.history().forgotten();
+    return oldest <= revision && revision <= keyspace.revision();
+  }
+
+  @Override
+  public void close() {
+    pin.close();
+  }
+}

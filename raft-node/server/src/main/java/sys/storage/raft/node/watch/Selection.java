@@ -1,0 +1,48 @@
+package sys.storage.raft.node.watch;
+
+import com.google.protobuf.UnsafeByteOperations;
+import java.util.Optional;
+import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.node.state.ChangeEvent;
+import sys.storage.raft.node.state.EtcdRangeReader;
+import sys.storage.raft.node.state.KeyRange;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyValue;
+
+/**
+ * The events that a watch wants. Watches with equal selections get the same bytes.
+ *
+ * @param previous whether an event includes the version that it replaced
+ */
+record Selection(KeyRange range, boolean puts, boolean deletes, boolean previous) {
+
+  static final Selection ALL = new Selection(KeyRange.ALL, true, true, true);
+
+  boolean wants(ChangeEvent change) {
+    return (change instanceof ChangeEvent.Deleted ? deletes : puts) && range.contains(change.key());
+  }
+
+  Selection withoutPrevious() {
+    return new Selection(range, puts, deletes, false);
+  }
+
+  /** Converts a change to its event in the etcd API. */
+  Event event(ChangeEvent change) {
+    var event = Event.newBuilder();
+    switch (change) {
+      case ChangeEvent.Written(KeyValue written, Optional<KeyValue> _) ->
+          event.setKv(EtcdRangeReader.message(written));
+      case ChangeEvent.Deleted(Key key, long revision, Optional<KeyValue> _) ->
+          event
+              .setType(Event.EventType.DELETE)
+              .setKv(
+                  sys.storage.raft.etcd.api.KeyValue.newBuilder()
+                      .setKey(UnsafeByteOperations.unsafeWrap(key.bytes()))
+                      .setModRevision(revision + EtcdRangeReader.FIRST_REVISION));
+    }
+    if (previous) {
+      change.before().map(EtcdRangeReader::message).ifPresent(event::setPrevKv);
+    }
+    return event.build();
+  }
+}
