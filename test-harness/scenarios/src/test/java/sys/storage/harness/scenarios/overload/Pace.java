@@ -31,9 +31,15 @@ interface Pace {
     }
 
     @Override
+    @SuppressWarnings("ThreadPriorityCheck")
     public void afterReading(long bytes) throws InterruptedException {
       if (bytes > PART_BYTES && pause.isPositive()) {
         Thread.sleep(pause);
+      } else {
+        // Virtual threads are not preempted. A fast reader would starve the other clients, which
+        // may
+        // hold a lock of the HTTP client that the small puts need.
+        Thread.yield();
       }
     }
   }

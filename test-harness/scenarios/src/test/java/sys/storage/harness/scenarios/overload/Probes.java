@@ -44,7 +44,10 @@ final class Probes implements AutoCloseable {
   private final Cluster cluster;
   private final ScheduledExecutorService timer =
       Executors.newScheduledThreadPool(2 * Role.values().length);
-  private final ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor();
+
+  /** Not virtual threads, because those of the load can occupy all carrier threads. */
+  private final ExecutorService requests = Executors.newCachedThreadPool();
+
   private final AtomicInteger numbers = new AtomicInteger();
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
