@@ -22,6 +22,7 @@ import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.state.LongReads;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.TlsFilesException;
 
@@ -78,6 +79,7 @@ public final class Main implements Callable<Integer> {
 
   /** Runs until a signal stops the process. */
   public static void main(String[] args) {
+    LongReads.reserveCarrier();
     // Configure logging now, because the subcommands do not. By default, Logback prints the debug
     // lines of every library, and those lines can contain secrets.
     LogSetup.configure("info", "text");

@@ -204,15 +204,17 @@ final class NodeProcess implements AutoCloseable {
             new MemberClusterAccess(node, state, store, levels::areSupported, options.stateBytes()),
             standbyFiles);
     StandbyMetrics.register(metrics.registry(), standby::status);
+    var archive = new ArchiveSource();
     var view =
         new MemberStatusBuilder(
             node,
             options.safetyMode(),
             violations,
             () -> tls.map(NodeProcess::status),
-            standby::status);
+            standby::status,
+            archive::status);
     var feed = new MemberFeed(node, view);
-    var archive = new ArchiveSource();
+
     metrics.watchArchive(archive::archivedUntilSeconds);
     node.start(
         new MemberDependencies(

@@ -16,11 +16,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
@@ -79,7 +82,12 @@ class ArchiveTest {
     return "demo-11111111/" + files("demo-11111111").getFirst().replaceAll("\\..*", "");
   }
 
+  /** Returns the value, or the error. */
   private String read(int expected, String... moment) throws IOException {
+    return output(expected, moment).lines().toList().getLast();
+  }
+
+  private String output(int expected, String... moment) throws IOException {
     var said = new StringWriter();
     var words = new ArrayList<>(List.of("read-backup", "--store=" + program.store()));
     words.add("--backup=" + anyBackup());
@@ -263,7 +271,111 @@ class ArchiveTest {
       catchUp(archive, cluster); // A poll reports what the poll before it has stored.
 
       assertThat(archivedUntil(cluster)).isBetween(begun, now().toEpochMilli() / 1e3);
+      assertThat(cluster.status().archive().orElseThrow().archiver()).isEqualTo("test");
     }
+  }
+
+  @Test
+  void aRestoreWarnsIfTheArchiveEndsBeforeTheRequestedTime() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1)) {
+      Instant idle;
+      try (var archive = new RunningArchive(program.store(), members(cluster))) {
+        catchUp(archive, cluster);
+        put(cluster, "one");
+        idle = now();
+        catchUp(archive, cluster);
+      }
+      put(cluster, "two");
+
+      assertThat(output(0, "--time=" + idle)).isEqualTo("one");
+      assertThat(output(0, "--time=" + now()))
+          .startsWith("Warning: the archive ends at")
+          .endsWith("one");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 40})
+  void afterARollbackTheArchiveHasBothHistories(int newWrites) throws Exception {
+    Path volume = directory.resolve("old/n0");
+    Path copy = directory.resolve("copy");
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1)) {
+      try (var archive = new RunningArchive(program.store(), members(cluster))) {
+        catchUp(archive, cluster);
+      }
+      cluster.stop("n0");
+      copy(volume, copy);
+      cluster.start("n0");
+      Instant before;
+      try (var archive = new RunningArchive(program.store(), members(cluster))) {
+        for (int i = 0; i < 20; i++) {
+          put(cluster, "abandoned");
+        }
+        before = now();
+        put(cluster, "last");
+        catchUp(archive, cluster);
+      }
+      cluster.stop("n0");
+      Files.move(volume, directory.resolve("abandoned"));
+      Files.move(copy, volume);
+      cluster.start("n0");
+      for (int i = 0; i < newWrites; i++) {
+        put(cluster, "filler");
+      }
+
+      try (var archive = new RunningArchive(program.store(), members(cluster))) {
+        catchUp(archive, cluster);
+        put(cluster, "new");
+        Instant after = now();
+        catchUp(archive, cluster);
+
+        assertThat(output(0, "--time=" + after)).isEqualTo("new");
+        assertThat(output(0, "--time=" + before)).isEqualTo("abandoned");
+      }
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  @Test
+  void aDamagedManifestStopsNeitherTheArchiveNorARestore() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1);
+        var archive = new RunningArchive(program.store(), members(cluster))) {
+      Files.writeString(
+          Files.createDirectories(program.store().resolve("demo-11111111")).resolve("z.json"), "{");
+      catchUp(archive, cluster);
+      put(cluster, "one");
+      catchUp(archive, cluster);
+
+      assertThat(output(0, "--revision=" + revision(cluster))).isEqualTo("one");
+    }
+  }
+
+  /**
+   * The files were written by commit 8df3dd63: a backup, and one log file for each of three puts.
+   */
+  @Test
+  void theArchiveOfAnEarlierReleaseIsRestored() throws Exception {
+    Files.delete(program.store());
+    copy(
+        Path.of(Objects.requireNonNull(getClass().getResource("archive-8df3dd63")).toURI()),
+        program.store());
+
+    assertThat(read(0)).isEqualTo("zero");
+    assertThat(output(0, "--revision=3")).isEqualTo("two");
+    assertThat(output(0, "--time=2100-01-01T00:00:00Z"))
+        .contains("the archive ends at")
+        .endsWith("three");
+    assertThat(
+            program.run(
+                0, List.of("try-backup", "--backup=" + anyBackup(), "--work-dir=" + directory)))
+        .contains("matching what was recorded", "with 3 intact entries");
   }
 
   private static double archivedUntil(TestCluster cluster) throws Exception {

@@ -18,19 +18,7 @@ class BackupOutputTest {
     Path secrets = Files.writeString(directory.resolve("secrets"), SECRET + "\n");
     try (var cluster = TestCluster.of(directory.resolve("data"), 1)) {
       Process backup =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-XX:TieredStopAtLevel=1",
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  Main.class.getName(),
-                  "backup",
-                  "--cluster=demo",
-                  "--name=first",
-                  "--store=" + directory,
-                  "--admin-secrets=" + secrets,
-                  "--member=" + cluster.leader().adminUri())
-              .redirectErrorStream(true)
+          BackupProgram.backupProcess(cluster, "--store=" + directory, "--admin-secrets=" + secrets)
               .start();
 
       String output = new String(backup.getInputStream().readAllBytes(), UTF_8);

@@ -1,6 +1,7 @@
 package sys.storage.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
@@ -125,10 +126,15 @@ class ClusterPageTest {
   @Test
   void theStatusHasTheLastEntriesWithoutTheirKeys() throws Exception {
     Http.put(follower.resolve("/kv/colour"), "green");
-    JsonNode status = Json.MAPPER.readTree(Http.get(follower.resolve("/status")).body());
+    // A member publishes its status a moment after it has answered a write.
+    JsonNode status =
+        await("the put in the status")
+            .atMost(TestCluster.PATIENCE)
+            .until(
+                () -> Json.MAPPER.readTree(Http.get(follower.resolve("/status")).body()),
+                it -> it.get("log").toString().contains("put"));
     assertThat(status.get("role").asText()).isEqualTo("follower");
-    assertThat(status.get("log")).isNotEmpty();
-    assertThat(status.get("log").toString()).contains("put").doesNotContain("colour", "green");
+    assertThat(status.get("log").toString()).doesNotContain("colour", "green");
   }
 
   /** The others have places left, and whoever reads nothing holds up nobody but himself. */

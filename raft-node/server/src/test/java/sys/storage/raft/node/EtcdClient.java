@@ -7,7 +7,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslContext;
-import java.util.Comparator;
 import java.util.List;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
@@ -21,9 +20,7 @@ import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
-import sys.storage.raft.etcd.api.ResponseOp;
 import sys.storage.raft.etcd.api.TxnRequest;
-import sys.storage.raft.etcd.api.TxnResponse;
 
 /** Asks one server that speaks etcd's protocol. */
 final class EtcdClient implements AutoCloseable {
@@ -100,11 +97,11 @@ final class EtcdClient implements AutoCloseable {
         }
         case RangeRequest range -> {
           var answer = keys.range(range);
-          yield ordered(range, answer).toBuilder().setHeader(revision(answer.getHeader())).build();
+          yield answer.toBuilder().setHeader(revision(answer.getHeader())).build();
         }
         case TxnRequest txn -> {
           var answer = keys.txn(txn);
-          yield ordered(answer).toBuilder().setHeader(revision(answer.getHeader())).build();
+          yield answer.toBuilder().setHeader(revision(answer.getHeader())).build();
         }
         case CompactionRequest compaction -> revision(keys.compact(compaction).getHeader());
         case LeaseGrantRequest grant -> {
@@ -143,33 +140,6 @@ final class EtcdClient implements AutoCloseable {
 
   static ResponseHeader revision(ResponseHeader header) {
     return ResponseHeader.newBuilder().setRevision(header.getRevision()).build();
-  }
-
-  /** Etcd gives keys that are equal in what they are sorted by in any order. */
-  private static RangeResponse ordered(RangeRequest request, RangeResponse answer) {
-    return request.getSortTarget() == RangeRequest.SortTarget.KEY ? answer : ordered(answer);
-  }
-
-  private static RangeResponse ordered(RangeResponse answer) {
-    var order = ByteString.unsignedLexicographicalComparator();
-    List<KeyValue> sorted =
-        answer.getKvsList().stream().sorted(Comparator.comparing(KeyValue::getKey, order)).toList();
-    return answer.toBuilder().clearKvs().addAllKvs(sorted).build();
-  }
-
-  private static TxnResponse ordered(TxnResponse answer) {
-    var ordered = answer.toBuilder().clearResponses();
-    for (ResponseOp part : answer.getResponsesList()) {
-      ordered.addResponses(
-          switch (part.getResponseCase()) {
-            case RESPONSE_RANGE ->
-                part.toBuilder().setResponseRange(ordered(part.getResponseRange())).build();
-            case RESPONSE_TXN ->
-                part.toBuilder().setResponseTxn(ordered(part.getResponseTxn())).build();
-            default -> part;
-          });
-    }
-    return ordered.build();
   }
 
   @Override

@@ -20,6 +20,11 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LeaseKeepAliveRequest;
 import sys.storage.raft.etcd.api.LeaseKeepAliveResponse;
+import sys.storage.raft.etcd.api.LeaseRevokeRequest;
+import sys.storage.raft.etcd.api.PutRequest;
+import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.etcd.api.RequestOp;
+import sys.storage.raft.etcd.api.TxnRequest;
 
 /** Keys end with their leases, which never end early. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -67,6 +72,33 @@ class EtcdLeaseTest {
     await().atMost(TestCluster.PATIENCE).until(() -> client.get("leased").isEmpty());
     assertThat(Duration.ofNanos(System.nanoTime() - renewed))
         .isGreaterThanOrEqualTo(Duration.ofSeconds(RENEWED_SECONDS));
+  }
+
+  @Test
+  void aLeaseWithManyKeysIsRevokedInOneRevision() {
+    EtcdClient client = cluster().etcd(cluster().follower());
+    long lease = client.grant(1_000);
+    long revision = 0;
+    for (int batch = 0; batch < 250; batch++) {
+      var puts = TxnRequest.newBuilder();
+      for (int i = 0; i < 100; i++) {
+        var put =
+            PutRequest.newBuilder()
+                .setKey(EtcdClient.bytes("many/" + batch + "/" + i))
+                .setLease(lease);
+        puts.addSuccess(RequestOp.newBuilder().setRequestPut(put));
+      }
+      revision = client.keys.txn(puts.build()).getHeader().getRevision();
+    }
+
+    var revoked = client.leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+
+    assertThat(revoked.getHeader().getRevision()).isEqualTo(revision + 1);
+    var left =
+        RangeRequest.newBuilder()
+            .setKey(EtcdClient.bytes("many/"))
+            .setRangeEnd(EtcdClient.bytes("many0"));
+    assertThat(client.keys.range(left.build()).getCount()).isZero();
   }
 
   @Test

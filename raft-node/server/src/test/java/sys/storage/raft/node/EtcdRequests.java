@@ -11,8 +11,6 @@ import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
-import sys.storage.raft.etcd.api.RangeRequest.SortOrder;
-import sys.storage.raft.etcd.api.RangeRequest.SortTarget;
 import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
 
@@ -61,12 +59,16 @@ final class EtcdRequests {
     return Math.max(0, revision - random.nextInt(12) + 2);
   }
 
+  private long bound() {
+    return oneIn(12) ? -1 : revisionNearby();
+  }
+
   MessageLite next() {
     return switch (random.nextInt(20)) {
       case 0, 1, 2, 3, 4, 5 -> put();
       case 6, 7 -> deletion();
       case 8, 9, 10, 11, 12 -> range();
-      case 13, 14, 15, 16 -> txn(2);
+      case 13, 14, 15, 16 -> oneIn(4) ? readOnlyTxn() : txn(2);
       case 17 -> LeaseGrantRequest.newBuilder().setID(1 + random.nextInt(4)).setTTL(1_000).build();
       case 18 ->
           oneIn(2)
@@ -120,26 +122,24 @@ final class EtcdRequests {
       range.setRevision(revisionNearby());
     }
     if (oneIn(3)) {
-      range.setLimit(1 + random.nextInt(4));
+      range.setLimit(random.nextInt(6) - 1);
     }
-    if (oneIn(4)) {
-      range.setSortOrder(oneIn(2) ? SortOrder.ASCEND : SortOrder.DESCEND);
-    }
-    if (oneIn(8)) {
-      // Other properties may be equal, and etcd gives such keys in any order.
-      range.setSortTarget(SortTarget.MOD).clearLimit();
+    if (oneIn(2)) {
+      // With up to twelve keys, etcd also keeps keys that compare as equal in ascending order.
+      range.setSortOrderValue(random.nextInt(oneIn(40) ? 4 : 3));
+      range.setSortTargetValue(random.nextInt(oneIn(40) ? 6 : 5));
     }
     if (oneIn(6)) {
-      range.setMinModRevision(revisionNearby());
+      range.setMinModRevision(bound());
     }
     if (oneIn(6)) {
-      range.setMaxModRevision(revisionNearby());
+      range.setMaxModRevision(bound());
     }
     if (oneIn(8)) {
-      range.setMinCreateRevision(revisionNearby());
+      range.setMinCreateRevision(bound());
     }
     if (oneIn(8)) {
-      range.setMaxCreateRevision(revisionNearby());
+      range.setMaxCreateRevision(bound());
     }
     return range.setKeysOnly(oneIn(6)).setCountOnly(oneIn(8)).setSerializable(false).build();
   }
@@ -175,6 +175,13 @@ final class EtcdRequests {
     for (int i = random.nextInt(4); i > 0; i--) {
       txn.addFailure(operation(depth));
     }
+    return txn.build();
+  }
+
+  private TxnRequest readOnlyTxn() {
+    var txn = txn(0).toBuilder();
+    txn.getSuccessBuilderList().forEach(operation -> operation.setRequestRange(range()));
+    txn.getFailureBuilderList().forEach(operation -> operation.setRequestRange(range()));
     return txn.build();
   }
 

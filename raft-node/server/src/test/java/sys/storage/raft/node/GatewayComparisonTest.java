@@ -82,6 +82,25 @@ class GatewayComparisonTest {
       return answer.statusCode() + " " + type + "\n" + read(answer.body());
     }
 
+    /** Watches and renews a lease over WebSockets. */
+    private List<String> overWebSockets() throws Exception {
+      var messages = new ArrayList<String>();
+      try (var watch = GatewaySocket.open(address, "/v3/watch");
+          var renewals = GatewaySocket.open(address, "/v3/lease/keepalive")) {
+        watch.send("{\"create_request\":{\"key\":\"d3M=\",\"watch_id\":5}}");
+        messages.add(watch.next());
+        messages.add(answer("POST /v3/kv/put {\"key\":\"d3M=\"}"));
+        messages.add(watch.next());
+        watch.send("{\"cancel_request\":{\"watch_id\":5}}");
+        messages.add(watch.next());
+        for (int lease : List.of(8, 99)) {
+          renewals.send("{\"ID\":%d}".formatted(lease));
+          messages.add(renewals.next());
+        }
+      }
+      return messages.stream().map(Server::normal).toList();
+    }
+
     /** Reads what comes until there is nothing more, or a stream is silent for a while. */
     private String read(InputStream body) throws Exception {
       var text = new StringWriter(); // Written by another thread.
@@ -161,6 +180,8 @@ class GatewayComparisonTest {
         wanted.add(line + "\n" + etcd.answer(line));
         found.add(line + "\n" + ours.answer(line));
       }
+      wanted.addAll(etcd.overWebSockets());
+      found.addAll(ours.overWebSockets());
       System.out.printf("etcd: %d requests as JSON, the same answers%n", found.size());
       assertThat(found).containsExactlyElementsOf(wanted);
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.harness.patience.Eventually.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.api.AnnotationsProto;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.grpc.CallOptions;
@@ -11,6 +13,7 @@ import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,9 +27,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,12 +108,113 @@ class GatewayTest {
     assertThat(post("/v3/kv/range", key).body()).contains("header").doesNotContain("kvs");
   }
 
+  /** {@code etcd3gw} parses each chunk as one JSON document. */
+  @Test
+  void eachMessageOfAStreamIsOneChunk() throws Exception {
+    String key = base64("chunked");
+    String watch = "{\"create_request\":{\"key\":\"%s\"}}".formatted(key);
+    String request =
+        "POST /v3/watch HTTP/1.1\r\nHost: member\r\nContent-Length: %d\r\n\r\n%s"
+            .formatted(watch.length(), watch);
+    URI address = uri(follower(), "");
+    try (var socket = new Socket(address.getHost(), address.getPort())) {
+      socket.setSoTimeout((int) Patience.stretched(TestCluster.PATIENCE).toMillis());
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      InputStream in = new BufferedInputStream(socket.getInputStream());
+      String header = line(in);
+      while (!header.isEmpty()) {
+        header = line(in);
+      }
+      assertThat(chunk(in).at("/result/created").asBoolean()).isTrue();
+
+      var random = new Random(1);
+      List<String> written = new ArrayList<>();
+      for (int put = 0; put < 60; put++) {
+        written.add(base64("v".repeat(1 + random.nextInt(1 << (put % 20)))));
+        post("/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(key, written.getLast()));
+      }
+      List<String> seen = new ArrayList<>();
+      while (seen.size() < written.size()) {
+        chunk(in).at("/result/events").forEach(event -> seen.add(event.at("/kv/value").asText()));
+      }
+      assertThat(seen).isEqualTo(written);
+    }
+  }
+
+  private static JsonNode chunk(InputStream in) throws IOException {
+    var text = new String(in.readNBytes(Integer.parseInt(line(in), 16)), StandardCharsets.UTF_8);
+    assertThat(line(in)).isEmpty();
+    assertThat(text.indexOf('\n')).as("the end of the first line").isEqualTo(text.length() - 1);
+    return new ObjectMapper().readTree(text);
+  }
+
+  private static String line(InputStream in) throws IOException {
+    var line = new StringBuilder();
+    for (int next = in.read(); next != '\n'; next = in.read()) {
+      assertThat(next).isNotNegative();
+      line.append((char) next);
+    }
+    return line.toString().strip();
+  }
+
   @Test
   void aFailureHasTheCodesOfGrpcAndOfHttp() throws Exception {
     HttpResponse<String> answer = post("/v3/lease/revoke", "{\"ID\":\"123\"}");
     assertThat(answer.statusCode()).isEqualTo(404);
     assertThat(answer.body())
         .isEqualTo("{\"code\":5,\"message\":\"etcdserver: requested lease not found\"}");
+  }
+
+  @Test
+  void twoFieldsOfOneOneofAreRefused() throws Exception {
+    HttpResponse<String> answer =
+        post("/v3/kv/txn", "{\"compare\":[{\"key\":\"YQ==\",\"version\":1,\"mod_revision\":1}]}");
+
+    assertThat(answer.statusCode()).isEqualTo(400);
+    assertThat(answer.body()).contains("oneof etcdserverpb.Compare.target_union is already set");
+  }
+
+  private HttpResponse<String> postWith(String header, String value, String path, String json)
+      throws IOException, InterruptedException {
+    return TestNode.HTTP.send(
+        HttpRequest.newBuilder(uri(follower(), path))
+            .header(header, value)
+            .POST(HttpRequest.BodyPublishers.ofString(json))
+            .timeout(Patience.stretched(TestCluster.PATIENCE))
+            .build(),
+        BodyHandlers.ofString());
+  }
+
+  @Test
+  void aWaitForALockEndsAtTheTimeoutOfItsHeader() throws Exception {
+    String lock = "{\"name\":\"%s\"}".formatted(base64("held"));
+    assertThat(post("/v3/lock/lock", lock).statusCode()).isEqualTo(200);
+
+    assertThat(postWith("Grpc-Timeout", "100m", "/v3/lock/lock", lock).statusCode()).isEqualTo(504);
+  }
+
+  @Test
+  void aLongHeaderIsAnsweredAndATooLongOneIsRefusedWithTheLimit() throws Exception {
+    String range = "{\"key\":\"YQ==\"}";
+
+    assertThat(postWith("X-Long", "x".repeat(12_000), "/v3/kv/range", range).statusCode())
+        .isEqualTo(200);
+    HttpResponse<String> refused = postWith("X-Long", "x".repeat(30_000), "/v3/kv/range", range);
+    assertThat(refused.statusCode()).isEqualTo(431);
+    assertThat(refused.body()).contains("at most 28672 bytes");
+  }
+
+  @Test
+  void toolsForEtcdFindTheQuotaAndTheLeader() throws Exception {
+    assertThat(post("/v3/maintenance/status", "{}").body())
+        .contains("\"dbSizeQuota\":\"926941184\"");
+    assertThat(Http.get(uri(follower(), "/metrics")).body().lines())
+        .contains(
+            "etcd_server_has_leader 1.0",
+            "etcd_server_is_leader 0.0",
+            "etcd_server_quota_backend_bytes 9.26941184E8")
+        .anyMatch(line -> line.startsWith("etcd_mvcc_db_total_size_in_bytes "))
+        .anyMatch(line -> line.startsWith("etcd_server_leader_changes_seen_total "));
   }
 
   @Test

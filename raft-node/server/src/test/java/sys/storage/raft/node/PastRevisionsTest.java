@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.backup.ArchiveProbe;
+import sys.storage.raft.node.backup.member.LogMark;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateHash;
@@ -43,6 +44,7 @@ class PastRevisionsTest {
   private void live() throws IOException {
     var log = new RandomLog(46);
     var waiting = new ArrayList<Entry>();
+    var archived = new LogMark(0, 0, 0);
     try (var state = new KeyValueState(HistoryLimits.DEFAULTS)) {
       for (int index = 1; index <= ENTRIES; index++) {
         Entry entry = log.next(index, state.revision());
@@ -53,7 +55,8 @@ class PastRevisionsTest {
         }
         waiting.add(entry);
         if (waiting.size() == FILE_ENTRIES || index == ENTRIES) {
-          archive.archive(waiting, time(entry));
+          archive.archive(archived, waiting, time(entry));
+          archived = LogMark.of(entry);
           waiting.clear();
         }
         if (index == FIRST_BACKUP || index == SECOND_BACKUP) {

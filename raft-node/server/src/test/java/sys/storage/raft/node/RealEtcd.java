@@ -2,9 +2,11 @@ package sys.storage.raft.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
-/** A member of an etcd cluster of its own: the program that {@code -Detcd.bin} names. */
+/** A member of an etcd cluster: the program that {@code -Detcd.bin} names. */
 record RealEtcd(Process process, String address) implements AutoCloseable {
 
   static Path program() {
@@ -20,27 +22,41 @@ record RealEtcd(Process process, String address) implements AutoCloseable {
   }
 
   static RealEtcd start(Path directory) throws IOException {
-    int client = FreePorts.next();
-    int peer = FreePorts.next();
-    String address = "127.0.0.1:" + client;
+    return start(directory, "default", FreePorts.next(), Map.of("default", FreePorts.next()));
+  }
+
+  /**
+   * Starts a member of a cluster, with the data of its earlier runs.
+   *
+   * @param peers the peer port of each member
+   */
+  static RealEtcd start(Path directory, String name, int clientPort, Map<String, Integer> peers)
+      throws IOException {
+    String address = "127.0.0.1:" + clientPort;
+    String peer = "http://127.0.0.1:" + peers.get(name);
+    String cluster =
+        peers.entrySet().stream()
+            .map(it -> it.getKey() + "=http://127.0.0.1:" + it.getValue())
+            .collect(Collectors.joining(","));
     Process process =
         new ProcessBuilder(
                 program().toString(),
-                "--data-dir=" + directory.resolve("etcd"),
+                "--name=" + name,
+                "--data-dir=" + directory.resolve("etcd-" + name),
                 "--listen-client-urls=http://" + address,
                 "--advertise-client-urls=http://" + address,
-                "--listen-peer-urls=http://127.0.0.1:" + peer,
-                "--initial-advertise-peer-urls=http://127.0.0.1:" + peer,
-                "--initial-cluster=default=http://127.0.0.1:" + peer,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=" + cluster,
                 "--unsafe-no-fsync")
             .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("etcd.log").toFile())
+            .redirectOutput(directory.resolve("etcd-" + name + ".log").toFile())
             .start();
     return new RealEtcd(process, address);
   }
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    process.destroyForcibly().onExit().join();
   }
 }

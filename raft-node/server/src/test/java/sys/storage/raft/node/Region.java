@@ -52,19 +52,23 @@ record Region(TestCluster cluster) implements AutoCloseable {
     follow();
   }
 
+  Answer<?> tryToFollow() {
+    return cluster
+        .leader()
+        .admin()
+        .follow(new AdminRequest.Follow(cluster.id(), 1, status().roleVersion()));
+  }
+
   void follow() {
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster
-                        .leader()
-                        .admin()
-                        .follow(new AdminRequest.Follow(cluster.id(), 1, status().roleVersion()))
-                    instanceof Answer.Ok<?>);
+    await().atMost(PATIENCE).until(() -> tryToFollow() instanceof Answer.Ok<?>);
   }
 
   StandbyStatus.Promotion promote() {
+    beginPromotion();
+    return awaitPromotion();
+  }
+
+  void beginPromotion() {
     await()
         .atMost(PATIENCE)
         .until(
@@ -74,6 +78,9 @@ record Region(TestCluster cluster) implements AutoCloseable {
                         .admin()
                         .promote(new AdminRequest.Promote(cluster.id(), 1, status().roleVersion()))
                     instanceof Answer.Ok<?>);
+  }
+
+  StandbyStatus.Promotion awaitPromotion() {
     return awaitStatus(it -> it.promotion().isPresent()).promotion().orElseThrow();
   }
 

@@ -165,10 +165,11 @@ class StandbyTest {
       assertThat(a.status().role()).isEqualTo(StandbyStatus.FENCED);
       assertThatThrownBy(() -> a.etcd().put("late", "1")).hasMessageContaining("has taken over");
 
-      b.follow(a);
-      b.awaitCopying(Copying.REFUSED, "is a former primary");
-      var resumed = b.promote();
-      assertThat(resumed.lossless()).isTrue();
+      assertThat(b.tryToFollow().toString())
+          .contains("has taken over from the cluster at the endpoints");
+      b.tell(NOWHERE);
+      assertThat(b.tryToFollow().toString()).contains("stays the primary until");
+      assertThat(b.status().role()).isEqualTo(StandbyStatus.PRIMARY);
 
       a.follow(b);
       a.awaitCopyOf(b);

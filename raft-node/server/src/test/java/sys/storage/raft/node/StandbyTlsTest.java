@@ -25,9 +25,9 @@ import sys.storage.raft.node.tls.TestAuthority;
 /** A standby of a primary that requires TLS and users. */
 class StandbyTlsTest {
 
-  private static final String PASSWORD = "pässword of all";
+  static final String PASSWORD = "pässword of all";
 
-  private static void addUsers(EtcdClient etcd) {
+  static void addUsers(EtcdClient etcd) {
     var auth = AuthGrpc.newBlockingStub(etcd.channel()).withWaitForReady();
     for (String name : List.of("root", "reader")) {
       var unused =

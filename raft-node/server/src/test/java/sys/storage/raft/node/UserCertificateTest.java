@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,20 @@ class UserCertificateTest {
     }
     assertThat(range(node, http, "YQ==")).contains("\"count\":\"1\"");
     assertThat(range(node, http, "Yg==")).contains("permission denied");
+    String watches = "wss://" + node.etcd() + "/v3/watch";
+    try (var socket =
+        GatewaySocket.open(http, watches, it -> it.header("Origin", "https://" + node.etcd()))) {
+      socket.send("{\"create_request\":{\"key\":\"YQ==\"}}");
+      assertThat(socket.next()).contains("created").doesNotContain("canceled");
+    }
+    assertThatThrownBy(
+            () ->
+                GatewaySocket.open(
+                    http, watches, it -> it.header("Origin", "https://page.example")))
+        .cause()
+        .isInstanceOfSatisfying(
+            WebSocketHandshakeException.class,
+            refused -> assertThat(refused.getResponse().statusCode()).isEqualTo(403));
   }
 
   private static String range(TestNode node, HttpClient http, String key)

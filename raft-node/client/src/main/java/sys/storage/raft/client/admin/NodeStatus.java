@@ -33,6 +33,7 @@ import sys.storage.raft.client.Member;
  * @param tls absent if the member does not use TLS
  * @param copy present if the state is {@code copy}
  * @param standby absent if it would be {@link StandbyStatus#ORDINARY}
+ * @param archive absent unless a log archiver has read from this member since the member started
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -61,7 +62,89 @@ public record NodeStatus(
     Optional<String> full,
     Optional<Tls> tls,
     Optional<Copy> copy,
-    Optional<StandbyStatus> standby) {
+    Optional<StandbyStatus> standby,
+    Optional<Archive> archive) {
+
+  /** Creates the status of a member from which no log archiver has read. */
+  public NodeStatus(
+      Member member,
+      String state,
+      Optional<UUID> clusterId,
+      String role,
+      long term,
+      Optional<Member> leader,
+      ConfigurationView configuration,
+      long operatorEpoch,
+      long commitIndex,
+      long appliedIndex,
+      long durableIndex,
+      long lastIndex,
+      long lastTerm,
+      long snapshotIndex,
+      long revision,
+      List<Peer> peers,
+      String mode,
+      List<String> violations,
+      Optional<FeatureLevel> featureLevel,
+      Optional<String> full,
+      Optional<Tls> tls,
+      Optional<Copy> copy,
+      Optional<StandbyStatus> standby) {
+    this(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        Optional.empty());
+  }
+
+  /** Returns this status with the progress that a log archiver has reported. */
+  public NodeStatus with(Archive progress) {
+    return new NodeStatus(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        Optional.of(progress));
+  }
 
   /** Creates the status of a member whose cluster has never been a standby or had one. */
   public NodeStatus(
@@ -138,7 +221,8 @@ public record NodeStatus(
         full,
         tls,
         copy,
-        Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY)));
+        Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY)),
+        archive);
   }
 
   /** Creates the status of a member whose release predates feature levels. */
@@ -236,6 +320,18 @@ public record NodeStatus(
    * @param here the namespace in which this member runs
    */
   public record Copy(String home, String here) {}
+
+  /**
+   * The progress that a log archiver last reported to this member.
+   *
+   * @param archiver the ID with which that archiver was started; empty if it has none
+   * @param until the archive has every write that was acknowledged before this time, by the
+   *     archiver's clock, such as {@code 2027-03-01T12:00:00Z}
+   * @param delayMillis how long ago {@code until} was. The value does not depend on the difference
+   *     between two clocks
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Archive(String archiver, String until, long delayMillis) {}
 
   public boolean isLeader() {
     return role.equals(LEADER);

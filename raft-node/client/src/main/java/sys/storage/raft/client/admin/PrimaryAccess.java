@@ -17,6 +17,8 @@ import sys.storage.raft.client.Login;
  * @param authority the CA certificates to trust, as PEM; if absent, the JVM's defaults
  * @param certificate a client certificate as PEM, if the primary requires one
  * @param key the private key of that certificate, as PEM
+ * @param promotion absent means {@link PromotionMode#AUTOMATIC}. A release before feature level 10
+ *     refuses this field
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record PrimaryAccess(
@@ -25,7 +27,8 @@ public record PrimaryAccess(
     Optional<Login> login,
     Optional<String> authority,
     Optional<String> certificate,
-    Optional<String> key) {
+    Optional<String> key,
+    Optional<PromotionMode> promotion) {
   /** The maximum number of endpoints. */
   public static final int MAX_ENDPOINTS = 9;
 
@@ -48,6 +51,17 @@ public record PrimaryAccess(
     if (certificate.isPresent() != key.isPresent()) {
       throw new IllegalArgumentException("specify a client certificate together with its key");
     }
+  }
+
+  /** Creates the settings for the default promotion mode. */
+  public PrimaryAccess(
+      String version,
+      List<String> endpoints,
+      Optional<Login> login,
+      Optional<String> authority,
+      Optional<String> certificate,
+      Optional<String> key) {
+    this(version, endpoints, login, authority, certificate, key, Optional.empty());
   }
 
   /** Returns the settings for a primary that requires no credentials. */

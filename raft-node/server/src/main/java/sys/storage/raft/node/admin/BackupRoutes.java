@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.node.backup.member.BackupSnapshotTaker;
+import sys.storage.raft.node.backup.member.ExportedSnapshot;
 import sys.storage.raft.node.backup.member.OpenSnapshotRegistry;
 import sys.storage.raft.node.backup.member.SnapshotOffer;
 import sys.storage.raft.node.disk.DiskTrouble;
@@ -19,9 +21,7 @@ import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.TransferThrottle;
-import sys.storage.raft.node.state.SnapshotRevision;
 import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.store.Store;
 
@@ -67,15 +67,16 @@ public final class BackupRoutes {
                         Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
     int rate = rate(ctx);
     try {
-      OpenSnapshotFile snapshot = BackupSnapshotTaker.take(member, store, rate);
+      ExportedSnapshot snapshot = BackupSnapshotTaker.take(member, store, rate);
       var offer =
           new SnapshotOffer(
               member.clusterId(),
               node.self().name(),
               snapshot.metadata().index(),
-              SnapshotRevision.of(snapshot.read(snapshot.bodyAt(), SnapshotRevision.BYTES)),
+              snapshot.revision(),
               snapshot.metadata().sizeBytes(),
-              member.stateHashes().ofSnapshot(snapshot.metadata().index()).map(StateHash::text));
+              member.stateHashes().ofSnapshot(snapshot.metadata().index()).map(StateHash::text),
+              Optional.of(snapshot.isConfirmed()));
       held.hold(snapshot);
       AdminJsonCodec.write(ctx, offer);
     } catch (CompletionException e) {

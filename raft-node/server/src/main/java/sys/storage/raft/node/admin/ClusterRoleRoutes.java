@@ -5,6 +5,7 @@ import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
@@ -53,11 +54,12 @@ public final class ClusterRoleRoutes {
     }
   }
 
-  private void follow(Context ctx) throws InterruptedException {
+  private void follow(Context ctx) throws IOException, InterruptedException {
     var request = AdminJsonCodec.read(ctx, AdminRequest.Follow.class);
     checkLeader(request);
-    if (link.status().accessVersion().isEmpty()) {
-      throw notYet("the leader has no access to the primary: call /admin/primary-access first");
+    Optional<String> objection = link.objectionToFollowing();
+    if (objection.isPresent()) {
+      throw notYet(objection.get());
     }
     change(
         ctx, new StandbyCommand.Follow(request.expectedRoleVersion()), Set.of(ClusterRole.STANDBY));

@@ -14,6 +14,7 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.state.ClusterSecret;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.ReplicatedSettings;
@@ -24,7 +25,8 @@ import sys.storage.raft.node.state.ReplicatedSettings;
  * status that it supports the new level. The level is not raised while any member fails to answer,
  * because that member may run an older release.
  *
- * <p>The leader also writes its own history limits to the log. All members apply these limits.
+ * <p>The leader also writes its own history limits to the log. All members apply these limits. It
+ * also gives the cluster its {@link ClusterSecret}.
  */
 public final class FeatureLevelUpgrader implements AutoCloseable {
 
@@ -96,8 +98,18 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
     int present = state.featureLevel();
     int next = KeyValueState.HIGHEST_FEATURE_LEVEL;
     CoreStatus core = member.status();
-    // A standby takes the level and the limits from the log of its primary.
-    if (core.role() != Role.LEADER || !state.lineage().standing().acceptsWrites()) {
+    if (core.role() != Role.LEADER) {
+      return;
+    }
+    // A standby takes the level and the limits from the log of its primary, but not the secret.
+    if (!state.lineage().standing().acceptsWrites()) {
+      if (!state.secret().exists() && areSupported(ClusterSecret.LEVEL)) {
+        propose(member, ClusterSecret.LEVEL);
+      }
+      return;
+    }
+    if (present == next && !state.secret().exists()) {
+      propose(member, next);
       return;
     }
     if (present == next) {
@@ -114,7 +126,15 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
     }
     log.info("all members support feature level {}: it is now enabled", next);
     // If a change of leader loses this entry, the next leader proposes the level again.
-    var unused = member.changeRules(new ReplicatedSettings(next, limits));
+    propose(member, next);
+  }
+
+  private void propose(RaftMember member, int level) {
+    boolean needsSecret = level >= ClusterSecret.LEVEL && !state.secret().exists();
+    var _ =
+        member.changeRules(
+            new ReplicatedSettings(level, limits)
+                .with(needsSecret ? ClusterSecret.random() : ClusterSecret.NONE));
   }
 
   /** Whether every member says that it supports a level. Blocks while it asks them. */

@@ -2,9 +2,15 @@ package sys.storage.raft.node.admin;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.backup.member.ArchiveSource;
+import sys.storage.raft.node.backup.member.ArchiverProgress;
+import sys.storage.raft.node.backup.member.LogAnswer;
+import sys.storage.raft.node.backup.member.LogMark;
 import sys.storage.raft.node.backup.member.LogPage;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
@@ -18,7 +24,7 @@ import sys.storage.raft.node.store.Store;
  */
 public final class LogRoutes {
 
-  private static final String ARCHIVED_UNTIL = "archivedUntil";
+  private static final int MAX_ARCHIVER_LENGTH = 128;
 
   private final RaftNode node;
   private final Store store;
@@ -42,16 +48,45 @@ public final class LogRoutes {
                 () ->
                     ProblemException.conflict(
                         Problem.BLANK_NODE, node.self().name() + " is blank: it has no log"));
-    Optional.ofNullable(ctx.queryParam(ARCHIVED_UNTIL))
-        .ifPresent(text -> source.archivedUntil(AdminErrorMapper.number(ARCHIVED_UNTIL, text)));
-    LogPage page =
-        source
-            .read(member, after, store.isCurrent())
-            .orElseThrow(
-                () ->
-                    ProblemException.compacted(
-                        "the entry after %d was compacted: continue from a new backup"
-                            .formatted(after)));
-    ctx.contentType(RequestBodyReader.BYTES).result(page.encode());
+    progress(ctx).ifPresent(source::reported);
+    Optional<LogMark> expected =
+        number(ctx, "term")
+            .flatMap(term -> number(ctx, "logTime").map(time -> new LogMark(after, term, time)));
+    switch (source.read(member, after, expected, store.isCurrent())) {
+      case LogPage page -> ctx.contentType(RequestBodyReader.BYTES).result(page.encode());
+      case LogAnswer.Refusal.COMPACTED ->
+          throw ProblemException.compacted(
+              "the entry after %d was compacted: continue from a new backup".formatted(after));
+      case LogAnswer.Refusal.OTHER_HISTORY ->
+          throw ProblemException.conflict(
+              Problem.WRONG_CLUSTER,
+              "the cluster's log does not have the caller's entry %d: continue from a new backup"
+                  .formatted(after));
+    }
+  }
+
+  private static Optional<ArchiverProgress> progress(Context ctx) {
+    String archiver = Objects.requireNonNullElse(ctx.queryParam("archiver"), "");
+    if (archiver.length() > MAX_ARCHIVER_LENGTH) {
+      throw ProblemException.badRequest(
+          "archiver has %d characters, but the limit is %d"
+              .formatted(archiver.length(), MAX_ARCHIVER_LENGTH));
+    }
+    return number(ctx, "archivedUntil")
+        .filter(until -> until > 0)
+        .map(
+            until -> {
+              long delay =
+                  number(ctx, "delayMillis").orElseGet(() -> System.currentTimeMillis() - until);
+              return new ArchiverProgress(
+                  archiver,
+                  Instant.ofEpochMilli(until),
+                  Duration.ofMillis(Math.clamp(delay, 0, Long.MAX_VALUE / 2)));
+            });
+  }
+
+  private static Optional<Long> number(Context ctx, String name) {
+    return Optional.ofNullable(ctx.queryParam(name))
+        .map(text -> AdminErrorMapper.number(name, text));
   }
 }

@@ -28,6 +28,7 @@ public final class MemberStatusBuilder {
   private final SafetyViolations violations;
   private final Supplier<Optional<NodeStatus.Tls>> tls;
   private final Supplier<StandbyStatus> standby;
+  private final Supplier<Optional<NodeStatus.Archive>> archive;
 
   /**
    * Creates the builder for a member that uses no TLS and is not part of a standby cluster.
@@ -35,7 +36,13 @@ public final class MemberStatusBuilder {
    * @param safetyMode the mode that the member was started with
    */
   public MemberStatusBuilder(RaftNode node, SafetyMode safetyMode, SafetyViolations violations) {
-    this(node, safetyMode, violations, Optional::empty, () -> StandbyStatus.ORDINARY);
+    this(
+        node,
+        safetyMode,
+        violations,
+        Optional::empty,
+        () -> StandbyStatus.ORDINARY,
+        Optional::empty);
   }
 
   /**
@@ -48,12 +55,14 @@ public final class MemberStatusBuilder {
       SafetyMode safetyMode,
       SafetyViolations violations,
       Supplier<Optional<NodeStatus.Tls>> tls,
-      Supplier<StandbyStatus> standby) {
+      Supplier<StandbyStatus> standby,
+      Supplier<Optional<NodeStatus.Archive>> archive) {
     this.node = node;
     this.safetyMode = safetyMode;
     this.violations = violations;
     this.tls = tls;
     this.standby = standby;
+    this.archive = archive;
   }
 
   /** Returns the status, which may be a few milliseconds old. */
@@ -97,32 +106,34 @@ public final class MemberStatusBuilder {
   /** Builds the member's status from the given status of its Raft core. */
   public NodeStatus of(RaftMember member, CoreStatus core) {
     boolean removed = core.role() == Role.RETIRED;
-    return new NodeStatus(
-            Member.of(node.self()),
-            removed ? NodeStatus.REMOVED : NodeStatus.ACTIVE,
-            Optional.of(member.clusterId()),
-            role(core),
-            core.term(),
-            core.leader().map(Member::of),
-            configuration(core),
-            core.operatorEpoch(),
-            core.commitIndex(),
-            core.appliedIndex(),
-            core.durableIndex(),
-            core.lastIndex(),
-            core.lastTerm(),
-            core.snapshotIndex(),
-            member.state().revision(),
-            core.peers().stream().map(peer -> peer(core, peer)).toList(),
-            safetyMode.text(),
-            violations.all(),
-            Optional.of(
-                new NodeStatus.FeatureLevel(
-                    member.state().featureLevel(), KeyValueState.HIGHEST_FEATURE_LEVEL)),
-            member.full(),
-            tls.get(),
-            Optional.empty())
-        .with(standby.get());
+    NodeStatus status =
+        new NodeStatus(
+                Member.of(node.self()),
+                removed ? NodeStatus.REMOVED : NodeStatus.ACTIVE,
+                Optional.of(member.clusterId()),
+                role(core),
+                core.term(),
+                core.leader().map(Member::of),
+                configuration(core),
+                core.operatorEpoch(),
+                core.commitIndex(),
+                core.appliedIndex(),
+                core.durableIndex(),
+                core.lastIndex(),
+                core.lastTerm(),
+                core.snapshotIndex(),
+                member.state().revision(),
+                core.peers().stream().map(peer -> peer(core, peer)).toList(),
+                safetyMode.text(),
+                violations.all(),
+                Optional.of(
+                    new NodeStatus.FeatureLevel(
+                        member.state().featureLevel(), KeyValueState.HIGHEST_FEATURE_LEVEL)),
+                member.full(),
+                tls.get(),
+                Optional.empty())
+            .with(standby.get());
+    return archive.get().map(status::with).orElse(status);
   }
 
   private NodeStatus blank(Optional<UUID> clusterId) {

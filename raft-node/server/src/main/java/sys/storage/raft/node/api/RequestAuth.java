@@ -52,7 +52,7 @@ final class RequestAuth {
 
   private final KeyValueState state;
   private final Passwords passwords;
-  private final Tokens tokens = new Tokens();
+  private final Tokens tokens;
 
   /** Caches verified passwords, because checking a password is slow. */
   private final Cache<HashCode, Caller> known =
@@ -65,6 +65,7 @@ final class RequestAuth {
 
   RequestAuth(KeyValueState state, Passwords passwords) {
     this.state = state;
+    this.tokens = new Tokens(() -> state.secret().keyPrefix());
     this.passwords = passwords;
     byte[] key = new byte[32];
     new SecureRandom().nextBytes(key);

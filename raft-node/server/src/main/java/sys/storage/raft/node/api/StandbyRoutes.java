@@ -13,13 +13,13 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.backup.member.BackupSnapshotTaker;
+import sys.storage.raft.node.backup.member.ExportedSnapshot;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.standby.Fencing;
@@ -76,21 +76,27 @@ final class StandbyRoutes {
     RaftMember member = member(ctx);
     UUID epoch;
     long after;
+    Optional<UUID> standby;
     try {
+      standby = Optional.ofNullable(ctx.queryParam("standby")).map(UUID::fromString);
       epoch = UUID.fromString(String.valueOf(ctx.queryParam("epoch")));
       after =
           Math.max(
               ReplicationPosition.UNKNOWN, Long.parseLong(String.valueOf(ctx.queryParam("after"))));
     } catch (IllegalArgumentException _) {
-      throw ProblemException.badRequest("specify a UUID as epoch, and a log index as after");
+      throw ProblemException.badRequest(
+          "specify UUIDs as epoch and standby, and a log index as after");
     }
     boolean confirmed = cluster.store().isCurrent();
     Lineage lineage = cluster.state().lineage();
-    if (lineage.standing().acceptsWrites() && lineage.standbyTerm() < member.status().term()) {
+    Optional<StandbyCommand> call =
+        CommittedLogReader.recordOfCall(
+            cluster.state(), member.status().term(), standby, cluster::newId);
+    if (call.isPresent()) {
       try {
-        cluster.execute(new StandbyCommand.StandbySeen(cluster.newId()));
+        cluster.execute(call.get());
       } catch (IOException e) {
-        // The StandbySeen command failed, for example because this cluster has no leader. The
+        // The command failed, for example because this cluster has no leader. The
         // standby can still copy the entries that this member has, but only if the cluster already
         // has an epoch. The cluster gets its first epoch from the first StandbySeen command.
         if (lineage.epochs().isEmpty()) {
@@ -110,7 +116,7 @@ final class StandbyRoutes {
   }
 
   private void snapshot(Context ctx) throws IOException, InterruptedException {
-    try (OpenSnapshotFile snapshot = take(member(ctx))) {
+    try (ExportedSnapshot snapshot = take(member(ctx))) {
       DataOutputStream out = begin(ctx);
       SnapshotStream.writeHead(snapshot, cluster.state().memoryBytes(), out);
       for (long at = 0; at < snapshot.metadata().sizeBytes(); at += PART_BYTES) {
@@ -121,7 +127,7 @@ final class StandbyRoutes {
     }
   }
 
-  private OpenSnapshotFile take(RaftMember member) throws InterruptedException {
+  private ExportedSnapshot take(RaftMember member) throws InterruptedException {
     try {
       return BackupSnapshotTaker.take(member, cluster.store(), TransferThrottle.UNLIMITED);
     } catch (CompletionException e) {

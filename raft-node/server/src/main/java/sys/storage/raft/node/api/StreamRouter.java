@@ -25,7 +25,7 @@ sealed interface StreamRouter {
 
     @Override
     public CompletableFuture<ReadResult> readable(RaftMember member, boolean lease) {
-      return member.readable(lease).thenApply(member.admission()::admit);
+      return member.readable(lease, Runnable::run).thenApply(member.admission()::admit);
     }
   }
 

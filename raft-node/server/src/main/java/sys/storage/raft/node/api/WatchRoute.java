@@ -20,7 +20,6 @@ import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
-import sys.storage.raft.node.memory.ResponseBuilder;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.ChangePosition;
@@ -181,11 +180,10 @@ final class WatchRoute {
           }
         } else if (!writeBatch()) {
           return;
-        } else if (next.isWithinRevision()) {
-          // The rest of a large revision is spooled without waiting for the client, because the
-          // last event is still in memory.
-          ResponseBuilder.letOthersRun();
-        } else {
+        } else if (!next.isWithinRevision()) {
+          // Within a large revision, the last event is still in memory. The rest of that revision
+          // is
+          // therefore spooled without this wait for the client.
           memory.giveBack();
           pin.advanceTo(next.revision());
           answer.awaitTaken();

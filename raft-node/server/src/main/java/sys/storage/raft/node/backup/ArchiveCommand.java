@@ -5,6 +5,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,12 @@ final class ArchiveCommand implements Callable<Integer> {
   /** The process exits after failing for this long, so that the operator reports the cause. */
   private static final long LONGEST_TROUBLE_NANOS = 30_000_000_000L;
 
+  /** A store that is silent for this long is reported within {@link #LONGEST_TROUBLE_NANOS}. */
+  private static final Duration STORE_SILENCE = Duration.ofSeconds(10);
+
+  private static final Duration UPKEEP_INTERVAL = Duration.ofMinutes(5);
+  private static final int MERGED_FILES = 100;
+
   /** How long a shutdown waits for the last entries to reach the store. */
   private static final long LAST_WRITE_SECONDS = 4;
 
@@ -48,6 +55,7 @@ final class ArchiveCommand implements Callable<Integer> {
   @Mixin private BackupStoreOptions destination;
   @Mixin private AdminApiOptions access;
   @Mixin private ResultReporter report;
+  @Mixin private RetentionOptions keep;
 
   @Option(
       names = "--member",
@@ -70,6 +78,22 @@ final class ArchiveCommand implements Callable<Integer> {
       description = "Interval between archived log files. Default: ${DEFAULT-VALUE}")
   private int interval;
 
+  @Option(
+      names = "--backup-interval",
+      paramLabel = "HOURS",
+      defaultValue = "${env:RAFT_BACKUP_INTERVAL_HOURS:-0}",
+      description =
+          "Takes a backup this often, and applies --keep-last and --keep-days to these backups. Use it if no schedule takes backups, because the log would otherwise never expire. Environment variable: RAFT_BACKUP_INTERVAL_HOURS.")
+  private int backupHours;
+
+  @Option(
+      names = "--id",
+      paramLabel = "ID",
+      defaultValue = "${env:RAFT_ARCHIVER_ID:-}",
+      description =
+          "Members show this ID in their status, with the archive's progress. Environment variable: RAFT_ARCHIVER_ID.")
+  private String id;
+
   private final CountDownLatch asked = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -79,6 +103,8 @@ final class ArchiveCommand implements Callable<Integer> {
     destination = new BackupStoreOptions();
     access = new AdminApiOptions();
     report = new ResultReporter();
+    keep = new RetentionOptions();
+    id = "";
     members = List.of();
     cluster = "";
   }
@@ -90,13 +116,17 @@ final class ArchiveCommand implements Callable<Integer> {
     }
     Runtime.getRuntime().addShutdownHook(new Thread(this::end, "end"));
     try (MemberAdminClient calls = access.open();
-        BackupStore store = destination.open()) {
-      var archive =
-          new LogArchiver(
-              calls,
-              store,
-              Clock.systemUTC(),
-              new LogArchiver.Options(cluster, members, Duration.ofSeconds(interval)));
+        BackupStore store = destination.open(STORE_SILENCE)) {
+      var options =
+          new ArchiveOptions(
+              cluster,
+              members.stream().map(URI::toString).toList(),
+              keep.owner(),
+              id,
+              Duration.ofSeconds(interval),
+              BackupTaker.Quorum.USUAL_PATIENCE);
+      var archive = new LogArchiver(calls, store, Clock.systemUTC(), options);
+      Thread.ofPlatform().name("upkeep").daemon().start(() -> keepUp(archive, options));
       long pauseMillis = 0;
       long workedNanos = System.nanoTime();
       while (!asked.await(pauseMillis, TimeUnit.MILLISECONDS)) {
@@ -111,13 +141,50 @@ final class ArchiveCommand implements Callable<Integer> {
           pauseMillis = AFTER_FAILURE_MILLIS;
         }
       }
-      archive.write();
+      archive.flush();
       return 0;
     } catch (IOException e) {
       report.failed(spec.commandLine().getErr(), e);
       return FAILED;
     } finally {
+      asked.countDown();
       ended.countDown();
+    }
+  }
+
+  private void keepUp(LogArchiver archive, ArchiveOptions options) {
+    Retention retention =
+        keep.retention(backupHours > 0 ? Retention.Series.BY_ARCHIVER : Retention.Series.SCHEDULED);
+    try {
+      Duration pause = Duration.ZERO;
+      while (!asked.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+        Optional<String> folder = archive.folder();
+        if (folder.isPresent()) {
+          keepUp(folder.get(), options, retention);
+        }
+        pause = folder.isPresent() ? UPKEEP_INTERVAL : Duration.ofMillis(LOOK_AGAIN_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Opens its own connections, because neither the client nor the store is thread-safe. */
+  private void keepUp(String folder, ArchiveOptions options, Retention retention)
+      throws InterruptedException {
+    try (MemberAdminClient calls = access.open();
+        BackupStore store = destination.open()) {
+      new ArchiveUpkeep(
+              calls,
+              store,
+              Clock.systemUTC(),
+              options,
+              retention,
+              Duration.ofHours(backupHours),
+              MERGED_FILES)
+          .run(folder);
+    } catch (IOException e) {
+      log.warn("cannot merge or delete archived files yet: {}", e.getMessage());
     }
   }
 

@@ -1,29 +1,27 @@
 package sys.storage.raft.node.backup;
 
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import sys.storage.raft.client.admin.NodeStatus;
 
 /** Chooses the member that the archive reads from. Not thread-safe. */
 final class ArchiveSourceSelector {
 
-  private final MemberAdminClient calls;
+  private final BackupSource calls;
 
   /** The members in the order in which they are asked. A member that fails moves to the end. */
-  private final List<URI> members;
+  private final List<String> members;
 
-  private final Set<URI> failed = new HashSet<>();
+  private final Set<String> failed = new HashSet<>();
   private Optional<Source> current = Optional.empty();
 
-  record Source(URI member, UUID clusterId) {}
+  record Source(String member, UUID clusterId) {}
 
-  ArchiveSourceSelector(MemberAdminClient calls, List<URI> members) {
+  ArchiveSourceSelector(BackupSource calls, List<String> members) {
     this.calls = calls;
     this.members = new ArrayList<>(members);
   }
@@ -41,7 +39,7 @@ final class ArchiveSourceSelector {
   }
 
   /** Makes the next {@link #get} prefer the other members. */
-  void giveUp(URI member) {
+  void giveUp(String member) {
     current = Optional.empty();
     members.remove(member);
     members.add(member);
@@ -60,18 +58,14 @@ final class ArchiveSourceSelector {
   private Source choose() throws IOException, InterruptedException {
     Optional<Source> leader = Optional.empty();
     var problems = new ArrayList<String>();
-    for (URI member : List.copyOf(members)) {
+    for (String member : List.copyOf(members)) {
       if (leader.isPresent() && failed.contains(member)) {
         break;
       }
       try {
-        NodeStatus status = calls.status(member);
-        if (!status.state().equals(NodeStatus.ACTIVE)) {
-          problems.add("%s is %s".formatted(member, status.state()));
-          continue;
-        }
-        var source = new Source(member, status.clusterId().orElseThrow());
-        if (!status.isLeader()) {
+        BackupSource.Standing standing = calls.standing(member);
+        var source = new Source(member, standing.clusterId());
+        if (!standing.leads()) {
           return source;
         }
         leader = Optional.of(source);

@@ -1,13 +1,14 @@
 package sys.storage.raft.node.backup;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,13 +29,18 @@ import sys.storage.raft.node.snapshot.TransferThrottle;
     sortOptions = false)
 final class BackupCommand implements Callable<Integer> {
 
-  private static final Logger log = LoggerFactory.getLogger(BackupCommand.class);
   private static final int FAILED = 1;
+
+  /** The problems and the deleted names must fit into the termination message of a container. */
+  private static final int PROBLEMS_LENGTH = 400;
+
+  private static final int NAMES_LENGTH = 2_800;
 
   @Spec private CommandSpec spec;
   @Mixin private BackupStoreOptions destination;
   @Mixin private AdminApiOptions access;
   @Mixin private ResultReporter report;
+  @Mixin private RetentionOptions keep;
 
   @Option(
       names = "--member",
@@ -71,18 +77,29 @@ final class BackupCommand implements Callable<Integer> {
   private boolean scheduled;
 
   @Option(
-      names = "--keep-last",
-      paramLabel = "NUMBER",
-      defaultValue = "0",
-      description = "Number of scheduled backups of this cluster to keep.")
-  private int keepLast;
+      names = "--keep",
+      paramLabel = "NAME",
+      defaultValue = "${env:RAFT_BACKUP_KEEP:-}",
+      description =
+          "A backup, with its folder, that is kept even if it has expired. Environment variable: RAFT_BACKUP_KEEP.")
+  private String spared;
 
   @Option(
-      names = "--keep-days",
-      paramLabel = "NUMBER",
-      defaultValue = "0",
-      description = "Number of days to keep scheduled backups. The newest one is always kept.")
-  private int keepDays;
+      names = "--check",
+      paramLabel = "NAMES",
+      defaultValue = "${env:RAFT_BACKUP_CHECK:-}",
+      description =
+          "Backups, separated by commas, that the result lists as deleted if they no longer exist. Environment variable: RAFT_BACKUP_CHECK.")
+  private String checked;
+
+  @Option(
+      names = "--allow-unconfirmed",
+      arity = "0",
+      defaultValue = "${env:RAFT_BACKUP_ALLOW_UNCONFIRMED:-false}",
+      fallbackValue = "true",
+      description =
+          "If no majority is available, saves the state of the member that is furthest ahead. Such a backup may lack acknowledged writes. Environment variable: RAFT_BACKUP_ALLOW_UNCONFIRMED.")
+  private boolean allowUnconfirmed;
 
   @Option(
       names = "--rate",
@@ -98,6 +115,9 @@ final class BackupCommand implements Callable<Integer> {
     destination = new BackupStoreOptions();
     access = new AdminApiOptions();
     report = new ResultReporter();
+    keep = new RetentionOptions();
+    spared = "";
+    checked = "";
     members = List.of();
     cluster = "";
     name = "";
@@ -108,6 +128,7 @@ final class BackupCommand implements Callable<Integer> {
    * The result that is reported to the caller of the command.
    *
    * @param deleted the names of expired backups that were deleted
+   * @param problems what could not be read or deleted among the older backups
    */
   record Result(
       String name,
@@ -116,19 +137,33 @@ final class BackupCommand implements Callable<Integer> {
       long sizeBytes,
       String sha256,
       String takenAt,
-      List<String> deleted) {}
+      boolean confirmed,
+      List<String> deleted,
+      List<String> problems) {}
 
   @Override
   public Integer call() throws InterruptedException {
     try (MemberAdminClient calls = access.open();
         BackupStore store = destination.open()) {
+      var cleanup =
+          new BackupCleanup(
+              store,
+              keep.retention(Retention.Series.SCHEDULED),
+              keep.owner(),
+              Set.of(spared),
+              Clock.systemUTC());
+      // Clean up before the backup too, because a full volume would otherwise stay full.
+      BackupTaker.Preparation cleanUp = scheduled ? cleanup::run : _ -> {};
+      var quorum = new BackupTaker.Quorum(BackupTaker.Quorum.USUAL_PATIENCE, allowUnconfirmed);
       Manifest made =
           new BackupTaker(calls, store, Clock.systemUTC())
               .make(
-                  new BackupTaker.Order(cluster, name, order, scheduled),
-                  members,
-                  new TransferThrottle(rate));
-      List<String> deleted = deleted(store, made);
+                  new BackupTaker.Order(cluster, name, order, scheduled, keep.owner(), quorum),
+                  members.stream().map(URI::toString).toList(),
+                  new TransferThrottle(rate),
+                  cleanUp);
+      cleanUp.prepare(BackupFolder.of(made.name()));
+      cleanup.check(Splitter.on(',').omitEmptyStrings().splitToList(checked));
       report.done(
           spec.commandLine().getOut(),
           new Result(
@@ -138,10 +173,19 @@ final class BackupCommand implements Callable<Integer> {
               made.sizeBytes(),
               made.sha256(),
               made.takenAt(),
-              deleted),
-          "%s holds %s: revision %d, %d bytes, taken from %s"
+              made.confirmed(),
+              fitting(cleanup.deleted()),
+              brief(cleanup.problems())),
+          "%s holds %s: revision %d, %d bytes, taken from %s%s"
               .formatted(
-                  store.describe(), made.name(), made.revision(), made.sizeBytes(), made.member()));
+                  store.describe(),
+                  made.name(),
+                  made.revision(),
+                  made.sizeBytes(),
+                  made.member(),
+                  made.confirmed()
+                      ? ""
+                      : ". No majority has confirmed it, so it may lack acknowledged writes"));
       return 0;
     } catch (IOException e) {
       report.failed(spec.commandLine().getErr(), e);
@@ -149,13 +193,17 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  /** Deletes expired backups. A failure is only logged, because the new backup is still good. */
-  private List<String> deleted(BackupStore store, Manifest made) {
-    try {
-      return scheduled ? new Retention(keepLast, keepDays).apply(store, made) : List.of();
-    } catch (IOException e) {
-      log.warn("cannot delete older backups: {}", e.getMessage());
-      return List.of();
-    }
+  /** A later run reports the other names, if its caller asks it to check them. */
+  private static List<String> fitting(List<String> names) {
+    int longest = names.stream().mapToInt(String::length).max().orElse(1);
+    return names.stream().limit(NAMES_LENGTH / longest).toList();
+  }
+
+  private static List<String> brief(List<String> problems) {
+    String others = problems.size() > 1 ? " (and %d more)".formatted(problems.size() - 1) : "";
+    return problems.stream()
+        .limit(1)
+        .map(it -> Ascii.truncate(it, PROBLEMS_LENGTH, "...") + others)
+        .toList();
   }
 }

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
-import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 
@@ -48,32 +48,50 @@ final class BackupSender {
    *
    * @param name the name of a backup, or of any file that {@code etcdctl snapshot save} has written
    * @param member {@code http://host:port} of the member's admin API
-   * @return whether the member had already been restored before this call
+   * @return what was restored; empty if the file has no manifest
    * @throws IOException when the backup is damaged or cannot be read, or the member rejects it
    */
-  boolean bring(String name, URI member, AdminRequest.Restore request, TransferThrottle pace)
+  Optional<RestoreReport> bring(
+      String name, URI member, AdminRequest.Restore request, TransferThrottle pace)
       throws IOException, InterruptedException {
-    NodeStatus status = calls.status(member);
-    if (status.clusterId().equals(Optional.of(request.clusterId()))) {
-      return true;
+    // The member restarts when it restores, and may not respond. A repeated call then needs the
+    // report of the first one, because the archive may have grown meanwhile.
+    Path note = directory.resolve("restore-%s.json".formatted(request.clusterId()));
+    if (calls.status(member).clusterId().equals(Optional.of(request.clusterId()))) {
+      return moment.isGiven() ? earlierReport(note) : reportOf(name);
     }
+    Optional<RestoreReport> report;
     if (moment.isGiven()) {
-      sendPast(name, member, pace);
+      report = Optional.of(sendPast(name, member, pace));
+      Files.write(note, Json.MAPPER.writeValueAsBytes(report.get()));
     } else {
       StoredBackup.find(store, name).read((at, part) -> send(member, at, part, pace));
+      report = reportOf(name);
     }
-    return calls
-        .post(member, "/admin/restore", request, AdminResult.NewCluster.class)
-        .alreadyDone();
+    var _ = calls.post(member, "/admin/restore", request, AdminResult.NewCluster.class);
+    Files.deleteIfExists(note);
+    return report;
   }
 
-  private void sendPast(String name, URI member, TransferThrottle pace)
+  private Optional<RestoreReport> reportOf(String name) throws IOException {
+    return Manifest.read(store, Manifest.file(name)).map(RestoreReport::of);
+  }
+
+  private static Optional<RestoreReport> earlierReport(Path note) throws IOException {
+    return Files.exists(note)
+        ? Optional.of(Json.read(Files.readAllBytes(note), RestoreReport.class))
+        : Optional.empty();
+  }
+
+  private RestoreReport sendPast(String name, URI member, TransferThrottle pace)
       throws IOException, InterruptedException {
     Path file = Files.createTempFile(directory, "past", Manifest.DATA);
     try {
       Files.delete(file); // Saving creates the file again.
+      RestoreReport report;
       try (PointInTimeState past = PointInTimeState.at(store, name, moment, directory)) {
         past.save(file);
+        report = past.report();
       }
       try (InputStream in = Files.newInputStream(file)) {
         long at = 0;
@@ -84,6 +102,7 @@ final class BackupSender {
           at += part.length;
         }
       }
+      return report;
     } finally {
       Files.deleteIfExists(file);
     }

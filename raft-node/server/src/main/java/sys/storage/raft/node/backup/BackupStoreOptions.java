@@ -1,7 +1,9 @@
 package sys.storage.raft.node.backup;
 
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 import sys.storage.raft.node.backup.store.BackupStore;
@@ -36,13 +38,36 @@ final class BackupStoreOptions {
       description = "Region of the bucket. Default: ${DEFAULT-VALUE}")
   private String region = "";
 
-  /** Opens the store. The S3 classes are loaded only here, and only for a bucket. */
+  @Option(
+      names = "--s3-ca",
+      paramLabel = "FILE",
+      defaultValue = "${env:RAFT_S3_CA:-}",
+      description =
+          "PEM file with the CA certificates to trust for the bucket. If the file does not exist, the usual public CAs are trusted. Environment variable: RAFT_S3_CA.")
+  private String authority = "";
+
   BackupStore open() throws StoreException {
+    return open(Duration.ofSeconds(60));
+  }
+
+  /**
+   * Opens the store. The S3 classes are loaded only here, and only for a bucket.
+   *
+   * @param silence how long a bucket may send no data before a request is retried
+   */
+  BackupStore open(Duration silence) throws StoreException {
     if (!store.startsWith(BUCKET)) {
       return new VolumeStore(Path.of(store));
     }
     String[] parts = store.substring(BUCKET.length()).split("/", 2);
     String prefix = parts.length < 2 ? "" : parts[1].replaceAll("^/+|/+$", "");
-    return BucketStore.open(new BucketStore.Options(parts[0], prefix, endpoint, region));
+    return BucketStore.open(
+        new BucketStore.Options(
+            parts[0],
+            prefix,
+            endpoint,
+            region,
+            Optional.of(authority).filter(it -> !it.isEmpty()).map(Path::of).filter(Files::exists)),
+        silence);
   }
 }

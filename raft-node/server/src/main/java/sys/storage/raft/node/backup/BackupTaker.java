@@ -2,39 +2,37 @@ package sys.storage.raft.node.backup;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.security.MessageDigest;
-import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.backup.member.SnapshotOffer;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /** Takes a backup from a member, preferably a follower, and writes the backup to a store. */
-final class BackupTaker {
+public final class BackupTaker {
 
   private static final Logger log = LoggerFactory.getLogger(BackupTaker.class);
 
   /** Large enough for S3, which allows at most 10,000 parts per file. */
   private static final int PART_BYTES = 16 << 20;
 
-  private final MemberAdminClient calls;
+  private final BackupSource calls;
   private final BackupStore store;
-  private final Clock clock;
+  private final InstantSource clock;
 
-  BackupTaker(MemberAdminClient calls, BackupStore store, Clock clock) {
+  public BackupTaker(BackupSource calls, BackupStore store, InstantSource clock) {
     this.calls = calls;
     this.store = store;
     this.clock = clock;
@@ -49,9 +47,43 @@ final class BackupTaker {
    *     result. An existing backup with another key is never overwritten.
    * @param scheduled whether the backup may be deleted when its retention expires
    */
-  record Order(String cluster, String name, String order, boolean scheduled) {}
+  public record Order(
+      String cluster,
+      String name,
+      String order,
+      boolean scheduled,
+      Owner owner,
+      Quorum quorum,
+      boolean startsHistory) {
 
-  private record Source(URI member, SnapshotOffer offer) {}
+    /** Requests a backup within the current {@link Manifest#history}. */
+    public Order(
+        String cluster, String name, String order, boolean scheduled, Owner owner, Quorum quorum) {
+      this(cluster, name, order, scheduled, owner, quorum, false);
+    }
+  }
+
+  /**
+   * What to do while no majority confirms that a member has every acknowledged write.
+   *
+   * @param patience how long to wait for a majority
+   * @param isOptional whether to take an unconfirmed backup after that time, instead of failing
+   */
+  public record Quorum(Duration patience, boolean isOptional) {
+
+    /** Long enough for an election. */
+    static final Duration USUAL_PATIENCE = Duration.ofSeconds(10);
+
+    static final Quorum REQUIRED = new Quorum(USUAL_PATIENCE, false);
+  }
+
+  /** Runs before the data of a backup is written. */
+  @FunctionalInterface
+  public interface Preparation {
+    void prepare(String folder);
+  }
+
+  private record Source(String member, SnapshotOffer offer, boolean confirmed) {}
 
   /**
    * Takes the backup, unless the store already has the backup for this order.
@@ -60,33 +92,30 @@ final class BackupTaker {
    * @return the manifest of the backup
    * @throws IOException when no member provides a snapshot, or the store rejects the backup
    */
-  Manifest make(Order order, List<URI> members, TransferThrottle pace)
+  public Manifest make(Order order, List<String> members, TransferThrottle pace, Preparation before)
       throws IOException, InterruptedException {
-    Source source = source(members, pace);
-    String name = folder(order.cluster, source.offer.clusterId()) + "/" + order.name;
-    Optional<Manifest> before = Manifest.read(store, Manifest.file(name));
-    if (before.isPresent()) {
-      if (before.get().order().equals(order.order)) {
-        return before.get();
+    List<BackupCandidate> candidates = BackupCandidate.find(calls, members, order.quorum, clock);
+    UUID clusterId = candidates.getFirst().standing().clusterId();
+    String folder = BackupFolder.name(order.cluster, clusterId);
+    String name = folder + "/" + order.name;
+    Optional<Manifest> existing = Manifest.read(store, Manifest.file(name));
+    if (existing.isPresent()) {
+      if (existing.get().order().equals(order.order)) {
+        return existing.get();
       }
       throw new IOException(
           "%s already exists in %s, taken at %s: choose another name"
-              .formatted(name, store.describe(), before.get().takenAt()));
+              .formatted(name, store.describe(), existing.get().takenAt()));
     }
-    Manifest made = copy(order, name, source, pace);
+    before.prepare(folder);
+    BackupFolder earlier = BackupFolder.read(store, folder);
+    Manifest made = copy(order, name, earlier, source(order, clusterId, candidates, pace), pace);
     made.write(store);
     return made;
   }
 
-  /**
-   * Returns the folder for a cluster's backups. Clusters with the same name get different folders,
-   * for example in two regions, or before and after a restore.
-   */
-  static String folder(String cluster, UUID id) {
-    return cluster + "-" + id.toString().substring(0, 8);
-  }
-
-  private Manifest copy(Order order, String name, Source source, TransferThrottle pace)
+  private Manifest copy(
+      Order order, String name, BackupFolder earlier, Source source, TransferThrottle pace)
       throws IOException {
     // Round the time up, so that a restore to a slightly earlier time never starts from this
     // backup, which may contain later writes.
@@ -96,7 +125,7 @@ final class BackupTaker {
     long size = 0;
     try (var in = new SnapshotDownloadStream(calls, source.member, source.offer, pace);
         BackupStore.Upload upload = store.create(name + Manifest.DATA)) {
-      byte[] buffer = new byte[PART_BYTES];
+      byte[] buffer = new byte[(int) Math.min(PART_BYTES, in.sizeBytes())];
       for (byte[] part = next(in, buffer); part.length > 0; part = next(in, buffer)) {
         whole.update(part);
         parts.add(sha256(part));
@@ -119,7 +148,11 @@ final class BackupTaker {
         HexFormat.of().formatHex(whole.digest()),
         PART_BYTES,
         parts,
-        source.offer.stateHash());
+        source.offer.stateHash(),
+        Optional.of(earlier.nextSequence()),
+        Optional.of(order.startsHistory ? earlier.nextSequence() : earlier.history(order.owner)),
+        Optional.of(order.owner.tag()).filter(tag -> !tag.isEmpty()),
+        source.confirmed ? Optional.empty() : Optional.of(true));
   }
 
   /** Reuses the buffer: a new array for each part causes full garbage collections. */
@@ -132,36 +165,23 @@ final class BackupTaker {
     return HexFormat.of().formatHex(EtcdctlSnapshotFormat.newHash().digest(bytes));
   }
 
-  /** Asks the members for a snapshot. The leader is asked last because it is busy with clients. */
-  private Source source(List<URI> members, TransferThrottle pace)
+  /** Asks the candidates for a snapshot, until one provides a snapshot that the order allows. */
+  private Source source(
+      Order order, UUID clusterId, List<BackupCandidate> candidates, TransferThrottle pace)
       throws IOException, InterruptedException {
-    record Candidate(URI member, boolean leads) {}
-    var candidates = new ArrayList<Candidate>();
     var problems = new ArrayList<String>();
-    for (URI member : members) {
+    for (BackupCandidate candidate : candidates) {
       try {
-        NodeStatus status = calls.status(member);
-        if (status.state().equals(NodeStatus.ACTIVE)) {
-          candidates.add(new Candidate(member, status.isLeader()));
+        SnapshotOffer offer = calls.offer(candidate.member(), pace.mebibytesPerSecond());
+        // The member may have restarted since it was confirmed, so its own word counts.
+        boolean confirmed = offer.confirmed().orElse(candidate.isCurrent());
+        if (!offer.clusterId().equals(clusterId)) {
+          problems.add("%s belongs to cluster %s".formatted(candidate.member(), offer.clusterId()));
+        } else if (confirmed || order.quorum.isOptional()) {
+          return new Source(candidate.member(), offer, confirmed);
         } else {
-          problems.add("%s is %s".formatted(member, status.state()));
+          problems.add(candidate.member() + " has lost its leader");
         }
-      } catch (IOException e) {
-        problems.add(String.valueOf(e.getMessage()));
-      }
-    }
-    // A member of an earlier release ignores the rate.
-    String path = "/admin/backup?rate=" + pace.mebibytesPerSecond();
-    candidates.sort(Comparator.comparing(Candidate::leads));
-    for (Candidate candidate : candidates) {
-      try {
-        return new Source(
-            candidate.member, calls.post(candidate.member, path, "", SnapshotOffer.class));
-      } catch (MemberAdminClient.Refused e) {
-        problems.add(
-            e.isUnknownCall()
-                ? candidate.member + " runs a release that does not support backups"
-                : String.valueOf(e.getMessage()));
       } catch (IOException e) {
         problems.add(String.valueOf(e.getMessage()));
       }

@@ -1,79 +1,77 @@
 package sys.storage.raft.node.backup;
 
 import java.io.IOException;
-import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.List;
+import java.time.InstantSource;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.backup.member.ArchiverProgress;
+import sys.storage.raft.node.backup.member.LogAnswer;
+import sys.storage.raft.node.backup.member.LogMark;
 import sys.storage.raft.node.backup.member.LogPage;
 import sys.storage.raft.node.backup.store.BackupStore;
-import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /**
- * Writes the committed log of a cluster to a store, a few seconds behind the cluster. After a
- * restart, archiving continues after the last stored file. New entries are collected in memory, in
- * an {@link ArchivedLog.Draft}, until they are written as one file. The archiver also takes a
- * backup when the store has none, and when the members have compacted entries that were not
- * archived yet. Not thread-safe.
+ * Writes the committed log of a cluster to a store, a few seconds behind the cluster. New entries
+ * are collected in memory, in an {@link ArchivedLog.Draft}, until they are written as one file.
+ *
+ * <p>The archiver takes a backup whenever it cannot continue the stored log: if there is none, if
+ * the members have compacted the next entries, or if their volumes were rolled back. {@link
+ * ArchiveUpkeep} merges and deletes the files. Not thread-safe, except for {@link #folder}.
  */
-final class LogArchiver {
+public final class LogArchiver {
 
   private static final Logger log = LoggerFactory.getLogger(LogArchiver.class);
 
   /** A draft that reaches this size is written even if the interval has not elapsed. */
   private static final int MOST_BYTES = 8 << 20;
 
-  private static final int BACKUP_MIB_PER_SECOND = 64;
+  /** Writing the checkpoint also proves that the store of an idle cluster still accepts files. */
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(15);
 
-  private static final DateTimeFormatter STAMP =
-      DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
-
-  private final MemberAdminClient calls;
+  private final BackupSource calls;
   private final BackupStore store;
-  private final Clock clock;
-  private final Options options;
-  private final ArchiveFiles files;
+  private final InstantSource clock;
+  private final ArchiveOptions options;
   private final ArchiveSourceSelector sources;
 
-  /** The cluster whose log is being archived; empty until its folder has a backup. */
-  private Optional<UUID> clusterId = Optional.empty();
-
-  /** Every write that was acknowledged before this time is in the store or in the draft. */
-  private Instant readUntil = Instant.EPOCH;
-
-  /** Every write that was acknowledged before this time is in the store. */
-  private Instant storedUntil = Instant.EPOCH;
-
-  private ArchivedLog.Draft draft = new ArchivedLog.Draft();
-  private long begunNanos;
-
-  /** The index of the last entry that is in the store or in the draft. */
-  private long position;
+  /** The cluster whose log is being archived. */
+  private volatile Optional<UUID> clusterId = Optional.empty();
 
   /**
-   * The settings of an archive.
-   *
-   * @param cluster the prefix of the folder names
-   * @param members {@code http://host:port} of the members' admin APIs
-   * @param interval how often new entries are written to the store
+   * The entries that are not in the store yet; empty until the archiver knows where to continue.
    */
-  record Options(String cluster, List<URI> members, Duration interval) {}
+  private Optional<ArchivedLog.Draft> draft = Optional.empty();
 
-  LogArchiver(MemberAdminClient calls, BackupStore store, Clock clock, Options options) {
+  /** Every write that was acknowledged before this time is in the store or in the draft. */
+  private Optional<Instant> readUntil = Optional.empty();
+
+  /** Every write that was acknowledged before this time is in the store. */
+  private Optional<Instant> storedUntil = Optional.empty();
+
+  private Instant draftBegun = Instant.EPOCH;
+  private Instant checkpointWritten = Instant.EPOCH;
+
+  public LogArchiver(
+      BackupSource calls, BackupStore store, InstantSource clock, ArchiveOptions options) {
     this.calls = calls;
     this.store = store;
     this.clock = clock;
     this.options = options;
-    this.files = new ArchiveFiles(store);
-    this.sources = new ArchiveSourceSelector(calls, options.members);
+    this.sources = new ArchiveSourceSelector(calls, options.members());
+  }
+
+  /** The folder with the cluster's backups; empty until a member has answered. */
+  public Optional<String> folder() {
+    return clusterId.map(id -> BackupFolder.name(options.cluster(), id));
+  }
+
+  /** The last entry that is in the store, or will be with the next file; 0 if that is not known. */
+  public long position() {
+    return draft.map(it -> it.last().index()).orElse(0L);
   }
 
   /**
@@ -82,7 +80,7 @@ final class LogArchiver {
    * @return whether the member has more entries, so that the caller should not pause
    * @throws IOException when members or store fail; the next call continues
    */
-  boolean work() throws IOException, InterruptedException {
+  public boolean work() throws IOException, InterruptedException {
     writeIfDue(); // Write before reading, so the draft stops growing while the store fails.
     boolean more;
     try {
@@ -96,112 +94,127 @@ final class LogArchiver {
   }
 
   private void writeIfDue() throws IOException {
-    if (draft.isEmpty()
-        || draft.sizeBytes() >= MOST_BYTES
-        || System.nanoTime() - begunNanos >= options.interval.toNanos()) {
+    if (draft.filter(it -> !it.isEmpty() && it.sizeBytes() < MOST_BYTES).isEmpty()
+        || hasPassed(options.interval(), draftBegun)) {
       write();
     }
   }
 
-  /** Writes all entries that were read. */
-  void write() throws IOException {
-    if (!draft.isEmpty()) {
-      files.add(draft);
-      draft = new ArchivedLog.Draft();
-    }
-    storedUntil = readUntil;
+  /** A clock that was set back must not delay a write. */
+  private boolean hasPassed(Duration length, Instant since) {
+    return Duration.between(since, clock.instant()).abs().compareTo(length) >= 0;
   }
 
-  /** The last entry that is in the store, or will be with the next file. */
-  long position() {
-    return position;
+  /** Writes all entries that were read, and the checkpoint. */
+  public void flush() throws IOException {
+    checkpointWritten = Instant.EPOCH;
+    write();
+  }
+
+  private void write() throws IOException {
+    if (draft.isEmpty()) {
+      return;
+    }
+    String logFolder = ArchivedLog.folder(folder().orElseThrow());
+    LogMark last = draft.get().last();
+    if (!draft.get().isEmpty()) {
+      var _ = draft.get().write(store, logFolder, options.owner());
+      draft = draft.map(ArchivedLog.Draft::next);
+    }
+    if (readUntil.isPresent()) {
+      if (hasPassed(CHECKPOINT_INTERVAL, checkpointWritten)) {
+        new ArchiveCheckpoint(last, readUntil.get().toString())
+            .write(store, logFolder, options.owner());
+        checkpointWritten = clock.instant();
+      }
+      storedUntil = readUntil;
+    }
   }
 
   private boolean read() throws IOException, InterruptedException {
     ArchiveSourceSelector.Source source = sources.get();
     if (!clusterId.equals(Optional.of(source.clusterId()))) {
-      open(source.clusterId());
+      leaveLog();
+      storedUntil = Optional.empty();
+      clusterId = Optional.of(source.clusterId());
     }
     try {
-      return readFrom(source);
+      if (draft.isEmpty()) {
+        draft = Optional.of(start(source));
+        log.info("archiving the log from entry {}", position() + 1);
+      }
+      return readFrom(source, draft.get());
     } catch (IOException e) {
       sources.giveUp(source.member());
-      if (e instanceof MemberAdminClient.Refused refused && refused.isCompacted()) {
-        skipCompacted();
-        return true;
-      }
       throw e;
     }
   }
 
-  private boolean readFrom(ArchiveSourceSelector.Source source)
+  /** Stores what was read, because the next entries will not continue it. */
+  private void leaveLog() throws IOException {
+    flush();
+    draft = Optional.empty();
+    readUntil = Optional.empty();
+  }
+
+  private ArchivedLog.Draft start(ArchiveSourceSelector.Source source)
+      throws IOException, InterruptedException {
+    BackupFolder backups = BackupFolder.read(store, folder().orElseThrow());
+    Optional<LogMark> end =
+        new ArchiveStart(calls, source.member(), store)
+            .find(backups.startingPoints(options.owner()));
+    if (end.isPresent()) {
+      return new ArchivedLog.Draft(backups.history(options.owner()), end.get());
+    }
+    log.info("taking a backup, because the members cannot continue what the store has");
+    Manifest made = options.takeBackup(calls, store, clock, /* startsHistory= */ true);
+    if (!made.clusterId().equals(source.clusterId())) {
+      throw new IOException("the members now belong to cluster " + made.clusterId());
+    }
+    return new ArchivedLog.Draft(made.history().orElseThrow(), made.lastEntry(store));
+  }
+
+  private boolean readFrom(ArchiveSourceSelector.Source source, ArchivedLog.Draft into)
       throws IOException, InterruptedException {
     Instant asked = clock.instant();
-    String path = "/admin/log/%d?archivedUntil=%d".formatted(position, storedUntil.toEpochMilli());
-    LogPage page = LogPage.decode(calls.poll(source.member(), path));
+    Optional<ArchiverProgress> progress =
+        storedUntil.map(
+            until ->
+                new ArchiverProgress(
+                    options.archiver(), until, Duration.between(until, asked).abs()));
+    LogAnswer answer = calls.log(source.member(), into.last(), progress);
+    if (!(answer instanceof LogPage page)) {
+      log.warn(
+          answer == LogAnswer.Refusal.COMPACTED
+              ? "the archive gets a gap: the entries after {} were compacted"
+              : "the archive starts a new history: the cluster no longer has the archived entry {}",
+          position());
+      leaveLog();
+      sources.giveUp(source.member());
+      return true;
+    }
     if (!page.clusterId().equals(source.clusterId())) {
       throw new IOException(
           "%s now belongs to cluster %s".formatted(source.member(), page.clusterId()));
     }
     if (!page.entries().isEmpty()) {
-      if (draft.isEmpty()) {
-        begunNanos = System.nanoTime();
+      if (into.isEmpty()) {
+        draftBegun = clock.instant();
       }
-      draft.add(page.entries(), page.lastCreated());
-      position = page.entries().getLast().index();
+      into.add(page.entries(), page.lastCreated());
     }
     if (!page.complete()) {
       return true;
     }
     if (!page.confirmed()) {
-      throw new IOException(source.member() + " cannot reach a leader, or lags behind the leader");
+      throw notCurrent(source.member());
     }
     sources.succeeded();
-    readUntil = asked;
+    readUntil = Optional.of(asked);
     return false;
   }
 
-  private void open(UUID id) throws IOException, InterruptedException {
-    write(); // The draft belongs to the former cluster of this name.
-    clusterId = Optional.empty();
-    OptionalLong archived = files.open(BackupTaker.folder(options.cluster, id));
-    OptionalLong backup = files.newestBackup();
-    // Continue after the last archived entry even if a backup is newer. Skipping ahead to that
-    // backup would leave a gap in the archived log.
-    position =
-        backup.isPresent()
-            ? archived.orElse(backup.getAsLong())
-            : makeBackup(id, "the backup store has no backup yet");
-    clusterId = Optional.of(id);
-    log.info("archiving the log from entry {}", position + 1);
-  }
-
-  private void skipCompacted() throws IOException, InterruptedException {
-    write();
-    long backup = files.newestBackup().orElse(0);
-    position =
-        backup > position
-            ? backup
-            : makeBackup(clusterId.orElseThrow(), "entry %d was compacted".formatted(position + 1));
-  }
-
-  /** Returns the index of the last entry in the new backup. */
-  private long makeBackup(UUID id, String why) throws IOException, InterruptedException {
-    log.info("taking a backup because {}", why);
-    Manifest made =
-        new BackupTaker(calls, store, clock)
-            .make(
-                new BackupTaker.Order(
-                    options.cluster,
-                    "archive-" + STAMP.format(clock.instant()),
-                    UUID.randomUUID().toString(),
-                    true),
-                options.members,
-                new TransferThrottle(BACKUP_MIB_PER_SECOND));
-    if (!made.clusterId().equals(id)) {
-      sources.giveUp(sources.get().member());
-      throw new IOException("the members now belong to cluster " + made.clusterId());
-    }
-    return made.index();
+  static IOException notCurrent(String member) {
+    return new IOException(member + " cannot reach a leader, or lags behind the leader");
   }
 }

@@ -5,13 +5,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import sys.storage.raft.client.Json;
+import sys.storage.raft.node.backup.member.LogMark;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
 
 /**
  * The metadata file that is written next to a backup once all its data is stored. A backup without
@@ -31,10 +34,17 @@ import sys.storage.raft.node.backup.store.BackupStore;
  * @param parts the SHA-256 of each part
  * @param stateHash the hash of the keys with their revisions, the leases and the users, computed
  *     from the member's memory; absent in backups of earlier releases
+ * @param sequence one more than that of the folder's previous backup; absent in backups of earlier
+ *     releases
+ * @param history the sequence of the backup with which the archiver last started a history, or 0.
+ *     No log file of an earlier history continues this backup
+ * @param ownerTag see {@link Owner}
+ * @param unconfirmed present and true if the backup may lack acknowledged writes, because no
+ *     majority was available
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
-record Manifest(
+public record Manifest(
     int format,
     String name,
     String order,
@@ -48,9 +58,26 @@ record Manifest(
     String sha256,
     int partBytes,
     List<String> parts,
-    Optional<String> stateHash) {
+    Optional<String> stateHash,
+    Optional<Long> sequence,
+    Optional<Long> history,
+    Optional<String> ownerTag,
+    Optional<Boolean> unconfirmed) {
 
   static final int FORMAT = 1;
+
+  /**
+   * The order in which backups were taken. Neither the time nor the log index is enough: a clock
+   * may be wrong, and the index falls when volumes are rolled back.
+   */
+  static final Comparator<Manifest> OLDEST_FIRST =
+      Comparator.<Manifest>comparingLong(backup -> backup.sequence.orElse(0L))
+          .thenComparingLong(Manifest::index)
+          .thenComparing(Manifest::taken)
+          .thenComparing(Manifest::name);
+
+  private static final Pattern BY_ARCHIVER =
+      Pattern.compile(".*/archive-[0-9]{8}-[0-9]{6}-[0-9]{3}");
 
   /** The suffix of the data file, which holds the state. */
   static final String DATA = ".snapshot";
@@ -58,8 +85,9 @@ record Manifest(
   private static final String SUFFIX = ".json";
   private static final int MAX_BYTES = 4 << 20;
 
-  Manifest {
+  public Manifest {
     parts = List.copyOf(parts);
+    var _ = Instant.parse(takenAt);
   }
 
   /** Returns the name of a backup's manifest file. */
@@ -68,7 +96,7 @@ record Manifest(
   }
 
   /** Whether a file name is that of a manifest. */
-  private static boolean isOne(String file) {
+  static boolean isOne(String file) {
     return file.endsWith(SUFFIX);
   }
 
@@ -83,9 +111,9 @@ record Manifest(
     if (size.isEmpty()) {
       return Optional.empty();
     }
-    if (size.getAsLong() > MAX_BYTES) {
-      throw new IOException(
-          "%s has %d bytes, which is too large for a backup manifest"
+    if (size.getAsLong() == 0 || size.getAsLong() > MAX_BYTES) {
+      throw new UnusableBackupException(
+          "%s is damaged: a backup manifest cannot have %d bytes"
               .formatted(file, size.getAsLong()));
     }
     Manifest found;
@@ -103,17 +131,6 @@ record Manifest(
     return Optional.of(found);
   }
 
-  /** Reads the manifests of all complete backups in a folder. */
-  static List<Manifest> list(BackupStore store, String folder) throws IOException {
-    var found = new ArrayList<Manifest>();
-    for (String file : store.list(folder)) {
-      if (isOne(file)) {
-        read(store, file).ifPresent(found::add);
-      }
-    }
-    return found;
-  }
-
   void write(BackupStore store) throws IOException {
     try (BackupStore.Upload upload = store.create(file(name))) {
       upload.write(Json.MAPPER.writeValueAsBytes(this));
@@ -126,7 +143,37 @@ record Manifest(
     return partBytes > 0 && parts.size() == Math.ceilDiv(sizeBytes, partBytes);
   }
 
-  Instant taken() {
+  public Instant taken() {
     return Instant.parse(takenAt);
+  }
+
+  Owner owner() {
+    return ownerTag.map(Owner::new).orElse(Owner.NONE);
+  }
+
+  /** Whether the backup has every write that was acknowledged before it was requested. */
+  public boolean confirmed() {
+    return !unconfirmed.orElse(false);
+  }
+
+  /** Whether the log archiver took this backup. No RaftBackup exists for such a backup. */
+  public boolean takenByArchiver() {
+    return scheduled && BY_ARCHIVER.matcher(name).matches();
+  }
+
+  /**
+   * Reads from the data file which entry the backup ends with.
+   *
+   * @throws UnusableBackupException when that file is missing or damaged
+   */
+  LogMark lastEntry(BackupStore store) throws IOException {
+    String file = StoredBackup.find(store, name).file();
+    try {
+      return LogMark.of(
+          StandaloneSnapshotFiles.metadata(
+              clusterId, (at, length) -> store.read(file, at, length)));
+    } catch (IllegalArgumentException e) {
+      throw new UnusableBackupException("%s is damaged: %s".formatted(file, e.getMessage()));
+    }
   }
 }

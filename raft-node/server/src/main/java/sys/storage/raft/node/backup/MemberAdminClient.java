@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +22,17 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.node.backup.member.ArchiverProgress;
+import sys.storage.raft.node.backup.member.LogAnswer;
+import sys.storage.raft.node.backup.member.LogMark;
+import sys.storage.raft.node.backup.member.LogPage;
+import sys.storage.raft.node.backup.member.SnapshotOffer;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.jetty.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
 /** Calls the admin API of members in the same way as other members do. Not thread-safe. */
-final class MemberAdminClient implements AutoCloseable {
+final class MemberAdminClient implements BackupSource, AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -69,25 +75,17 @@ final class MemberAdminClient implements AutoCloseable {
   private record Call(String method, String path, String type, byte[] body, Duration limit) {}
 
   /** Thrown when a member responds with an error status. */
-  static final class Refused extends IOException {
+  private static final class Refused extends IOException {
 
     private static final long serialVersionUID = 1;
 
     private final int status;
+    private final String type;
 
-    private Refused(int status, String why) {
+    private Refused(int status, String type, String why) {
       super(why);
       this.status = status;
-    }
-
-    /** Whether the member's release has no such call. */
-    boolean isUnknownCall() {
-      return status == HttpStatus.NOT_FOUND_404 || status == HttpStatus.METHOD_NOT_ALLOWED_405;
-    }
-
-    /** Whether the member has already compacted the requested entries. */
-    boolean isCompacted() {
-      return status == HttpStatus.GONE_410;
+      this.type = type;
     }
   }
 
@@ -100,14 +98,76 @@ final class MemberAdminClient implements AutoCloseable {
     return Json.read(poll(member, "/admin/status"), NodeStatus.class);
   }
 
-  /** Reads bytes once, with a short time limit: the caller can ask another member. */
-  byte[] poll(URI member, String path) throws IOException, InterruptedException {
-    return call(member, new Call("GET", path, RequestBodyReader.JSON, new byte[0], LONGEST_POLL));
+  @Override
+  public Standing standing(String member) throws IOException, InterruptedException {
+    NodeStatus status = status(URI.create(member));
+    if (!status.state().equals(NodeStatus.ACTIVE)) {
+      throw new IOException("%s is %s".formatted(member, status.state()));
+    }
+    return new Standing(status.clusterId().orElseThrow(), status.isLeader(), status.appliedIndex());
   }
 
-  /** Reads bytes, and retries if the connection breaks. */
-  byte[] get(URI member, String path) throws IOException, InterruptedException {
-    return again(member, new Call("GET", path, RequestBodyReader.JSON, new byte[0], LONGEST_CALL));
+  @Override
+  public boolean isCurrent(String member) throws IOException, InterruptedException {
+    try {
+      return LogPage.decode(poll(URI.create(member), "/admin/log/" + Long.MAX_VALUE)).confirmed();
+    } catch (Refused e) {
+      throw e.status == HttpStatus.NOT_FOUND_404
+          ? new IOException(member + " runs a release that does not support backups", e)
+          : e;
+    }
+  }
+
+  @Override
+  public LogAnswer log(String member, LogMark after, Optional<ArchiverProgress> progress)
+      throws IOException, InterruptedException {
+    String path =
+        "/admin/log/%d?term=%d&logTime=%d%s"
+            .formatted(
+                after.index(),
+                after.term(),
+                after.logTimeMillis(),
+                progress.map(MemberAdminClient::parameters).orElse(""));
+    try {
+      return LogPage.decode(poll(URI.create(member), path));
+    } catch (Refused e) {
+      if (e.status == HttpStatus.GONE_410) {
+        return LogAnswer.Refusal.COMPACTED;
+      }
+      if (e.type.equals(Problem.WRONG_CLUSTER)) {
+        return LogAnswer.Refusal.OTHER_HISTORY;
+      }
+      throw e;
+    }
+  }
+
+  private static String parameters(ArchiverProgress progress) {
+    return "&archivedUntil=%d&delayMillis=%d&archiver=%s"
+        .formatted(
+            progress.until().toEpochMilli(),
+            progress.delay().toMillis(),
+            URLEncoder.encode(progress.archiver(), UTF_8));
+  }
+
+  @Override
+  public SnapshotOffer offer(String member, int mebibytesPerSecond)
+      throws IOException, InterruptedException {
+    return post(
+        URI.create(member), "/admin/backup?rate=" + mebibytesPerSecond, "", SnapshotOffer.class);
+  }
+
+  @Override
+  public byte[] part(String member, SnapshotOffer offer, long offset)
+      throws IOException, InterruptedException {
+    String path = "/admin/backup/%d/%d".formatted(offer.index(), offset);
+    return again(
+        URI.create(member),
+        new Call("GET", path, RequestBodyReader.JSON, new byte[0], LONGEST_CALL));
+  }
+
+  /** Reads bytes once, with a short time limit: the caller can ask another member. */
+  private byte[] poll(URI member, String path) throws IOException, InterruptedException {
+    return call(member, new Call("GET", path, RequestBodyReader.JSON, new byte[0], LONGEST_POLL));
   }
 
   /** Posts JSON without retrying. */
@@ -179,14 +239,18 @@ final class MemberAdminClient implements AutoCloseable {
   }
 
   private static Refused refused(URI member, ContentResponse answer) {
+    String type = "";
     String why;
     try {
-      why = Json.read(answer.getContent(), Problem.class).detail();
+      Problem problem = Json.read(answer.getContent(), Problem.class);
+      type = problem.type();
+      why = problem.detail();
     } catch (IOException notOurs) {
       why = new String(answer.getContent(), UTF_8);
     }
     return new Refused(
         answer.getStatus(),
+        type,
         "%s responded with %d: %s".formatted(member, answer.getStatus(), why.strip()));
   }
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** Options that select the point in time to recover. */
-final class PointInTimeOptions {
+public final class PointInTimeOptions {
 
   @Option(
       names = "--revision",
@@ -22,14 +22,14 @@ final class PointInTimeOptions {
       converter = TimeConverter.class,
       description =
           "Recovers the state at this time, such as 2026-12-23T10:15:00Z, from the archived log. A time after"
-              + " the end of the log selects the end of the log.")
+              + " the end of the log selects the end of the log, with a warning.")
   private Optional<Instant> time = Optional.empty();
 
   /** Called by picocli, which then sets the fields. */
   PointInTimeOptions() {}
 
   /** Creates the options from values instead of from a command line. */
-  PointInTimeOptions(Optional<Long> revision, Optional<Instant> time) {
+  public PointInTimeOptions(Optional<Long> revision, Optional<Instant> time) {
     this.revision = revision;
     this.time = time;
   }

@@ -68,6 +68,9 @@ final class ReadBackupCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try (BackupStore store = destination.open();
         PointInTimeState past = PointInTimeState.at(store, backup, moment, directory)) {
+      past.report()
+          .warning()
+          .ifPresent(text -> spec.commandLine().getErr().println("Warning: " + text));
       Optional<KeyValue> found = past.state().get(Key.of(key)).value();
       if (found.isEmpty()) {
         spec.commandLine()

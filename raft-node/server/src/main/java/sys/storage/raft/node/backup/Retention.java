@@ -1,27 +1,31 @@
 package sys.storage.raft.node.backup;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import sys.storage.raft.node.backup.store.BackupStore;
 
 /**
- * The retention rules for scheduled backups. A backup is deleted when no rule keeps it. The newest
- * backup of a cluster is never deleted.
+ * Decides which backups and which part of the archived log are kept (rule 32 in docs/protocol.md).
+ * Only scheduled backups and the archiver's own backups expire. The newest backup never expires.
  *
  * @param last how many of the newest backups are kept; 0 disables this rule
  * @param days how many days a backup is kept; 0 disables this rule
+ * @param series the backups that these rules count
  */
-record Retention(int last, int days) {
+public record Retention(int last, int days, Series series) {
 
-  /**
-   * The operator deletes a RaftBackup only if the run's result names it. More names would not fit
-   * into the termination message of a container.
-   */
-  private static final int MOST_DELETED_PER_RUN = 30;
+  /** The backups that are taken regularly. */
+  public enum Series {
+    /** A schedule takes them. A backup that the archiver takes in between does not displace any. */
+    SCHEDULED,
+
+    /** The archiver takes them, because there is no schedule. */
+    BY_ARCHIVER;
+
+    private boolean includes(Manifest backup) {
+      return backup.scheduled() && backup.takenByArchiver() == (this == BY_ARCHIVER);
+    }
+  }
 
   /** Whether both rules are disabled, in which case no backup is ever deleted. */
   boolean isForEver() {
@@ -29,44 +33,39 @@ record Retention(int last, int days) {
   }
 
   /**
-   * Deletes the expired backups in the folder of a backup that was just taken. If there are too
-   * many for one run, deletes the oldest ones.
+   * Returns the backups that no rule keeps, oldest first.
    *
-   * @param newest the new backup, which is never deleted
-   * @return the names of the deleted backups
-   * @throws IOException when the store fails or refuses; the next run deletes the rest
+   * @param backups one owner's backups, oldest first
    */
-  List<String> apply(BackupStore store, Manifest newest) throws IOException {
-    if (isForEver()) {
+  List<Manifest> expired(List<Manifest> backups, Instant now) {
+    List<Manifest> counted = backups.stream().filter(series::includes).toList();
+    if (isForEver() || counted.isEmpty()) {
       return List.of();
     }
-    List<Manifest> found =
-        Manifest.list(store, newest.name().substring(0, newest.name().indexOf('/'))).stream()
-            .filter(it -> it.scheduled() && !it.name().equals(newest.name()))
-            .toList();
-    var gone = new ArrayList<String>();
-    List<Manifest> expired = expired(found, newest.taken());
-    int postponed = Math.max(0, expired.size() - MOST_DELETED_PER_RUN);
-    for (Manifest one : expired.subList(postponed, expired.size())) {
-      // Delete the data first. After an interruption, the next run finds the manifest and retries.
-      store.delete(one.name() + Manifest.DATA);
-      store.delete(Manifest.file(one.name()));
-      gone.add(one.name());
-    }
-    return gone;
+    Manifest oldestOfLast = counted.get(Math.max(0, counted.size() - Math.max(1, last)));
+    return backups.subList(0, backups.indexOf(oldestOfLast)).stream()
+        .filter(this::canExpire)
+        .filter(backup -> days == 0 || Duration.between(backup.taken(), now).toDays() >= days)
+        .toList();
+  }
+
+  private boolean canExpire(Manifest backup) {
+    return series.includes(backup) || backup.takenByArchiver();
   }
 
   /**
-   * Returns the backups that no rule keeps.
+   * Returns the log index after which a restore may need the archived log. An old on-demand backup
+   * does not hold the log back, because the log would then grow without limit.
    *
-   * @param others all backups but the newest. They are ranked by log index, because a clock may
-   *     have been wrong.
+   * @param backups one owner's backups, oldest first
    */
-  List<Manifest> expired(List<Manifest> others, Instant now) {
-    return others.stream()
-        .sorted(Comparator.comparingLong(Manifest::index).reversed())
-        .skip(Math.max(0, last - 1))
-        .filter(one -> days == 0 || Duration.between(one.taken(), now).toDays() >= days)
-        .toList();
+  long logNeededAfter(List<Manifest> backups) {
+    boolean keepsAll = isForEver() || backups.stream().noneMatch(this::canExpire);
+    // The oldest backup need not have the lowest index, because volumes may have been rolled back.
+    return backups.stream()
+        .dropWhile(backup -> !keepsAll && !canExpire(backup))
+        .mapToLong(Manifest::index)
+        .min()
+        .orElse(0);
   }
 }

@@ -1,9 +1,10 @@
 package sys.storage.raft.node.backup;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.backup.store.BackupStore;
@@ -103,11 +105,23 @@ final class SendBackupCommand implements Callable<Integer> {
     clusterId = incarnation;
   }
 
+  private ObjectNode result(Optional<RestoreReport> reached) {
+    ObjectNode result = Json.MAPPER.createObjectNode().put("clusterId", clusterId.toString());
+    if (reached.isPresent()) {
+      return result.setAll(Json.MAPPER.<ObjectNode>valueToTree(reached.get()));
+    }
+    return moment.isGiven()
+        ? result.put(
+            "warning",
+            "an earlier attempt restored the member, and its report is lost: check the newest writes")
+        : result;
+  }
+
   @Override
   public Integer call() throws InterruptedException {
     try (MemberAdminClient calls = access.open();
         BackupStore store = destination.open()) {
-      boolean before =
+      Optional<RestoreReport> reached =
           new BackupSender(calls, store, moment, directory)
               .bring(
                   backup,
@@ -116,8 +130,9 @@ final class SendBackupCommand implements Callable<Integer> {
                   new TransferThrottle(TransferThrottle.UNLIMITED));
       report.done(
           spec.commandLine().getOut(),
-          Map.of("clusterId", clusterId),
-          "%s %s the state of %s".formatted(name, before ? "had" : "has", backup));
+          result(reached),
+          "%s has the state of %s%s"
+              .formatted(name, backup, reached.map(it -> ": " + it.text()).orElse("")));
       return 0;
     } catch (IOException e) {
       report.failed(spec.commandLine().getErr(), e);

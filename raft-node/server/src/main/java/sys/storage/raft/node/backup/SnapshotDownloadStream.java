@@ -3,7 +3,6 @@ package sys.storage.raft.node.backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.net.URI;
 import java.security.MessageDigest;
 import sys.storage.raft.node.backup.member.SnapshotOffer;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
@@ -15,8 +14,8 @@ import sys.storage.raft.node.snapshot.TransferThrottle;
  */
 final class SnapshotDownloadStream extends InputStream {
 
-  private final MemberAdminClient calls;
-  private final URI member;
+  private final BackupSource calls;
+  private final String member;
   private final SnapshotOffer offer;
   private final TransferThrottle pace;
   private final MessageDigest hash = EtcdctlSnapshotFormat.newHash();
@@ -29,7 +28,7 @@ final class SnapshotDownloadStream extends InputStream {
   private boolean ended;
 
   SnapshotDownloadStream(
-      MemberAdminClient calls, URI member, SnapshotOffer offer, TransferThrottle pace) {
+      BackupSource calls, String member, SnapshotOffer offer, TransferThrottle pace) {
     this.calls = calls;
     this.member = member;
     this.offer = offer;
@@ -86,7 +85,7 @@ final class SnapshotDownloadStream extends InputStream {
 
   private byte[] fetch() throws IOException {
     try {
-      byte[] next = calls.get(member, "/admin/backup/%d/%d".formatted(offer.index(), fetched));
+      byte[] next = calls.part(member, offer, fetched);
       if (next.length == 0) {
         throw new IOException(
             "%s closed the stream before the snapshot was complete".formatted(member));

@@ -106,7 +106,7 @@ final class TrialMember implements AutoCloseable {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (System.nanoTime() - deadline < 0 && !failures.first.isDone()) {
       try {
-        if (member.readable(false).get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)
+        if (member.readable(false, Runnable::run).get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)
             instanceof ReadResult.Ready) {
           return;
         }

@@ -2,6 +2,7 @@ package sys.storage.raft.node.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,7 +68,7 @@ final class TryBackupCommand implements Callable<Integer> {
     try (BackupStore store = destination.open()) {
       TrialRestore.Found found =
           new TrialRestore(store, directory.resolve("trial-member")).run(backup);
-      String text = text(found);
+      String text = text(found) + checkLog(store);
       report.done(
           spec.commandLine().getOut(),
           new Result(backup, true, text),
@@ -79,6 +80,23 @@ final class TryBackupCommand implements Callable<Integer> {
       report.failed(spec.commandLine().getErr(), e);
       return FAILED;
     }
+  }
+
+  /**
+   * Reads the archived log that continues the backup, because a restore to a later time needs it.
+   */
+  private String checkLog(BackupStore store) throws IOException {
+    Optional<Manifest> manifest = Manifest.read(store, Manifest.file(backup));
+    if (manifest.isEmpty()) {
+      return "";
+    }
+    var chain = new ArchiveChain(store, manifest.get());
+    var _ = chain.follow(file -> file.read(store, (_, _) -> true));
+    chain.requireNoDamage();
+    long entries = chain.reached().index() - manifest.get().index();
+    return entries == 0
+        ? ""
+        : "; the archived log continues it with %d intact entries".formatted(entries);
   }
 
   private static String text(TrialRestore.Found found) {

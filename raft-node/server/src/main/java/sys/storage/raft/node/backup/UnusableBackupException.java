@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.Serial;
 
 /** Thrown when the backup itself is at fault, not the access to it. A retry would not help. */
-final class UnusableBackupException extends IOException {
+public final class UnusableBackupException extends IOException {
 
   @Serial private static final long serialVersionUID = 1;
 

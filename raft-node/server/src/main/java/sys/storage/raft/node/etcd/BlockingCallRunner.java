@@ -34,26 +34,33 @@ final class BlockingCallRunner {
     // Set an empty cancel handler, because without one gRPC throws an exception when a response is
     // sent to a client that has disconnected.
     out.setOnCancelHandler(() -> {});
-    // Fork the context so that a cancellation does not reach the work. The work may still have to
-    // clean up for its client, for example by leaving a lock queue. For that reason, the work also
-    // has its own memory.
+    detach(
+        () -> {
+          try {
+            work.run();
+          } catch (RuntimeException e) {
+            if (!out.isCancelled()) {
+              out.onError(EtcdErrors.of(e));
+            }
+          }
+        });
+  }
+
+  /**
+   * Starts work that outlives the current call, with the call's credentials and with memory of its
+   * own. The work may still have to clean up for its client, for example by leaving a lock queue.
+   */
+  static void detach(Work work) {
     var memory = new CallMemory(CallMemory.current().account());
+    Runnable run =
+        () -> {
+          try (memory) {
+            work.run();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        };
     Context context = memory.addTo(Context.current().fork());
-    Thread.ofVirtual()
-        .name("etcd-call")
-        .start(
-            UncaughtErrors.reporting(
-                context.wrap(
-                    () -> {
-                      try (memory) {
-                        work.run();
-                      } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                      } catch (RuntimeException e) {
-                        if (!out.isCancelled()) {
-                          out.onError(EtcdErrors.of(e));
-                        }
-                      }
-                    })));
+    Thread.ofVirtual().name("etcd-call").start(UncaughtErrors.reporting(context.wrap(run)));
   }
 }

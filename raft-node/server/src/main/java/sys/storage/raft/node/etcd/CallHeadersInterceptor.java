@@ -7,18 +7,13 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/** Makes the headers of a call available to the services. */
+/** Tells the services whether another member has forwarded a call. */
 final class CallHeadersInterceptor implements ServerInterceptor {
 
-  private static final Metadata.Key<String> FORWARDED_BY = key("raft-forwarded");
-  private static final Metadata.Key<String> HAS_LEADER = key("hasleader");
+  private static final Metadata.Key<String> FORWARDED_BY =
+      Metadata.Key.of("raft-forwarded", Metadata.ASCII_STRING_MARSHALLER);
 
   private static final Context.Key<Boolean> FORWARDED = Context.key("forwarded");
-  private static final Context.Key<Boolean> NEEDS_LEADER = Context.key("needs-leader");
-
-  private static Metadata.Key<String> key(String name) {
-    return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
-  }
 
   /** Returns the headers that mark a call as forwarded by the given member. */
   static Metadata forwardedBy(String member) {
@@ -32,22 +27,11 @@ final class CallHeadersInterceptor implements ServerInterceptor {
     return FORWARDED.get() != null;
   }
 
-  /** Returns whether the client wants its stream to end when this member has no known leader. */
-  static boolean needsLeader() {
-    return NEEDS_LEADER.get() != null;
-  }
-
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    boolean forwarded = headers.containsKey(FORWARDED_BY);
-    boolean needsLeader = headers.containsKey(HAS_LEADER);
-    if (!forwarded && !needsLeader) {
-      return next.startCall(call, headers);
-    }
-    Context context = Context.current();
-    context = forwarded ? context.withValue(FORWARDED, true) : context;
-    context = needsLeader ? context.withValue(NEEDS_LEADER, true) : context;
-    return Contexts.interceptCall(context, call, headers, next);
+    return headers.containsKey(FORWARDED_BY)
+        ? Contexts.interceptCall(Context.current().withValue(FORWARDED, true), call, headers, next)
+        : next.startCall(call, headers);
   }
 }

@@ -59,7 +59,7 @@ final class CallerAuthenticator implements ServerInterceptor {
   }
 
   private final KeyValueState state;
-  private final Tokens tokens = new Tokens();
+  private final Tokens tokens;
   private final Optional<OptionalTlsNegotiator> tls;
 
   /**
@@ -67,6 +67,7 @@ final class CallerAuthenticator implements ServerInterceptor {
    */
   CallerAuthenticator(KeyValueState state, Optional<OptionalTlsNegotiator> tls) {
     this.state = state;
+    this.tokens = new Tokens(() -> state.secret().keyPrefix());
     this.tls = tls;
   }
 

@@ -3,6 +3,7 @@ package sys.storage.raft.node.etcd;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.etcd.api.ClusterGrpc;
 import sys.storage.raft.etcd.api.Member;
@@ -24,21 +25,34 @@ import sys.storage.raft.node.transport.PeerAddresses;
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private final LocalMember self;
+  private final LinearizableQueryExecutor fresh;
   private final PeerAddresses addresses;
   private final Optional<NodeTls> tls;
 
   /**
    * @param tls empty if the node does not use TLS
    */
-  ClusterService(LocalMember self, PeerAddresses addresses, Optional<NodeTls> tls) {
+  ClusterService(
+      LocalMember self,
+      LinearizableQueryExecutor fresh,
+      PeerAddresses addresses,
+      Optional<NodeTls> tls) {
     this.self = self;
+    this.fresh = fresh;
     this.addresses = addresses;
     this.tls = tls;
   }
 
   @Override
   public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> out) {
-    RaftMember member = self.present();
+    EtcdRequestRouter.respond(
+        request.getLinearizable()
+            ? fresh.ask(ClusterGrpc.getMemberListMethod(), request, (member, _) -> members(member))
+            : CompletableFuture.completedFuture(members(self.present())),
+        out);
+  }
+
+  private MemberListResponse members(RaftMember member) {
     var response = MemberListResponse.newBuilder().setHeader(ResponseHeaders.of(member));
     // Clients connect to these URLs, and may not be set up for TLS yet. Advertise https only once
     // TLS is required.
@@ -53,8 +67,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
               .addClientURLs(scheme + addresses.etcd(each).toString().substring("http".length()))
               .setIsLearner(!configuration.isVoter(each)));
     }
-    out.onNext(response.build());
-    out.onCompleted();
+    return response.build();
   }
 
   private static void refuse(StreamObserver<?> out) {

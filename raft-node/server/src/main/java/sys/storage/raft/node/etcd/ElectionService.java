@@ -1,26 +1,19 @@
 package sys.storage.raft.node.etcd;
 
-import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.time.Duration;
-import java.util.Optional;
 import sys.storage.raft.etcd.api.CampaignRequest;
 import sys.storage.raft.etcd.api.CampaignResponse;
-import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.ElectionGrpc;
-import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.etcd.api.LeaderKey;
 import sys.storage.raft.etcd.api.LeaderRequest;
 import sys.storage.raft.etcd.api.LeaderResponse;
 import sys.storage.raft.etcd.api.ProclaimRequest;
 import sys.storage.raft.etcd.api.ProclaimResponse;
-import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
-import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.ResignRequest;
 import sys.storage.raft.etcd.api.ResignResponse;
-import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.state.KeyValueState;
 
 /**
@@ -29,149 +22,97 @@ import sys.storage.raft.node.state.KeyValueState;
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
-  private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
-
   private final KeyValueState state;
-  private final LockQueue line;
+  private final LockQueue queue;
+  private final QueueKeys keys;
 
-  ElectionService(KeyValueState state, LockQueue line) {
+  ElectionService(KeyValueState state, LockQueue queue, QueueKeys keys) {
     this.state = state;
-    this.line = line;
+    this.queue = queue;
+    this.keys = keys;
   }
 
+  /** As in etcd, the response has the header of the moment when the candidate joined the queue. */
   @Override
-  public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> observer) {
-    var out = (ServerCallStreamObserver<CampaignResponse>) observer;
-    BlockingCallRunner.startLong(
+  public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> out) {
+    CoordinationCalls.answerAfter(
         out,
-        () -> {
-          LockQueue.Entry place =
-              line.enter(request.getName(), request.getLease(), request.getValue());
-          if (!line.awaitTurn(request.getName(), place, out::isCancelled)) {
-            var unused = line.leave(place.key());
-            throw Status.ABORTED
-                .withDescription("etcdserver: the lease ended before the election was won")
-                .asRuntimeException();
-          }
-          out.onNext(
-              CampaignResponse.newBuilder()
-                  .setHeader(place.header())
-                  .setLeader(
-                      LeaderKey.newBuilder()
-                          .setName(request.getName())
-                          .setKey(place.key())
-                          .setRev(place.created())
-                          .setLease(place.lease()))
-                  .build());
-          out.onCompleted();
+        waiter -> {
+          QueueKeys.Entry entry =
+              queue
+                  .awaitTurn(request.getName(), request.getLease(), request.getValue(), waiter)
+                  .entry();
+          var leader =
+              LeaderKey.newBuilder()
+                  .setName(entry.name())
+                  .setKey(entry.key())
+                  .setRev(entry.created())
+                  .setLease(entry.lease());
+          return CampaignResponse.newBuilder().setHeader(entry.header()).setLeader(leader).build();
         });
   }
 
   @Override
-  public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> observer) {
-    var out = (ServerCallStreamObserver<ProclaimResponse>) observer;
-    LeaderKey leader = request.getLeader();
-    BlockingCallRunner.start(
+  public void proclaim(ProclaimRequest request, StreamObserver<ProclaimResponse> out) {
+    CoordinationCalls.answer(
         out,
         () -> {
-          var put =
-              PutRequest.newBuilder()
-                  .setKey(leader.getKey())
-                  .setValue(request.getValue())
-                  .setLease(leader.getLease());
-          Optional<ResponseHeader> header =
-              line.change(
+          requireLeader(request.hasLeader());
+          LeaderKey leader = request.getLeader();
+          TxnResponse changed =
+              keys.change(
                   leader.getKey(),
                   leader.getRev(),
-                  RequestOp.newBuilder().setRequestPut(put).build());
-          out.onNext(
-              ProclaimResponse.newBuilder()
-                  .setHeader(header.orElseThrow(ElectionService::notLeader))
-                  .build());
-          out.onCompleted();
-        });
-  }
-
-  private static RuntimeException notLeader() {
-    return Status.UNKNOWN.withDescription("election: not leader").asRuntimeException();
-  }
-
-  @Override
-  public void leader(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
-    var out = (ServerCallStreamObserver<LeaderResponse>) observer;
-    BlockingCallRunner.start(
-        out,
-        () -> {
-          RangeResponse first =
-              line.first(request.getName())
-                  .orElseThrow(
-                      () ->
-                          Status.UNKNOWN
-                              .withDescription("election: no leader")
-                              .asRuntimeException());
-          out.onNext(response(first));
-          out.onCompleted();
-        });
-  }
-
-  private static LeaderResponse response(RangeResponse first) {
-    return LeaderResponse.newBuilder()
-        .setHeader(first.getHeader())
-        .setKv(LockQueue.only(first))
-        .build();
-  }
-
-  /** Streams the current leader, and every change of the leader or of its proclaimed value. */
-  @Override
-  public void observe(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
-    var out = (ServerCallStreamObserver<LeaderResponse>) observer;
-    var responses = new FlowControlledSender<>(out);
-    BlockingCallRunner.startLong(
-        out,
-        () -> {
-          KeyValue told = KeyValue.getDefaultInstance();
-          while (!out.isCancelled()) {
-            responses.awaitReady();
-            long seen = state.revision();
-            told = tellLeader(request, told, responses);
-            var unused = state.awaitRevision(seen + 1, LOOK_AGAIN);
+                  request.getValue(),
+                  keys.leaseFor(leader.getLease()));
+          if (!changed.getSucceeded()) {
+            throw EtcdErrors.unknown("election: not leader");
           }
+          return ProclaimResponse.newBuilder().setHeader(changed.getHeader()).build();
         });
   }
 
-  /**
-   * Sends the leader's entry if it has changed.
-   *
-   * @return the entry that the client knows, without its value, which may be large
-   */
-  private KeyValue tellLeader(
-      LeaderRequest request, KeyValue told, FlowControlledSender<LeaderResponse> out) {
-    Optional<RangeResponse> first = line.first(request.getName());
-    KeyValue present =
-        first.map(it -> LockQueue.only(it).toBuilder().clearValue().build()).orElse(told);
-    if (!present.equals(told)) {
-      out.send(response(first.orElseThrow()));
+  @Override
+  public void resign(ResignRequest request, StreamObserver<ResignResponse> out) {
+    CoordinationCalls.answer(
+        out,
+        () -> {
+          requireLeader(request.hasLeader());
+          LeaderKey leader = request.getLeader();
+          return ResignResponse.newBuilder()
+              .setHeader(keys.remove(leader.getKey(), leader.getRev()).getHeader())
+              .build();
+        });
+  }
+
+  private static void requireLeader(boolean isProvided) {
+    if (!isProvided) {
+      throw EtcdErrors.unknown("\"leader\" field must be provided");
     }
-    return present;
   }
 
   @Override
-  public void resign(ResignRequest request, StreamObserver<ResignResponse> observer) {
-    var out = (ServerCallStreamObserver<ResignResponse>) observer;
-    LeaderKey leader = request.getLeader();
-    BlockingCallRunner.start(
+  public void leader(LeaderRequest request, StreamObserver<LeaderResponse> out) {
+    CoordinationCalls.answer(
         out,
         () -> {
-          var deletion = DeleteRangeRequest.newBuilder().setKey(leader.getKey());
-          Optional<ResponseHeader> header =
-              line.change(
-                  leader.getKey(),
-                  leader.getRev(),
-                  RequestOp.newBuilder().setRequestDeleteRange(deletion).build());
-          var response = ResignResponse.newBuilder();
-          header.ifPresent(response::setHeader);
-          out.onNext(response.build());
-          out.onCompleted();
+          RangeResponse first = keys.first(request.getName());
+          if (first.getKvsCount() == 0) {
+            throw EtcdErrors.unknown("election: no leader");
+          }
+          return LeaderResponse.newBuilder()
+              .setHeader(first.getHeader())
+              .setKv(first.getKvs(0))
+              .build();
         });
+  }
+
+  @Override
+  public void observe(LeaderRequest request, StreamObserver<LeaderResponse> out) {
+    var responses = new FlowControlledSender<>((ServerCallStreamObserver<LeaderResponse>) out);
+    CoordinationCalls.startLong(
+        out,
+        new ElectionObserver(
+            state, keys, request.getName(), responses, CallWaiter.ofCurrentCall()));
   }
 }

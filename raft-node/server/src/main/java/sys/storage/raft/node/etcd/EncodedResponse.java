@@ -72,6 +72,14 @@ record EncodedResponse(ResponseHeader header, Payload body) {
     return method.toBuilder(method.getRequestMarshaller(), responses).build();
   }
 
+  /**
+   * Like {@link #forwarding}, for a call that changes nothing. Such a call is repeated at the next
+   * leader, and its response is forwarded only if it is small.
+   */
+  static <Q> MethodDescriptor<Q, EncodedResponse> forwardingRead(MethodDescriptor<Q, ?> method) {
+    return forwarding(method).toBuilder().setSafe(true).build();
+  }
+
   EncodedResponse with(ResponseHeader changed) {
     return new EncodedResponse(changed, body);
   }

@@ -28,14 +28,41 @@ final class EtcdErrors {
 
   private static final String STANDBY = "etcdserver: not the primary: ";
 
+  private static final String TOO_MANY_REQUESTS = "etcdserver: too many requests: ";
+
   private EtcdErrors() {}
 
   /**
-   * Returns whether the request was refused because this cluster is a standby. A retry is pointless
-   * then, because every member would refuse it.
+   * Returns whether a request failed for lack of a leader or a quorum. The refusal of a standby
+   * does not count, because a retry is pointless then.
    */
-  static boolean isFromStandby(Throwable failure) {
-    return String.valueOf(of(failure).getStatus().getDescription()).startsWith(STANDBY);
+  static boolean isUnavailable(Throwable failure) {
+    Status status = of(failure).getStatus();
+    return status.getCode() == Status.Code.UNAVAILABLE
+        && !String.valueOf(status.getDescription()).startsWith(STANDBY);
+  }
+
+  /** Returns whether the cause of a failure is likely to go away by itself. */
+  static boolean isTransient(Throwable failure) {
+    return isUnavailable(failure)
+        || String.valueOf(of(failure).getStatus().getDescription()).startsWith(TOO_MANY_REQUESTS);
+  }
+
+  /**
+   * Translates the failure of a Lock or Election call. These services of etcd report a refusal as
+   * {@code UNKNOWN}. The codes on which clients retry or log in again are kept.
+   */
+  static StatusRuntimeException ofCoordination(Throwable failure) {
+    StatusRuntimeException error = of(failure);
+    return switch (error.getStatus().getCode()) {
+      case INVALID_ARGUMENT, NOT_FOUND, PERMISSION_DENIED ->
+          unknown(String.valueOf(error.getStatus().getDescription()));
+      default -> error;
+    };
+  }
+
+  static StatusRuntimeException unknown(String text) {
+    return Status.UNKNOWN.withDescription(text).asRuntimeException();
   }
 
   /** Creates the error for a request that this member cannot execute now and has not executed. */
@@ -75,7 +102,7 @@ final class EtcdErrors {
 
   static StatusRuntimeException tooManyRequests(String reason) {
     return Status.RESOURCE_EXHAUSTED
-        .withDescription("etcdserver: too many requests: " + reason)
+        .withDescription(TOO_MANY_REQUESTS + reason)
         .asRuntimeException();
   }
 

@@ -73,16 +73,20 @@ public final class EtcdPort implements AutoCloseable {
     var credentials = new CallerAuthenticator(state, channels);
     EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     var leader = new EtcdRequestRouter(node, addresses, store, tls, credentials, threads);
-    var fresh = new LinearizableQueryExecutor(self, leader, store, () -> store.readable(false));
+    var fresh =
+        new LinearizableQueryExecutor(self, leader, store, () -> store.readable(false, threads));
     // A standby cluster refuses linearizable reads, but users must still be able to log in there
     // for serializable reads and watches. Queries about users and roles therefore wait only for
     // this cluster's latest state, which may be behind that of the primary cluster.
     var accounts = new LinearizableQueryExecutor(self, leader, store, () -> store.current(false));
     var keys = new KvService(state, self, leader, fresh, credentials);
-    var leases = new LeaseService(node, state, leader, credentials, account);
+    var leases = new LeaseService(node, state, leader, store, credentials, account);
     var watches = new WatchService(state, self, credentials, account);
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
-    var line = new LockQueue(state, keys, leases);
+    EtcdMetrics.register(metrics.registry(), node, state);
+    var queueKeys = new QueueKeys(keys, leases);
+    var queue = new LockQueue(state, queueKeys, self);
+    var leaderRequirement = new LeaderRequirement(self);
     ClientQuota quota =
         ClientQuota.divided("etcd", account.limits().connectionsPerPort(), connectionsPerClient)
             .charging(account, tls.isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
@@ -93,11 +97,11 @@ public final class EtcdPort implements AutoCloseable {
                 keys,
                 leases,
                 watches,
-                new ClusterService(self, addresses, tls),
+                new ClusterService(self, accounts, addresses, tls),
                 new MaintenanceService(state, self, store, credentials),
                 new AuthService(state, leader, accounts, credentials, passwords),
-                new LockService(line),
-                new ElectionService(state, line),
+                new LockService(queue, queueKeys),
+                new ElectionService(state, queue, queueKeys),
                 new HealthStatusManager().getHealthService(),
                 ProtoReflectionServiceV1.newInstance())
             .map(
@@ -106,7 +110,8 @@ public final class EtcdPort implements AutoCloseable {
                         service,
                         new AuthorizationInterceptor(state, credentials),
                         credentials,
-                        new CallHeadersInterceptor())) // The last interceptor runs first.
+                        new CallHeadersInterceptor(),
+                        leaderRequirement)) // The last interceptor runs first.
             .toList();
     var pages =
         new MonitoringEndpoints(
@@ -127,6 +132,7 @@ public final class EtcdPort implements AutoCloseable {
             () -> {
               server.cutOffStalledClients();
               watches.tick();
+              leaderRequirement.tick();
               channels.ifPresent(OptionalTlsNegotiator::endForbidden);
               store.connect();
             },
@@ -137,6 +143,7 @@ public final class EtcdPort implements AutoCloseable {
         () -> {
           watches.close();
           leases.close();
+          queue.close();
         };
     try {
       return new EtcdPort(

@@ -5,7 +5,6 @@ import com.google.protobuf.Parser;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
@@ -13,13 +12,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
-import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.etcd.api.ClusterGrpc;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.http.RequestLog;
@@ -70,7 +70,7 @@ final class EtcdRequestRouter implements AutoCloseable {
               LeaseGrpc.getLeaseKeepAliveMethod(),
               LeaseGrpc.getLeaseTimeToLiveMethod(),
               LeaseGrpc.getLeaseLeasesMethod(),
-              KVGrpc.getRangeMethod())
+              ClusterGrpc.getMemberListMethod())
           .map(MethodDescriptor::getFullMethodName)
           .collect(Collectors.toUnmodifiableSet());
 
@@ -147,7 +147,21 @@ final class EtcdRequestRouter implements AutoCloseable {
   /** Runs a request on whichever member leads. */
   <Q, A> CompletableFuture<A> ask(
       MethodDescriptor<Q, A> method, Q request, AtLeader<Q, A> atLeader) {
-    return ask(new Question<>(method, request, atLeader, false));
+    return ask(method, request, atLeader, () -> false);
+  }
+
+  /**
+   * Runs a request that a follower may be able to send to the leader through the {@link Store}.
+   *
+   * @param byStore whether {@code work} can now run on a follower
+   */
+  <Q, A> CompletableFuture<A> ask(
+      MethodDescriptor<Q, A> method, Q request, AtLeader<Q, A> work, BooleanSupplier byStore) {
+    return ask(new Question<>(method, request, work, byStore));
+  }
+
+  Executor eventLoop() {
+    return eventLoop;
   }
 
   /** Executes a command for the caller on whichever member leads. */
@@ -158,18 +172,17 @@ final class EtcdRequestRouter implements AutoCloseable {
         (reply, header) -> EncodedResponse.ofReply(reply, header, memory);
     AtLeader<Q, EncodedResponse> execution =
         (member, asked) -> prepare(member, kind, asked, decoder).get();
-    return ask(new Question<>(method, request, execution, true));
+    return ask(method, request, execution, store::takesCommands);
   }
 
   /**
    * A request for the leader.
    *
    * @param method the RPC to call if the leader cannot be reached through the {@link Store}
-   * @param isCommand whether the leader only has to execute a command. A follower can then send the
-   *     command through the store instead of forwarding the RPC
+   * @param byStore whether a follower can use the store instead of forwarding the RPC
    */
   private record Question<Q, A>(
-      MethodDescriptor<Q, A> method, Q request, AtLeader<Q, A> atLeader, boolean isCommand) {}
+      MethodDescriptor<Q, A> method, Q request, AtLeader<Q, A> atLeader, BooleanSupplier byStore) {}
 
   private <Q, A> CompletableFuture<A> ask(Question<Q, A> question) {
     boolean mayForward = !CallHeadersInterceptor.isForwarded();
@@ -202,10 +215,10 @@ final class EtcdRequestRouter implements AutoCloseable {
   }
 
   private static boolean mayRepeat(Question<?, ?> question, Throwable failure) {
+    MethodDescriptor<?, ?> method = question.method();
     return EtcdErrors.isNotExecuted(failure)
-        || (IDEMPOTENT.contains(question.method().getFullMethodName())
-            && !EtcdErrors.isFromStandby(failure)
-            && EtcdErrors.of(failure).getStatus().getCode() == Status.Code.UNAVAILABLE);
+        || ((method.isSafe() || IDEMPOTENT.contains(method.getFullMethodName()))
+            && EtcdErrors.isUnavailable(failure));
   }
 
   private <Q, A> CompletableFuture<A> once(Question<Q, A> question, boolean mayForward) {
@@ -216,8 +229,8 @@ final class EtcdRequestRouter implements AutoCloseable {
     CoreStatus status = member.get().status();
     // Forwarding over the peer port is faster, but drops the request ID. If request logging is on,
     // forward the whole RPC instead, so that the follower and the leader log the same ID.
-    boolean byStore = question.isCommand() && mayForward && !RequestLog.isOn();
-    if (status.role() == Role.LEADER || (byStore && store.takesCommands())) {
+    boolean byStore = mayForward && !RequestLog.isOn();
+    if (status.role() == Role.LEADER || (byStore && question.byStore().getAsBoolean())) {
       return question.atLeader().answer(member.get(), question.request());
     }
     return status
@@ -318,6 +331,12 @@ final class EtcdRequestRouter implements AutoCloseable {
             ? member.executeForCluster(command).thenApply(receive)
             : store.execute(command, WhenBehind.FAIL, eventLoop, receive);
     return received.thenApply(Supplier::get);
+  }
+
+  /** Returns the response in a result, or throws the result's error. */
+  static <A extends MessageLite> A response(
+      RaftMember member, CommandResult result, Parser<A> parser) {
+    return response(member, false, result, parsing(parser));
   }
 
   private static <A> A response(

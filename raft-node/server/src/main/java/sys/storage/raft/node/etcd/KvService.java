@@ -1,5 +1,6 @@
 package sys.storage.raft.node.etcd;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -8,7 +9,6 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.CompactionResponse;
@@ -22,13 +22,12 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RangeStreamResponse;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.EtcdCommandCost;
 import sys.storage.raft.node.state.EtcdRangeOrder;
 import sys.storage.raft.node.state.EtcdRangeReader;
+import sys.storage.raft.node.state.EtcdTxnReader;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -39,7 +38,9 @@ final class KvService extends KVGrpc.KVImplBase {
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(5);
 
   private static final MethodDescriptor<RangeRequest, EncodedResponse> RANGE =
-      EncodedResponse.forwarding(KVGrpc.getRangeMethod());
+      EncodedResponse.forwardingRead(KVGrpc.getRangeMethod());
+  private static final MethodDescriptor<TxnRequest, EncodedResponse> READ_ONLY_TXN =
+      EncodedResponse.forwardingRead(KVGrpc.getTxnMethod());
   private static final MethodDescriptor<PutRequest, EncodedResponse> PUT =
       EncodedResponse.forwarding(KVGrpc.getPutMethod());
   private static final MethodDescriptor<DeleteRangeRequest, EncodedResponse> DELETE =
@@ -55,6 +56,8 @@ final class KvService extends KVGrpc.KVImplBase {
   private final LinearizableQueryExecutor fresh;
   private final CallerAuthenticator credentials;
   private final RangeDeleter deletion;
+  private final Query<RangeRequest, EncodedResponse> ranges;
+  private final Query<TxnRequest, EncodedResponse> transactions;
 
   KvService(
       KeyValueState state,
@@ -67,6 +70,8 @@ final class KvService extends KVGrpc.KVImplBase {
     this.leader = leader;
     this.fresh = fresh;
     this.credentials = credentials;
+    this.ranges = KvQuery.ofRanges(state, credentials);
+    this.transactions = KvQuery.ofTransactions(state, credentials);
     this.deletion = new RangeDeleter(state, part -> command(DELETE, Kind.DELETE_RANGE, part));
   }
 
@@ -107,37 +112,43 @@ final class KvService extends KVGrpc.KVImplBase {
     }
   }
 
-  /**
-   * Reads locally if this member can guarantee the requested consistency, otherwise at the leader.
-   * A large response is never forwarded. This member then catches up, and reads locally.
-   */
   CompletableFuture<EncodedResponse> range(RangeRequest request) {
-    RaftMember member = self.present();
-    Executor threads = BlockingCallRunner.threads();
-    if (request.getSerializable()) {
-      return CompletableFuture.supplyAsync(() -> read(member, request), threads);
-    }
+    return request.getSerializable()
+        ? ranges.answer(self.present(), request)
+        : readNewest(RANGE, request, request.getKey(), ranges);
+  }
+
+  /**
+   * Reads locally if this member can confirm that it is up to date, otherwise at the leader. A
+   * large response is never forwarded. This member then catches up, and reads locally.
+   *
+   * @param key any key that the request reads
+   */
+  private <Q> CompletableFuture<EncodedResponse> readNewest(
+      MethodDescriptor<Q, EncodedResponse> method,
+      Q request,
+      ByteString key,
+      Query<Q, EncodedResponse> read) {
     return fresh
-        .ask(RANGE, request, this::read)
+        .ask(method, request, read)
         .exceptionallyComposeAsync(
             failure -> {
               if (!LeaderChannel.isTooLarge(failure)) {
                 return CompletableFuture.failedFuture(failure);
               }
-              awaitNewest(request);
-              return CompletableFuture.completedFuture(read(member, request));
+              awaitNewest(key);
+              return CompletableFuture.completedFuture(read.at(self.present(), request));
             },
-            threads);
+            BlockingCallRunner.threads());
   }
 
   /**
    * Blocks until this member is up to date. A linearizable read of one key, here or at the leader,
    * gives the revision to wait for.
    */
-  void awaitNewest(RangeRequest request) {
-    RangeRequest first =
-        RangeRequest.newBuilder().setKey(request.getKey()).setCountOnly(true).build();
-    long revision = fresh.ask(RANGE, first, this::read).join().header().getRevision();
+  void awaitNewest(ByteString key) {
+    RangeRequest first = RangeRequest.newBuilder().setKey(key).setCountOnly(true).build();
+    long revision = fresh.ask(RANGE, first, ranges).join().header().getRevision();
     try {
       if (!state.awaitRevision(revision - EtcdRangeReader.FIRST_REVISION, CATCH_UP_TIME)) {
         throw EtcdErrors.timedOut();
@@ -145,20 +156,6 @@ final class KvService extends KVGrpc.KVImplBase {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw EtcdErrors.stopped();
-    }
-  }
-
-  private EncodedResponse read(RaftMember member, RangeRequest request) {
-    try {
-      state
-          .rights()
-          .require(Use.READ, credentials.caller(), request.getKey(), request.getRangeEnd());
-      CallMemory memory = CallMemory.current();
-      EtcdRangeReader.Encoded found = EtcdRangeReader.read(state, request, memory.responses());
-      return new EncodedResponse(
-          ResponseHeaders.of(member, found.etcdRevision()), memory.own(found.body()));
-    } catch (EtcdFailure refused) {
-      throw EtcdErrors.of(refused);
     }
   }
 
@@ -207,7 +204,12 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   CompletableFuture<EncodedResponse> txn(TxnRequest request) {
-    return command(TXN, Kind.TXN, request);
+    if (!EtcdTxnReader.onlyReads(request)) {
+      return command(TXN, Kind.TXN, request);
+    }
+    return EtcdTxnReader.isSerializable(request)
+        ? transactions.answer(self.present(), request)
+        : readNewest(READ_ONLY_TXN, request, EtcdTxnReader.firstKey(request), transactions);
   }
 
   @Override

@@ -23,7 +23,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLContext;
-import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.tls.NodeTls;
 
@@ -91,11 +90,9 @@ final class LeaderChannel implements AutoCloseable {
             });
   }
 
-  /** The size of a range is unknown in advance, so no memory can be reserved for a large one. */
+  /** The size of a read is unknown in advance, so no memory can be reserved for a large one. */
   private static int maxResponseBytes(MethodDescriptor<?, ?> method) {
-    return method.getFullMethodName().equals(KVGrpc.getRangeMethod().getFullMethodName())
-        ? MemoryPool.SMALL_BYTES
-        : MAX_RESPONSE_BYTES;
+    return method.isSafe() ? MemoryPool.SMALL_BYTES : MAX_RESPONSE_BYTES;
   }
 
   /** Returns whether a call failed because its response is too large to be forwarded. */

@@ -28,7 +28,6 @@ import sys.storage.raft.etcd.api.LeaseStatus;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveResponse;
 import sys.storage.raft.node.lease.Lessor;
-import sys.storage.raft.node.lease.RenewalResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
@@ -46,6 +45,7 @@ import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.store.Store;
 
 /** Serves the lease RPCs, and revokes leases that no client renews. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseable {
@@ -74,6 +74,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   private final EtcdRequestRouter leader;
   private final CallerAuthenticator credentials;
   private final Lessor lessor = new Lessor(new Replicated(), System::nanoTime);
+  private final LeaseRenewer renewer;
   private final long mostLeases;
   private final Reservation leaseMemory;
   private final Thread looking;
@@ -82,6 +83,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
       RaftNode node,
       KeyValueState state,
       EtcdRequestRouter leader,
+      Store store,
       CallerAuthenticator credentials,
       MemoryAccount account) {
     this.mostLeases = account.limits().leases();
@@ -90,6 +92,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
     this.state = state;
     this.leader = leader;
     this.credentials = credentials;
+    this.renewer = new LeaseRenewer(state, lessor, leader, store, credentials);
+    store.answerRenewals(renewer::renewForwarded);
     this.looking = Thread.ofVirtual().name("leases").start(UncaughtErrors.reporting(this::watch));
   }
 
@@ -170,8 +174,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   }
 
   /**
-   * Revokes a lease. A lease with very many keys takes several commands, each with its own
-   * revision.
+   * Revokes a lease. A lease with more data than one command may delete takes several commands,
+   * each with its own revision.
    */
   private CompletableFuture<LeaseRevokeResponse> revoke(
       RaftMember member, LeaseRevokeRequest request) {
@@ -188,19 +192,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   @Override
   public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
       StreamObserver<LeaseKeepAliveResponse> out) {
-    return new KeepAliveStream((ServerCallStreamObserver<LeaseKeepAliveResponse>) out, this::renew);
-  }
-
-  private CompletableFuture<LeaseKeepAliveResponse> renew(LeaseKeepAliveRequest request) {
-    return leader.ask(
-        LeaseGrpc.getLeaseKeepAliveMethod(),
-        request,
-        (member, asked) -> {
-          check(caller -> state.requireKeysOfLease(Use.WRITE, caller, asked.getID()));
-          return lessor
-              .renew(member, asked.getID())
-              .thenApply(renewal -> renewed(member, asked.getID(), renewal));
-        });
+    return new KeepAliveStream(
+        (ServerCallStreamObserver<LeaseKeepAliveResponse>) out, renewer::renew);
   }
 
   /** Checks a caller's permissions. */
@@ -217,25 +210,6 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
         throw EtcdErrors.of(refused);
       }
     }
-  }
-
-  private static LeaseKeepAliveResponse renewed(RaftMember member, long id, RenewalResult renewal) {
-    // A standby cluster refuses renewals. The primary cluster would not learn of the renewal, and
-    // would revoke the lease anyway.
-    Optional<RetryableRefusal> refusal = member.admission().readRefusal();
-    if (refusal.isPresent()) {
-      throw EtcdErrors.of(refusal.get());
-    }
-    return LeaseKeepAliveResponse.newBuilder()
-        .setHeader(ResponseHeaders.of(member))
-        .setID(id)
-        .setTTL(
-            switch (renewal) {
-              case RenewalResult.Renewed(long seconds) -> seconds;
-              case RenewalResult.Over() -> 0;
-              case RenewalResult.NotLeading() -> throw EtcdErrors.noLeader();
-            })
-        .build();
   }
 
   @Override
@@ -259,7 +233,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
           }
         });
     return member
-        .readable(false)
+        .readable(false, Runnable::run)
         .thenApplyAsync(
             result -> {
               if (result instanceof RetryableRefusal notNow) {
@@ -308,12 +282,24 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   public void leaseLeases(LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> out) {
     EtcdRequestRouter.respond(
         CallMemory.current()
-            .withRoomFor(
-                (long) state.leaseCount() * LISTED_LEASE_BYTES,
-                () ->
-                    leader.ask(
-                        LeaseGrpc.getLeaseLeasesMethod(), request, (member, _) -> list(member))),
+            .withRoomFor((long) state.leaseCount() * LISTED_LEASE_BYTES, () -> list(request)),
         out);
+  }
+
+  /** Only the leader knows the order. Without a leader, this member answers itself, as in etcd. */
+  private CompletableFuture<LeaseLeasesResponse> list(LeaseLeasesRequest request) {
+    RaftMember self = node.member().orElseThrow(EtcdErrors::noLeader);
+    if (self.status().leader().isEmpty()) {
+      return list(self);
+    }
+    return leader
+        .ask(LeaseGrpc.getLeaseLeasesMethod(), request, (member, _) -> list(member))
+        .exceptionallyComposeAsync(
+            failure ->
+                EtcdErrors.isUnavailable(failure)
+                    ? list(self)
+                    : CompletableFuture.failedFuture(failure),
+            BlockingCallRunner.threads());
   }
 
   private CompletableFuture<LeaseLeasesResponse> list(RaftMember member) {

@@ -36,12 +36,6 @@ final class LinearizableQueryExecutor {
     this.store = store;
   }
 
-  /** Finds the answer in the state of a member; may block. */
-  @FunctionalInterface
-  interface Query<Q, A> {
-    A at(RaftMember member, Q request);
-  }
-
   <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request, Query<Q, A> look) {
     RaftMember member = self.present();
     EtcdRequestRouter.AtLeader<Q, A> fresh = (at, asked) -> answer(at, asked, look);
@@ -60,16 +54,16 @@ final class LinearizableQueryExecutor {
   }
 
   private <Q, A> CompletableFuture<A> answer(RaftMember member, Q request, Query<Q, A> look) {
-    // The query may block, so it must not run on the thread that confirms reads.
+    // The thread that confirms reads must stay free for the protocol.
     return confirmation
         .get()
-        .thenApplyAsync(
+        .thenComposeAsync(
             result -> {
               if (result instanceof RetryableRefusal notNow) {
                 throw EtcdErrors.of(notNow);
               }
-              return look.at(member, request);
+              return look.answer(member, request);
             },
-            BlockingCallRunner.threads());
+            Context.current().fixedContextExecutor(leader.eventLoop()));
   }
 }

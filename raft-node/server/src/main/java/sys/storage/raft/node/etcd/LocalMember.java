@@ -13,6 +13,10 @@ final class LocalMember {
     this.node = node;
   }
 
+  boolean knowsLeader() {
+    return node.member().flatMap(member -> member.status().leader()).isPresent();
+  }
+
   /**
    * @throws io.grpc.StatusRuntimeException if the node has not joined a cluster or has been removed
    */

@@ -1,8 +1,6 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import sys.storage.raft.etcd.api.LockGrpc;
 import sys.storage.raft.etcd.api.LockRequest;
@@ -13,41 +11,31 @@ import sys.storage.raft.etcd.api.UnlockResponse;
 /** Distributed locks. The first client in a {@link LockQueue} holds the lock. */
 final class LockService extends LockGrpc.LockImplBase {
 
-  private final LockQueue line;
+  private final LockQueue queue;
+  private final QueueKeys keys;
 
-  LockService(LockQueue line) {
-    this.line = line;
+  LockService(LockQueue queue, QueueKeys keys) {
+    this.queue = queue;
+    this.keys = keys;
   }
 
   @Override
-  public void lock(LockRequest request, StreamObserver<LockResponse> observer) {
-    var out = (ServerCallStreamObserver<LockResponse>) observer;
-    BlockingCallRunner.startLong(
+  public void lock(LockRequest request, StreamObserver<LockResponse> out) {
+    CoordinationCalls.answerAfter(
         out,
-        () -> {
-          LockQueue.Entry place =
-              line.enter(request.getName(), request.getLease(), ByteString.EMPTY);
-          if (line.awaitTurn(request.getName(), place, out::isCancelled)) {
-            out.onNext(
-                LockResponse.newBuilder().setHeader(place.header()).setKey(place.key()).build());
-            out.onCompleted();
-          } else {
-            var unused = line.leave(place.key());
-            throw Status.ABORTED
-                .withDescription("etcdserver: the lease ended before the lock was free")
-                .asRuntimeException();
-          }
+        waiter -> {
+          LockQueue.Turn turn =
+              queue.awaitTurn(request.getName(), request.getLease(), ByteString.EMPTY, waiter);
+          return LockResponse.newBuilder()
+              .setHeader(turn.header())
+              .setKey(turn.entry().key())
+              .build();
         });
   }
 
   @Override
-  public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> observer) {
-    var out = (ServerCallStreamObserver<UnlockResponse>) observer;
-    BlockingCallRunner.start(
-        out,
-        () -> {
-          out.onNext(UnlockResponse.newBuilder().setHeader(line.leave(request.getKey())).build());
-          out.onCompleted();
-        });
+  public void unlock(UnlockRequest request, StreamObserver<UnlockResponse> out) {
+    CoordinationCalls.answer(
+        out, () -> UnlockResponse.newBuilder().setHeader(keys.remove(request.getKey())).build());
   }
 }

@@ -65,6 +65,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             .setStorageVersion(STORAGE_VERSION)
             .setDbSize(state.memoryBytes())
             .setDbSizeInUse(state.memoryBytes())
+            .setDbSizeQuota(member.memoryQuota())
             .setLeader(status.leader().map(ResponseHeaders::id).orElse(0L))
             .setRaftIndex(status.commitIndex())
             .setRaftTerm(status.term())

@@ -40,7 +40,7 @@ final class RangeStreamTask implements BlockingCallRunner.Work {
   @Override
   public void run() throws InterruptedException {
     if (!request.getSerializable()) {
-      keys.awaitNewest(request);
+      keys.awaitNewest(request.getKey());
     }
     try {
       state

@@ -7,9 +7,9 @@ import java.security.MessageDigest;
 import java.util.concurrent.CompletionException;
 import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.node.backup.member.BackupSnapshotTaker;
+import sys.storage.raft.node.backup.member.ExportedSnapshot;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
-import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.store.Store;
 
@@ -33,7 +33,7 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
 
   @Override
   public void run() throws InterruptedException {
-    try (OpenSnapshotFile snapshot =
+    try (ExportedSnapshot snapshot =
         BackupSnapshotTaker.take(member, store, TransferThrottle.UNLIMITED)) {
       send(snapshot);
     } catch (IOException | CompletionException e) {
@@ -42,7 +42,7 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
     out.end();
   }
 
-  private void send(OpenSnapshotFile snapshot) throws IOException, InterruptedException {
+  private void send(ExportedSnapshot snapshot) throws IOException, InterruptedException {
     long size = snapshot.metadata().sizeBytes();
     byte[] filling = EtcdctlSnapshotFormat.filling(size);
     left = size + filling.length + hash.getDigestLength();

@@ -24,7 +24,6 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
   private final LocalMember self;
   private final CallerAuthenticator credentials;
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
-  private final KeyValueState.Subscription revisions;
 
   WatchService(
       KeyValueState state,
@@ -36,7 +35,6 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
     this.state = state;
     this.self = self;
     this.credentials = credentials;
-    this.revisions = state.onRevision(_ -> streams.forEach(WatchStream::wake));
   }
 
   @Override
@@ -47,8 +45,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
             self.present(),
             (ServerCallStreamObserver<WatchResponse>) out,
             credentials,
-            CallHeadersInterceptor.needsLeader(),
-            client -> new WatchMultiplexer(state, client, largeRevisions, account),
+            client -> new WatchMultiplexer(state, client, largeRevisions, account, client::wake),
             streams::remove);
     streams.add(stream);
     stream.begin();
@@ -68,7 +65,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
 
   @Override
   public void close() {
-    revisions.close();
+
     streams.forEach(WatchStream::stop);
   }
 }

@@ -51,19 +51,12 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
 
   private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  /**
-   * How long this member may be without a known leader before it fails a stream whose client has
-   * set the {@code hasleader} header. This is longer than an election takes, so an ordinary change
-   * of leader does not end the stream.
-   */
-  private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
-
   private final KeyValueState state;
   private final RaftMember member;
   private final ServerCallStreamObserver<WatchResponse> out;
   private final ApiCall call = ApiCall.current();
   private final CallerAuthenticator credentials;
-  private final boolean needsLeader;
+
   private final Consumer<WatchStream> ended;
   private final CallMemory memory = CallMemory.current();
   private final Context context = Context.current().fork();
@@ -77,7 +70,6 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   private final WatchMultiplexer watches;
 
   private volatile long lastProgressNanos = System.nanoTime();
-  private volatile long ledNanos = lastProgressNanos;
 
   /** The number of watches on this stream, published for other threads. */
   private volatile int open;
@@ -90,14 +82,13 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       RaftMember member,
       ServerCallStreamObserver<WatchResponse> out,
       CallerAuthenticator credentials,
-      boolean needsLeader,
-      Function<WatchResponseSink, WatchMultiplexer> watches,
+      Function<WatchStream, WatchMultiplexer> watches,
       Consumer<WatchStream> ended) {
     this.state = state;
     this.member = member;
     this.out = out;
     this.credentials = credentials;
-    this.needsLeader = needsLeader;
+
     this.ended = ended;
     this.watches = watches.apply(this);
   }
@@ -122,12 +113,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
     }
   }
 
-  /** Wakes the stream if one of its timers is due. */
+  /** Wakes the stream if progress notifications are due. */
   void tick() {
-    if (member.status().leader().isPresent()) {
-      ledNanos = System.nanoTime();
-    }
-    if (isProgressDue() || isCutOff()) {
+    if (isProgressDue()) {
       wake();
     }
   }
@@ -216,9 +204,6 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       lastProgressNanos = System.nanoTime();
       watches.tellProgress();
     }
-    if (isCutOff()) {
-      throw EtcdErrors.noLeader();
-    }
   }
 
   private RuntimeException endReason() {
@@ -237,16 +222,6 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
 
   private boolean isProgressDue() {
     return System.nanoTime() - lastProgressNanos >= PROGRESS_NANOS;
-  }
-
-  /**
-   * Whether the client requires a leader and there is none. A partitioned member sees no changes,
-   * so the client should switch members.
-   */
-  private boolean isCutOff() {
-    return needsLeader
-        && member.status().leader().isEmpty()
-        && System.nanoTime() - ledNanos > LEADERLESS_NANOS;
   }
 
   @Override
@@ -293,9 +268,11 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
         || (clientRead.tryAcquire(BRIEF_MILLIS, TimeUnit.MILLISECONDS) && out.isReady())) {
       return;
     }
-    try (Reservation _ = memory.chargeThread()) {
-      while (!out.isReady() && !over) {
-        clientRead.acquire();
+    if (!over) {
+      try (Reservation _ = memory.chargeThread()) {
+        while (!out.isReady() && !over) {
+          clientRead.acquire();
+        }
       }
     }
     if (over) {

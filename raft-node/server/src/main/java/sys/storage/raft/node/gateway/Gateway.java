@@ -15,6 +15,7 @@ import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +45,7 @@ public final class Gateway implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Gateway.class);
 
+  private static final String TIMEOUT = "grpc-timeout";
   private static final int CHUNK_BYTES = 64 << 10;
 
   /** A message counts as this many fields: itself, its key and one more. */
@@ -84,6 +86,7 @@ public final class Gateway implements AutoCloseable {
     connection
         .pipeline()
         .addLast(
+            new HttpChunk.Unwrapper(),
             new HttpServerCodec(headBytes, headBytes, CHUNK_BYTES),
             new HttpServerKeepAliveHandler(),
             new HttpServerExpectContinueHandler(),
@@ -106,6 +109,8 @@ public final class Gateway implements AutoCloseable {
       exchange.answer(HttpResponseStatus.OK);
     } else if (!Routes.isOne(path)) {
       work(exchange, () -> pages.answer(exchange));
+    } else if (WebSocketHandshake.isRequested(exchange) && routes.find(path).isPresent()) {
+      WebSocketHandshake.answer(exchange, port, routes.find(path).orElseThrow());
     } else if (!exchange.method().equals(HttpMethod.POST)) {
       refuse(exchange, Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
     } else {
@@ -143,6 +148,7 @@ public final class Gateway implements AutoCloseable {
     CallRegistry.onLoop(
         exchange.loop(),
         () -> {
+          Optional.ofNullable(exchange.headers().get(TIMEOUT)).ifPresent(call::failAfter);
           call.start(GrpcMetadataConverter.of(exchange.headers()));
           exchange.listen(call);
         });

@@ -1,7 +1,9 @@
 package sys.storage.raft.node.gateway;
 
 import io.grpc.Attributes;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -16,12 +18,14 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.EventExecutor;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.rpc.ByteSource;
 import sys.storage.raft.node.rpc.CallMemory;
@@ -70,6 +74,7 @@ final class GatewayHttpExchange {
   private final ResponseSender sender;
   private final Attributes client;
   private volatile Listener listener = NONE;
+  private volatile boolean chunkPerLine;
 
   /**
    * Creates an exchange for a received request.
@@ -88,9 +93,12 @@ final class GatewayHttpExchange {
     this.whenAnswered = whenAnswered;
     this.head = head;
     this.memory = new CallMemory(port.account());
-    this.sender =
-        new ResponseSender(context, port, DefaultHttpContent::new, () -> listener.onReady());
+    this.sender = new ResponseSender(context, port, this::asFrame, () -> listener.onReady());
     this.client = client;
+  }
+
+  private Object asFrame(ByteBuf bytes) {
+    return chunkPerLine ? new HttpChunk.Framed(bytes) : new DefaultHttpContent(bytes);
   }
 
   HttpMethod method() {
@@ -119,6 +127,10 @@ final class GatewayHttpExchange {
   /** Returns the memory that is freed when this exchange ends. */
   CallMemory memory() {
     return memory;
+  }
+
+  Channel connection() {
+    return context.channel();
   }
 
   EventExecutor loop() {
@@ -192,8 +204,21 @@ final class GatewayHttpExchange {
     sender.add(part);
   }
 
-  void flush() {
-    sender.flush();
+  /** Starts a response whose body consists of the lines of {@link #sendLine}. */
+  void beginLines(HttpResponseStatus status, String type, String... more) {
+    boolean http1 = context.pipeline().get(HttpChunk.Unwrapper.class) != null;
+    chunkPerLine = http1 && head.protocolVersion().isKeepAliveDefault();
+    begin(status, type, OptionalLong.empty(), more);
+  }
+
+  /** Sends a line. The supplier may be called twice, and must return the same bytes each time. */
+  void sendLine(Supplier<ByteSource> line) {
+    try {
+      sender.add(chunkPerLine ? HttpChunk.of(line) : line.get());
+      sender.flush();
+    } catch (IOException unreadable) {
+      sender.abort(unreadable);
+    }
   }
 
   /** Completes the response. */

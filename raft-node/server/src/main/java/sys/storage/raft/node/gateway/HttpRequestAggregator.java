@@ -3,15 +3,24 @@ package sys.storage.raft.node.gateway;
 import io.grpc.Attributes;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -19,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import sys.storage.raft.node.memory.Spool;
 import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.rpc.CallRegistry;
+import sys.storage.raft.node.rpc.Http2Streams;
 import sys.storage.raft.node.rpc.RequestWeight;
 
 /**
@@ -89,6 +99,12 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
                     () -> look(context), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS));
   }
 
+  /** Runs when the connection has closed, or has become a WebSocket. */
+  @Override
+  public void handlerRemoved(ChannelHandlerContext context) {
+    looks.ifPresent(task -> task.cancel(false));
+  }
+
   private void look(ChannelHandlerContext context) {
     long idle = System.nanoTime() - idleSinceNanos;
     boolean waits = coming.isEmpty() && answered.isEmpty();
@@ -121,7 +137,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     try {
       // Netty reports a malformed chunk as the end of the body, with a failed result.
       if (message instanceof HttpObject part && part.decoderResult().isFailure()) {
-        var unused = context.close();
+        refuse(context, part.decoderResult().cause());
         return;
       }
       if (message instanceof HttpRequest head) {
@@ -136,6 +152,25 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     } finally {
       ReferenceCountUtil.release(message);
     }
+  }
+
+  /** Closes the connection, because the start of the next request is unknown. */
+  private static void refuse(ChannelHandlerContext context, Throwable cause) {
+    if (!(cause instanceof TooLongHttpHeaderException
+        || cause instanceof TooLongHttpLineException)) {
+      var unused = context.close();
+      return;
+    }
+    String text =
+        "the head of a request may have at most %d bytes\n".formatted(Http2Streams.MAX_HEAD_BYTES);
+    var response =
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE,
+            Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
+    HttpUtil.setContentLength(response, text.length());
+    HttpUtil.setKeepAlive(response, false);
+    var unused = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
   }
 
   private void add(Coming request, ByteBuf part) {
@@ -196,7 +231,6 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    looks.ifPresent(task -> task.cancel(false));
     later.forEach(ReferenceCountUtil::release);
     later.clear();
     coming.ifPresent(request -> request.body.close());

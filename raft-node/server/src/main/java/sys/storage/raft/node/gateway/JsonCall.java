@@ -51,6 +51,17 @@ final class JsonCall extends ApiCall implements GatewayHttpExchange.Listener {
     this.requests = new ArrayDeque<>(requests);
   }
 
+  /** Ends the call when its client no longer waits. Must run on the event loop. */
+  void failAfter(String timeout) {
+    try {
+      expireAfter(
+          timeout,
+          () -> fail(Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded")));
+    } catch (IllegalArgumentException _) {
+      fail(Status.INVALID_ARGUMENT.withDescription("invalid grpc-timeout: " + timeout));
+    }
+  }
+
   @Override
   protected Optional<Message> nextRequest() {
     return Optional.ofNullable(requests.poll());
@@ -67,18 +78,21 @@ final class JsonCall extends ApiCall implements GatewayHttpExchange.Listener {
       return;
     }
     if (isStream()) {
-      send(JsonTranscoder.line(responseType, response.share()), OptionalLong.empty());
-      exchange.flush();
+      if (!begun) {
+        begun = true;
+        exchange.beginLines(HttpResponseStatus.OK, GatewayHttpExchange.JSON, BY_GRPC);
+      }
+      exchange.sendLine(() -> JsonTranscoder.line(responseType, response.share()));
+
     } else if (response.size() > SHORT_BYTES || !sendAtOnce(response)) {
       send(JsonTranscoder.single(responseType, response.share()), OptionalLong.empty());
     }
   }
 
   private void send(ByteSource text, OptionalLong length) {
-    if (!begun) {
-      begun = true;
-      exchange.begin(HttpResponseStatus.OK, GatewayHttpExchange.JSON, length, BY_GRPC);
-    }
+    begun = true;
+    exchange.begin(HttpResponseStatus.OK, GatewayHttpExchange.JSON, length, BY_GRPC);
+
     exchange.add(text);
   }
 
@@ -104,7 +118,8 @@ final class JsonCall extends ApiCall implements GatewayHttpExchange.Listener {
     finished = true;
     if (begun) {
       if (isStream() && !status.isOk()) {
-        exchange.add(ByteSource.of(Payload.ofTiny(JsonErrors.line(status).getBytes(UTF_8))));
+        exchange.sendLine(
+            () -> ByteSource.of(Payload.ofTiny(JsonErrors.line(status).getBytes(UTF_8))));
       }
       exchange.end();
     } else if (status.isOk()) {

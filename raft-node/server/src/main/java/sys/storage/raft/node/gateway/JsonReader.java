@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -112,15 +113,28 @@ final class JsonReader {
       if (field.isPresent() && !seen.add(field.get())) {
         throw invalid("proto: %s: duplicate field \"%s\"".formatted(place(), json.currentName()));
       }
+      String name = json.currentName();
+      JsonLocation place = json.currentTokenLocation();
       json.nextToken();
       if (field.isEmpty()) {
         json.skipChildren();
       } else if (json.currentToken() != JsonToken.VALUE_NULL) {
+        requireFreeOneof(into, field.get(), name, place);
         set(into, field.get());
       }
     }
     depth--;
     return into.build();
+  }
+
+  private static void requireFreeOneof(
+      Message.Builder into, FieldDescriptor field, String name, JsonLocation at) {
+    OneofDescriptor oneof = field.getRealContainingOneof();
+    if (oneof != null && into.hasOneof(oneof)) {
+      throw invalid(
+          "proto: %s: error parsing \"%s\", oneof %s is already set"
+              .formatted(place(at), name, oneof.getFullName()));
+    }
   }
 
   private static Optional<FieldDescriptor> field(Message.Builder into, String name) {
@@ -162,7 +176,8 @@ final class JsonReader {
         }
         yield json.getBooleanValue();
       }
-      case LONG -> number(field, Long.SIZE).longValue();
+      case LONG ->
+          RoundedRevisions.correct(field, json.getText(), number(field, Long.SIZE).longValue());
       case INT -> number(field, Integer.SIZE).intValue();
       case ENUM -> choice(field);
       case FLOAT, DOUBLE -> throw wrong(field); // No etcd message has such a field.

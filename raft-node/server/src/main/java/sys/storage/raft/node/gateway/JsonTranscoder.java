@@ -74,6 +74,11 @@ final class JsonTranscoder implements ByteSource {
     return new JsonTranscoder(type, message, "{\"result\":", "}\n");
   }
 
+  /** Like {@link #line}, without the line break. */
+  static JsonTranscoder result(Descriptor type, Payload message) {
+    return new JsonTranscoder(type, message, "{\"result\":", "}");
+  }
+
   @Override
   public Payload payload() {
     return message;

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import sys.storage.raft.core.CoreStatus;
@@ -114,11 +115,15 @@ public final class Lessor {
     return deadlines.sorted(ids);
   }
 
-  /** Resets a lease to its full TTL. */
-  public CompletableFuture<RenewalResult> renew(RaftMember member, long id) {
+  /**
+   * Resets a lease to its full TTL.
+   *
+   * @param starter see {@link RaftMember#read(boolean, Executor)}
+   */
+  public CompletableFuture<RenewalResult> renew(RaftMember member, long id, Executor starter) {
     // Confirm leadership first, because the new leader would never learn of a renewal that a
     // deposed leader accepted.
-    return member.read(false).thenApply(reply -> renewed(member, reply, id));
+    return member.read(false, starter).thenApply(reply -> renewed(member, reply, id));
   }
 
   private RenewalResult renewed(RaftMember member, Reply reply, long id) {

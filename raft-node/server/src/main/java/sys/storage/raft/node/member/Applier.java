@@ -104,7 +104,10 @@ final class Applier implements Work {
     passed.complete(index);
   }
 
-  /** Whether entries are being executed that may take long. Any thread may call this. */
+  /**
+   * Whether a snapshot is being loaded, or entries that may take long are being executed. Any
+   * thread may call this.
+   */
   boolean executesLong() {
     return executesLong;
   }
@@ -154,14 +157,12 @@ final class Applier implements Work {
   @Override
   public void carryOut() throws IOException {
     for (Task task : taken) {
+      executesLong = task.length() > SHORT_ENTRIES;
       switch (task.toApply()) {
-        case Effects.ToApply.Entries(List<Entry> entries) -> {
-          executesLong = task.length() > SHORT_ENTRIES;
-          execute(entries);
-          executesLong = false;
-        }
+        case Effects.ToApply.Entries(List<Entry> entries) -> execute(entries);
         case Effects.ToApply.Restore(SnapshotMetadata snapshot) -> restore(snapshot);
       }
+      executesLong = false;
       letPass(state.appliedIndex());
     }
     taken = List.of();

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -20,6 +21,7 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.SnapshotInput;
+import sys.storage.raft.node.state.MemoryLimit;
 import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
@@ -51,6 +53,7 @@ public final class RaftMember implements AutoCloseable {
   private final ReadIndexBatcher<Reply> readRounds = new ReadIndexBatcher<>(() -> readIndex(false));
   private final CapacityCheck room = new CapacityCheck();
   private final SnapshotScheduler snapshots;
+  private final long memoryQuota;
   private final LongAdder proposals = new LongAdder();
   private final LongAdder reads = new LongAdder();
 
@@ -131,6 +134,7 @@ public final class RaftMember implements AutoCloseable {
             pending,
             dependencies.send(),
             dependencies.listener());
+    memoryQuota = MemoryLimit.fullAt(options.stateBytes());
     var volume = new DiskSpaceMonitor(self.name(), storage, mailbox, room);
     var memory = new MemoryMonitor(self.name(), state, room, options.stateBytes());
     snapshots =
@@ -164,6 +168,11 @@ public final class RaftMember implements AutoCloseable {
   /** Bytes of new data that the memory can still take; NaN before the first measurement. */
   public double memoryRoom() {
     return room.left(CapacityCheck.Resource.MEMORY);
+  }
+
+  /** The size of the state at which this member refuses new data. */
+  public long memoryQuota() {
+    return memoryQuota;
   }
 
   public Admission admission() {
@@ -243,13 +252,18 @@ public final class RaftMember implements AutoCloseable {
    * @return {@link Reply.ReadReady} when that index is applied here, or {@link Reply.Refused}
    */
   public CompletableFuture<Reply> read(boolean lease) {
+    return read(lease, Runnable::run);
+  }
+
+  /** Like {@link #read(boolean)}; see {@link ReadIndexBatcher#join} for the starter. */
+  public CompletableFuture<Reply> read(boolean lease, Executor starter) {
     reads.increment();
-    return lease ? readIndex(true) : readRounds.join();
+    return lease ? readIndex(true) : readRounds.join(starter);
   }
 
   /** Waits until a linearizable read of a client may be answered from {@link #state}. */
-  public CompletableFuture<ReadResult> readable(boolean lease) {
-    return read(lease)
+  public CompletableFuture<ReadResult> readable(boolean lease, Executor starter) {
+    return read(lease, starter)
         .handle(
             (reply, failure) ->
                 failure == null ? ReadResult.of(reply) : RetryableRefusal.of(failure));
@@ -260,9 +274,10 @@ public final class RaftMember implements AutoCloseable {
    *
    * @param rounds batches the requests that ask the leader for the read index
    */
-  public CompletableFuture<ReadResult> readable(ReadIndexBatcher<ReadResult> rounds) {
+  public CompletableFuture<ReadResult> readable(
+      ReadIndexBatcher<ReadResult> rounds, Executor starter) {
     reads.increment();
-    return rounds.join();
+    return rounds.join(starter);
   }
 
   /**
@@ -270,7 +285,7 @@ public final class RaftMember implements AutoCloseable {
    * to this leader cannot respond until it has executed the command itself.
    */
   public void tellCommitted() {
-    var unused = readRounds.join();
+    var unused = readRounds.join(Runnable::run);
   }
 
   private CompletableFuture<Reply> readIndex(boolean lease) {

@@ -19,6 +19,7 @@ import sys.storage.raft.node.directory.NewClusterDecision;
 import sys.storage.raft.node.etcdfile.EtcdFile;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.ProgressListener;
+import sys.storage.raft.node.state.ClusterSecret;
 import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.storage.ForceNewClusterProcedure;
 import sys.storage.raft.node.storage.NodeStorage;
@@ -82,10 +83,13 @@ public final class RaftNode implements AutoCloseable {
         directory,
         options.storage(),
         around.lanes().background(),
-        uncommitted ->
-            ReplicatedSettings.ofNewCluster(options.state(), around.lanes().wallNanos())
-                .after(uncommitted)
-                .encode());
+        (uncommitted, restored) -> {
+          ReplicatedSettings settings =
+              ReplicatedSettings.ofNewCluster(options.state(), around.lanes().wallNanos())
+                  .after(uncommitted)
+                  .with(ClusterSecret.random());
+          return (restored ? settings.fromBackup() : settings).encode();
+        });
     Optional<UUID> clusterId = directory.clusterId();
     Optional<String> home = directory.copiedFrom();
     if (clusterId.isPresent() && home.isPresent()) {

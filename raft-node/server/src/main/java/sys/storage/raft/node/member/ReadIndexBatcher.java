@@ -2,6 +2,8 @@ package sys.storage.raft.node.member;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /**
@@ -24,19 +26,30 @@ public final class ReadIndexBatcher<T> {
     this.round = round;
   }
 
-  /** Returns the result of the next round to start, and starts it now if none is running. */
-  public CompletableFuture<T> join() {
-    var readable = new CompletableFuture<T>();
+  /**
+   * Returns the result of the next round to start.
+   *
+   * @param starter starts that round if none is running. An event loop first reads the other
+   *     requests that have arrived, so that they share the round
+   */
+  public CompletableFuture<T> join(Executor starter) {
+    CompletableFuture<T> readable;
+    boolean idle;
     synchronized (this) {
-      if (running) {
-        if (next.isEmpty()) {
-          next = Optional.of(readable);
-        }
-        return next.get().copy();
+      if (next.isEmpty()) {
+        next = Optional.of(new CompletableFuture<>());
       }
+      readable = next.get().copy();
+      idle = !running;
       running = true;
     }
-    begin(readable);
+    if (idle) {
+      try {
+        starter.execute(this::beginNext);
+      } catch (RejectedExecutionException _) {
+        beginNext();
+      }
+    }
     return readable;
   }
 

@@ -56,13 +56,4 @@ public record ResponseBuilder(MemoryAccount account, Function<Share, Reservation
       room.take(bytes);
     }
   }
-
-  /**
-   * Call this between the steps of a long response. Virtual threads are not preempted, so a long
-   * response would otherwise delay all short requests.
-   */
-  @SuppressWarnings("ThreadPriorityCheck")
-  public static void letOthersRun() {
-    Thread.yield();
-  }
 }

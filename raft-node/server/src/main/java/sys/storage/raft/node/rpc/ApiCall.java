@@ -17,6 +17,8 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   private Context context = Context.ROOT;
   private Optional<CancellableContext> cancellation = Optional.empty();
   private Listener<Message> service = new Listener<>() {};
+  private Optional<Future<?>> deadline = Optional.empty();
   private long asked;
   private boolean halfClosed;
 
@@ -97,6 +100,9 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
 
   /** Hands the call to its service. Must run on the event loop. */
   public final void start(Metadata headers) {
+    if (over.get()) {
+      return;
+    }
     context = memory.addTo(port.root()).withValue(CURRENT, this);
     for (ServerStreamTracer.Factory factory : port.tracers()) {
       ServerStreamTracer tracer =
@@ -115,6 +121,16 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
           service.onReady();
         });
     deliver();
+  }
+
+  /**
+   * Runs an action when the time in a {@code grpc-timeout} header has elapsed, unless the call ends
+   * first. Must run on the event loop.
+   *
+   * @throws IllegalArgumentException if the header is malformed
+   */
+  protected final void expireAfter(CharSequence timeout, Runnable expire) {
+    deadline = Optional.of(loop.schedule(expire, GrpcHeaders.nanos(timeout), TimeUnit.NANOSECONDS));
   }
 
   private void stayOpenIfStream() {
@@ -225,8 +241,8 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
     }
   }
 
-  /** Ends the call with an error that does not come from the service. */
-  protected final void fail(Status status) {
+  /** Ends the call with an error, which the service sees as a cancellation. */
+  public final void fail(Status status) {
     fail(status, new Metadata());
   }
 
@@ -252,6 +268,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
           // Count the call first, so that a client with the response also sees it in the metrics.
           tracers.forEach(tracer -> tracer.streamClosed(status));
           respond.run();
+          deadline.ifPresent(timer -> timer.cancel(false));
           port.remove(this);
           cancellation.ifPresent(CancellableContext::close);
           memory.close();

@@ -17,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.Payload;
 
@@ -39,7 +38,7 @@ final class GrpcCall extends ApiCall {
 
   // Only the event loop uses the following fields.
   private Optional<Admission> admission = Optional.empty();
-  private Optional<Future<?>> deadline = Optional.empty();
+
   private int closedWindowBytes;
   private boolean clientEnded;
   private boolean finished;
@@ -62,9 +61,12 @@ final class GrpcCall extends ApiCall {
   }
 
   /** Cancels the call when its client no longer waits. */
-  void cancelAfter(long nanos) {
-    Runnable expire = () -> reset(Http2Error.CANCEL);
-    deadline = Optional.of(stream.executor().schedule(expire, nanos, TimeUnit.NANOSECONDS));
+  void cancelAfter(CharSequence timeout) {
+    try {
+      expireAfter(timeout, () -> reset(Http2Error.CANCEL));
+    } catch (IllegalArgumentException _) {
+      fail(Status.INTERNAL.withDescription("malformed grpc-timeout"));
+    }
   }
 
   private void reset(Http2Error reason) {
@@ -94,7 +96,7 @@ final class GrpcCall extends ApiCall {
   /** Frees everything, because the stream is closed. */
   void closed() {
     cancel();
-    deadline.ifPresent(timer -> timer.cancel(false));
+
     stopReading();
     sender.close();
   }

@@ -13,7 +13,6 @@ import io.netty.util.AsciiString;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -88,23 +87,22 @@ final class GrpcHeaders {
     return Optional.ofNullable(request.get(ENCODING)).map(CharSequence::toString);
   }
 
+  /** Returns the time for which the client waits, if the client names one. */
+  static Optional<CharSequence> timeout(Http2Headers request) {
+    return Optional.ofNullable(request.get(TIMEOUT));
+  }
+
   /**
-   * Returns the time for which the client waits.
+   * Parses a timeout such as {@code 5S}.
    *
-   * @throws io.grpc.StatusRuntimeException if the header is malformed
+   * @throws IllegalArgumentException if the text is malformed
    */
-  static OptionalLong timeoutNanos(Http2Headers request) {
-    CharSequence text = request.get(TIMEOUT);
-    if (text == null) {
-      return OptionalLong.empty();
+  static long nanos(CharSequence timeout) {
+    if (timeout.isEmpty()) {
+      throw new IllegalArgumentException();
     }
-    try {
-      int last = text.length() - 1;
-      return OptionalLong.of(
-          unit(text.charAt(last)).toNanos(Long.parseUnsignedLong(text, 0, last, 10)));
-    } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
-      throw Status.INTERNAL.withDescription("malformed grpc-timeout").asRuntimeException();
-    }
+    int last = timeout.length() - 1;
+    return unit(timeout.charAt(last)).toNanos(Long.parseUnsignedLong(timeout, 0, last, 10));
   }
 
   private static TimeUnit unit(char letter) {

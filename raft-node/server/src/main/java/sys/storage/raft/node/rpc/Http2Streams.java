@@ -29,7 +29,6 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import sys.storage.raft.node.member.UncaughtErrors;
@@ -174,11 +173,11 @@ public final class Http2Streams {
       if (method == null) {
         throw Status.UNIMPLEMENTED.withDescription("unknown method " + path).asRuntimeException();
       }
-      OptionalLong timeout = GrpcHeaders.timeoutNanos(headers);
+
       stream.channel().config().setOption(Http2StreamChannelOption.AUTO_STREAM_FLOW_CONTROL, false);
       var call = new GrpcCall(port, method, client, stream, GrpcHeaders.encoding(headers));
       stream.channel().attr(CALL).set(call);
-      timeout.ifPresent(call::cancelAfter);
+      GrpcHeaders.timeout(headers).ifPresent(call::cancelAfter);
       call.start(GrpcHeaders.metadata(headers));
       if (head.isEndStream()) {
         call.clientEnded();

@@ -183,9 +183,9 @@ public final class ResponseSender {
         }
       }
     } catch (IOException e) {
-      log.warn("a response is aborted, because its temporary file is unreadable: {}", e.toString());
       chunk.release();
-      abort();
+      writing = true; // Stops the loop that called this method.
+      abort(e);
       return;
     }
     writing = true;
@@ -216,6 +216,16 @@ public final class ResponseSender {
     if (isReady()) {
       onReady.run();
     }
+  }
+
+  /** Closes the channel, because a part of the response cannot be produced. */
+  public void abort(IOException cause) {
+    log.warn(
+        "a response is aborted, because its temporary file is unreadable: {}", cause.toString());
+    synchronized (this) {
+      ended = true;
+    }
+    CallRegistry.onLoop(context.executor(), this::abort);
   }
 
   private void abort() {

@@ -2,6 +2,7 @@ package sys.storage.raft.node.snapshot;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,23 @@ public final class StandaloneSnapshotFiles {
   private static final int PART_BYTES = 1 << 20;
 
   private StandaloneSnapshotFiles() {}
+
+  /** Reads a part of a file that is kept elsewhere. */
+  @FunctionalInterface
+  public interface Parts {
+    byte[] read(long offset, int length) throws IOException;
+  }
+
+  /**
+   * Reads the header of a snapshot, without verifying a checksum.
+   *
+   * @throws IllegalArgumentException when the header is malformed, or belongs to another cluster
+   */
+  public static SnapshotMetadata metadata(UUID clusterId, Parts file) throws IOException {
+    int rest = SnapshotHeader.restBytes(ByteBuffer.wrap(file.read(0, SnapshotHeader.FIXED_BYTES)));
+    return SnapshotHeader.decode(
+        clusterId, ByteBuffer.wrap(file.read(SnapshotHeader.FIXED_BYTES, rest)), 0);
+  }
 
   /** Truncates a file in {@link EtcdctlSnapshotFormat} to the snapshot, removing the trailer. */
   public static void cut(Path file, long bytes) throws IOException {

@@ -3,11 +3,15 @@ package sys.storage.raft.node.standby;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.lineage.KnownStandbys;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /**
  * Reads a member's committed log for a standby. The member does not delay log compaction for
@@ -32,6 +36,29 @@ public final class CommittedLogReader {
      * @return empty if the first entry is compacted
      */
     Optional<List<Entry>> read(long first, long last, int maxBytes);
+  }
+
+  /**
+   * Returns the command with which a primary records a standby's call, unless that is recorded.
+   *
+   * @param term the primary's current term
+   * @param standby the id of the calling cluster, if the call names it
+   * @param newId supplies a random UUID
+   */
+  public static Optional<StandbyCommand> recordOfCall(
+      KeyValueState state, long term, Optional<UUID> standby, Supplier<UUID> newId) {
+    Lineage lineage = state.lineage();
+    if (!lineage.standing().acceptsWrites()) {
+      return Optional.empty();
+    }
+    if (state.featureLevel() < KnownStandbys.LEVEL || lineage.epochs().isEmpty()) {
+      return lineage.standbyTerm() < term
+          ? Optional.of(new StandbyCommand.StandbySeen(newId.get()))
+          : Optional.empty();
+    }
+    return standby
+        .filter(id -> !lineage.standbys().hasCalled(id, term))
+        .map(StandbyCommand.StandbyCalled::new);
   }
 
   /**
@@ -62,7 +89,9 @@ public final class CommittedLogReader {
         state.featureLevel(),
         revision,
         hash,
-        continues ? entries.get() : List.of());
+        continues
+            ? entries.get().stream().map(ReplicatedSettings::withoutSecret).toList()
+            : List.of());
   }
 
   private static Optional<List<Entry>> entries(

@@ -1,8 +1,10 @@
 package sys.storage.raft.node.standby;
 
 import java.io.IOException;
+import java.util.Optional;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /**
@@ -32,6 +34,39 @@ public final class Fencing {
               + " a standby");
     }
     cluster.execute(new StandbyCommand.FormerFenced(epochs.id()));
+  }
+
+  /**
+   * Explains why a primary must not become a standby of the cluster at some endpoints. Both would
+   * refuse writes if that cluster is its predecessor (rule 35 in docs/protocol.md).
+   *
+   * @return empty if the cluster may follow
+   */
+  public static Optional<String> objectionToFollowing(Lineage lineage, PrimaryClient other)
+      throws InterruptedException {
+    if (!lineage.standing().acceptsWrites() || lineage.epochs().latest().size() < 2) {
+      return Optional.empty();
+    }
+    String doubt;
+    try {
+      PrimaryLogPage page = other.read(lineage.epochs().id(), ReplicationPosition.UNKNOWN);
+      if (lineage.epochs().hasLeft(page.epochs())) {
+        return Optional.of(
+            "this cluster has taken over from the cluster at the endpoints, and stays the primary:"
+                + " remove replicaOf, also from the manifest that was applied");
+      }
+      if (page.confirmed()) {
+        return Optional.empty();
+      }
+      doubt = "its member has no leader";
+    } catch (IOException e) {
+      doubt = String.valueOf(e.getMessage());
+    }
+    return Optional.of(
+            ("this cluster was promoted, and stays the primary until the cluster at the endpoints"
+                    + " shows that it is not the former primary (%s)")
+                .formatted(doubt))
+        .filter(_ -> lineage.promotion().isPresent());
   }
 
   /** The former primary's side: see {@link PrimaryClient#handOver}. */

@@ -3,6 +3,7 @@ package sys.storage.raft.node.standby;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.google.common.base.Throwables;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -50,14 +52,17 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
   private static final int MAX_JSON_BYTES = 4 << 10;
 
   private final PrimaryAccess access;
+  private final Optional<UUID> standby;
   private final HttpClient http;
   private int endpoint;
   private volatile Optional<Request> latest = Optional.empty();
 
   /**
+   * @param standby the id of the calling cluster; empty if that cluster is not a standby
    * @throws IOException when the certificates cannot be used
    */
-  HttpPrimaryClient(PrimaryAccess access) throws IOException {
+  HttpPrimaryClient(PrimaryAccess access, Optional<UUID> standby) throws IOException {
+    this.standby = standby;
     this.access = access;
     this.http = HttpClients.client("primary", StandbyClientTls.context(access));
     http.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
@@ -76,6 +81,11 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
     return access;
   }
 
+  @Override
+  public int endpoints() {
+    return access.endpoints().size();
+  }
+
   @FunctionalInterface
   private interface Reader<T> {
     T read(InputStream body) throws IOException;
@@ -87,6 +97,7 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
         request(HttpRoute.STANDBY_LOG)
             .param("epoch", epoch.toString())
             .param("after", Long.toString(after));
+    standby.ifPresent(id -> request.param("standby", id.toString()));
     PrimaryLogPage page =
         call(
             request,
@@ -153,15 +164,27 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
     try {
       Response response = listener.get(silence.plus(CONNECT_TIMEOUT).toMillis(), MILLISECONDS);
       if (response.getStatus() != HttpStatus.OK_200) {
-        throw new IOException(refusal(response.getStatus(), small(listener.getInputStream())));
+        throw refusal(response.getStatus(), small(listener.getInputStream()));
       }
       return reader.read(listener.getInputStream());
     } catch (ExecutionException | TimeoutException | IOException e) {
       abort();
       String failed = address();
       endpoint++;
-      throw new IOException("%s: %s".formatted(failed, why(e)), e);
+      String message = "%s: %s".formatted(failed, why(e));
+      throw isAnswer(e) ? new Refused(message) : new IOException(message, e);
     }
+  }
+
+  /** A refused certificate proves, like a refused password, that the primary is running. */
+  private static boolean isAnswer(Throwable failure) {
+    return Throwables.getCausalChain(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof Refused
+                    || cause instanceof CertificateException
+                    || (cause instanceof SSLException
+                        && String.valueOf(cause.getMessage()).contains("Received fatal alert")));
   }
 
   private static String why(Throwable failure) {
@@ -181,13 +204,17 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
     };
   }
 
-  private static String refusal(int status, byte[] body) {
-    String detail;
+  /** A response that is not a member's may come from a load balancer that has no member left. */
+  private static IOException refusal(int status, byte[] body) {
     try {
-      detail = Json.read(body, Problem.class).detail();
+      return new Refused(describe(status, Json.read(body, Problem.class).detail()));
     } catch (IOException _) {
-      detail = new String(body, UTF_8).lines().findFirst().orElse("").replaceAll("\\p{C}", "");
+      String line = new String(body, UTF_8).lines().findFirst().orElse("");
+      return new IOException(describe(status, line.replaceAll("\\p{C}", "")));
     }
+  }
+
+  private static String describe(int status, String detail) {
     return switch (status) {
       case HttpStatus.UNAUTHORIZED_401, HttpStatus.FORBIDDEN_403 ->
           "%s. A standby needs a user with the role root".formatted(detail);

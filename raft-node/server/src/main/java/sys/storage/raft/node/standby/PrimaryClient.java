@@ -3,11 +3,24 @@ package sys.storage.raft.node.standby;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Serial;
 import java.util.UUID;
 import sys.storage.raft.node.state.lineage.StandbyCommand.HandOver;
 
 /** The calls that a standby makes to its primary. Each blocks, and may be repeated. */
 public interface PrimaryClient {
+
+  /** Thrown when a member of the primary is running, but does not serve the call. */
+  final class Refused extends IOException {
+    @Serial private static final long serialVersionUID = 1;
+
+    public Refused(String message) {
+      super(message);
+    }
+  }
+
+  /** The number of addresses that failing calls try in turn. */
+  int endpoints();
 
   /** See {@link CommittedLogReader#read}. */
   PrimaryLogPage read(UUID epoch, long after) throws IOException, InterruptedException;

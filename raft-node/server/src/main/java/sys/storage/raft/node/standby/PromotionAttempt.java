@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
@@ -11,7 +12,7 @@ import sys.storage.raft.node.state.lineage.StandbyCommand;
 /** One attempt of a standby's leader to complete a promotion. Not thread-safe. */
 final class PromotionAttempt {
 
-  /** The standby takes over without the primary's consent after this long without progress. */
+  /** How long a standby waits before it may take over without the primary's consent. */
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** The standby catches up for at most this long before it asks the primary to stop writes. */
@@ -21,6 +22,12 @@ final class PromotionAttempt {
   private final long roleVersion;
   private final long begunNanos;
   private long progressNanos;
+
+  /** How many calls in a row have found no primary. */
+  private int callsWithoutPrimary;
+
+  private long firstOfThoseCallsNanos;
+  private boolean primaryIsGone;
 
   /**
    * The epoch that the primary has agreed to end. The primary may start another epoch during the
@@ -39,10 +46,30 @@ final class PromotionAttempt {
     return lineage.standing().version() == roleVersion;
   }
 
-  /** Whether the standby has the primary's last write, or has waited long enough. */
-  boolean isDue(Lineage lineage) {
+  /** Whether the standby has the primary's last write, or may take over without it (rule 34). */
+  boolean isDue(Lineage lineage, PromotionMode mode) {
     return lineage.successor().equals(Optional.of(cluster.id()))
-        || cluster.nanos() - progressNanos > PATIENCE_NANOS;
+        || switch (mode) {
+          case PLANNED -> false;
+          case AUTOMATIC -> primaryIsGone;
+          case FORCED -> cluster.nanos() - progressNanos > PATIENCE_NANOS;
+        };
+  }
+
+  /** Notes an answer from a cluster that may still accept writes. */
+  void primaryAnswered() {
+    callsWithoutPrimary = 0;
+    primaryIsGone = false;
+  }
+
+  /** Notes a call that got no answer, or an answer from a cluster that is not the primary. */
+  void foundNoPrimary(long askedNanos, int endpoints) {
+    if (callsWithoutPrimary++ == 0) {
+      firstOfThoseCallsNanos = askedNanos;
+    }
+    primaryIsGone =
+        callsWithoutPrimary > endpoints
+            && cluster.nanos() - firstOfThoseCallsNanos > PATIENCE_NANOS;
   }
 
   void complete(boolean hasAccess) throws IOException, InterruptedException {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
-import sys.storage.raft.node.snapshot.OpenSnapshotFile;
+import sys.storage.raft.node.backup.member.ExportedSnapshot;
 
 /**
  * The wire format of a snapshot that is sent to a standby. The header is a format number (4),
@@ -22,7 +22,7 @@ public final class SnapshotStream {
   private SnapshotStream() {}
 
   /** Writes the header that precedes the snapshot file. */
-  public static void writeHead(OpenSnapshotFile snapshot, long memoryBytes, DataOutputStream out)
+  public static void writeHead(ExportedSnapshot snapshot, long memoryBytes, DataOutputStream out)
       throws IOException {
     out.writeInt(FORMAT);
     out.writeLong(snapshot.metadata().index());

@@ -47,9 +47,12 @@ final class StandbyAdmission implements Admission {
           new RetryableRefusal(
               RetryableRefusal.Why.NOT_LEADING, "the member is replaying its log"));
     }
-    long standbyTerm = state.lineage().standbyTerm();
+    Lineage lineage = state.lineage();
     return readRefusal()
-        .or(() -> Optional.of(WAITING).filter(_ -> standbyTerm > 0 && holdsWrites(standbyTerm)));
+        .or(
+            () ->
+                Optional.of(WAITING)
+                    .filter(_ -> lineage.standbyTerm() > 0 && holdsWrites(lineage)));
   }
 
   private boolean isRecovering() {
@@ -61,12 +64,12 @@ final class StandbyAdmission implements Admission {
 
   /**
    * Returns whether writes must wait because a standby may have been promoted during an outage. No
-   * wait is needed once a standby has requested the log in the leader's term, because that standby
-   * has not been promoted.
+   * wait is needed once every standby has requested the log in the leader's term, because none of
+   * them has then been promoted.
    */
-  private boolean holdsWrites(long standbyTerm) {
+  private boolean holdsWrites(Lineage lineage) {
     Optional<CoreStatus> status = node.member().map(RaftMember::status);
-    return status.filter(it -> it.term() > standbyTerm && observe(it)).isPresent();
+    return status.filter(it -> lineage.awaitsStandbyIn(it.term()) && observe(it)).isPresent();
   }
 
   /** See {@link FencingGracePeriod#sawLeader}. */

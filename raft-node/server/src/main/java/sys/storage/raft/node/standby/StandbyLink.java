@@ -96,6 +96,18 @@ public final class StandbyLink implements AutoCloseable {
     return changed;
   }
 
+  /** See {@link Fencing#objectionToFollowing}. Blocks while it calls the stored endpoints. */
+  public Optional<String> objectionToFollowing() throws IOException, InterruptedException {
+    Optional<PrimaryAccess> wanted = access.get();
+    if (wanted.isEmpty()) {
+      return Optional.of(
+          "the leader has no access to the primary: call /admin/primary-access first");
+    }
+    try (var other = new HttpPrimaryClient(wanted.get(), Optional.empty())) {
+      return Fencing.objectionToFollowing(cluster.state().lineage(), other);
+    }
+  }
+
   /**
    * Aborts the call in progress, so that a change of the role, endpoints or credentials takes
    * effect at once.
@@ -143,7 +155,7 @@ public final class StandbyLink implements AutoCloseable {
   private Duration copy() throws IOException, InterruptedException {
     StandbyReplicator running = copier.orElseGet(() -> new StandbyReplicator(cluster));
     copier = Optional.of(running);
-    Duration pause = running.step(connect());
+    Duration pause = running.step(connect(), access.promotionMode());
     Lineage lineage = cluster.state().lineage();
     if (lineage.role().copies()) {
       logOnce(running.status().state(), "standby: " + running.status().message());
@@ -165,7 +177,9 @@ public final class StandbyLink implements AutoCloseable {
     if (!wanted.equals(primary.map(HttpPrimaryClient::access))) {
       disconnect();
       primary =
-          wanted.isPresent() ? Optional.of(new HttpPrimaryClient(wanted.get())) : Optional.empty();
+          wanted.isPresent()
+              ? Optional.of(new HttpPrimaryClient(wanted.get(), cluster.node().clusterId()))
+              : Optional.empty();
     }
     return primary.map(PrimaryClient.class::cast);
   }

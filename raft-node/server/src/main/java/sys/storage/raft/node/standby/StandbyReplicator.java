@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.lineage.ClusterRole;
@@ -72,9 +73,11 @@ public final class StandbyReplicator implements AutoCloseable {
    * example, to copy entries or to load part of a snapshot.
    *
    * @param primary empty if this member does not have the primary's endpoints and credentials
+   * @param mode when a promotion may end without a hand-over
    * @return how long to wait before the next step
    */
-  public Duration step(Optional<PrimaryClient> primary) throws InterruptedException {
+  public Duration step(Optional<PrimaryClient> primary, PromotionMode mode)
+      throws InterruptedException {
     Lineage lineage = state.lineage();
     takeover =
         lineage.role() == ClusterRole.PROMOTING
@@ -83,7 +86,9 @@ public final class StandbyReplicator implements AutoCloseable {
                 .or(() -> Optional.of(new PromotionAttempt(cluster, lineage.standing().version())))
             : Optional.empty();
     try {
-      if (takeover.isPresent() && (primary.isEmpty() || takeover.get().isDue(lineage))) {
+      if (takeover.isPresent()
+          && ((primary.isEmpty() && needsNoPrimary(lineage, mode))
+              || takeover.get().isDue(lineage, mode))) {
         close();
         takeover.get().complete(primary.isPresent());
         return Duration.ZERO;
@@ -98,6 +103,58 @@ public final class StandbyReplicator implements AutoCloseable {
     }
   }
 
+  /** A cluster that was restored, or has copied nothing yet, has no primary to wait for. */
+  private static boolean needsNoPrimary(Lineage lineage, PromotionMode mode) {
+    return mode != PromotionMode.PLANNED || position(lineage) == ReplicationPosition.UNKNOWN;
+  }
+
+  private static long position(Lineage lineage) {
+    return lineage.position().map(ReplicationPosition::index).orElse(ReplicationPosition.UNKNOWN);
+  }
+
+  /** Reads the primary's log, and tells a promotion whether a primary has answered. */
+  private PrimaryLogPage read(PrimaryClient primary, Lineage lineage)
+      throws IOException, InterruptedException {
+    long askedNanos = cluster.nanos();
+    try {
+      PrimaryLogPage page = primary.read(lineage.epochs().id(), position(lineage));
+      noteCall(primary, askedNanos, mayBeThePrimary(page, lineage));
+      return page;
+    } catch (IOException e) {
+      noteCall(primary, askedNanos, isAnswer(e));
+      throw e;
+    }
+  }
+
+  private static boolean isAnswer(IOException failure) {
+    return failure instanceof PrimaryClient.Refused;
+  }
+
+  private void noteCall(PrimaryClient primary, long askedNanos, boolean answered) {
+    if (answered) {
+      takeover.ifPresent(PromotionAttempt::primaryAnswered);
+    } else {
+      takeover.ifPresent(it -> it.foundNoPrimary(askedNanos, primary.endpoints()));
+    }
+  }
+
+  /** A member without a leader may be cut off from a healthy primary, so it proves nothing else. */
+  private boolean mayBeThePrimary(PrimaryLogPage page, Lineage lineage) {
+    boolean isOtherCluster =
+        page.kind() == PrimaryLogPage.Kind.NO_SOURCE
+            || lineage
+                .epochs()
+                .refusalOf(page.epochs(), state.revision(), Long.MAX_VALUE)
+                .isPresent();
+    boolean hasHandedOver =
+        page.epochs().id().equals(lineage.epochs().id()) && otherSuccessor(lineage).isPresent();
+    return !page.confirmed() || !(isOtherCluster || hasHandedOver);
+  }
+
+  private Optional<UUID> otherSuccessor(Lineage lineage) {
+    return lineage.successor().filter(successor -> !successor.equals(cluster.id()));
+  }
+
   private Duration waitAs(String condition, String message) {
     report = new Report(condition, message);
     return takeover.isPresent() ? IDLE : RETRY;
@@ -105,10 +162,9 @@ public final class StandbyReplicator implements AutoCloseable {
 
   private Duration ask(PrimaryClient primary, Lineage lineage)
       throws IOException, InterruptedException {
-    long after =
-        lineage.position().map(ReplicationPosition::index).orElse(ReplicationPosition.UNKNOWN);
+    long after = position(lineage);
     long askedMillis = wallMillis();
-    PrimaryLogPage page = primary.read(lineage.epochs().id(), after);
+    PrimaryLogPage page = read(primary, lineage);
     if (page.kind() == PrimaryLogPage.Kind.NO_SOURCE) {
       return refuse(
           page,
@@ -168,10 +224,7 @@ public final class StandbyReplicator implements AutoCloseable {
       return waitAs(Copying.LOADING, "the data differs from the primary's, and is loaded again");
     }
     boolean caughtUp = last >= page.hash().appliedIndex();
-    report =
-        page.confirmed() || advanced
-            ? new Report(Copying.FOLLOWING, "copying the log of epoch " + page.epochs().number())
-            : new Report(Copying.DISCONNECTED, "the primary's member answers, but has no leader");
+    report = reportOfCopy(page, lineage);
     if (takeover.isPresent()) {
       takeover.get().copied(primary, lineage.epochs(), advanced, caughtUp);
       return advanced ? Duration.ZERO : BUSY;
@@ -180,6 +233,19 @@ public final class StandbyReplicator implements AutoCloseable {
       return Duration.ZERO;
     }
     return advanced ? BUSY : IDLE;
+  }
+
+  private Report reportOfCopy(PrimaryLogPage page, Lineage lineage) {
+    if (otherSuccessor(lineage).isPresent()) {
+      return new Report(
+          Copying.REFUSED,
+          ("the primary is fenced, because the cluster with the ID %s has taken over: change the"
+                  + " endpoints to that cluster")
+              .formatted(otherSuccessor(lineage).get()));
+    }
+    return page.confirmed() || !page.entries().isEmpty()
+        ? new Report(Copying.FOLLOWING, "copying the log of epoch " + page.epochs().number())
+        : new Report(Copying.DISCONNECTED, "the primary's member answers, but has no leader");
   }
 
   private Duration beginLoad(PrimaryClient primary) throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.standby.StandbyFiles.StoredAccess;
 
@@ -13,6 +14,7 @@ final class StoredPrimaryAccess {
   private final RaftNode node;
   private final StandbyFiles files;
   private volatile Optional<StoredAccess> stored;
+  private volatile boolean deleted;
 
   StoredPrimaryAccess(RaftNode node, StandbyFiles files) {
     this.node = node;
@@ -26,6 +28,16 @@ final class StoredPrimaryAccess {
         .map(StoredAccess::access);
   }
 
+  /**
+   * A member that was never given the access, for example because it has just joined, cannot know
+   * whether the primary answers. It waits. A caller that deletes the access asks for the opposite.
+   */
+  PromotionMode promotionMode() {
+    return get()
+        .map(access -> access.promotion().orElse(PromotionMode.AUTOMATIC))
+        .orElse(deleted ? PromotionMode.AUTOMATIC : PromotionMode.PLANNED);
+  }
+
   /** Returns whether anything changed. */
   synchronized boolean set(UUID clusterId, Optional<PrimaryAccess> access) throws IOException {
     Optional<StoredAccess> next = access.map(it -> new StoredAccess(clusterId, it));
@@ -34,6 +46,7 @@ final class StoredPrimaryAccess {
     }
     files.writeAccess(next);
     stored = next;
+    deleted = next.isEmpty();
     return true;
   }
 }

@@ -47,6 +47,16 @@ final class CommandAuthorizer {
     }
   }
 
+  /** Checks a transaction that only reads, and therefore concerns no lease. */
+  static void checkReads(TxnRequest txn, Caller caller, PermissionChecker rights)
+      throws EtcdFailure {
+    if (rights.areChecked()) {
+      try (var none = new Leases()) {
+        new CommandAuthorizer(rights, caller, none).check(txn);
+      }
+    }
+  }
+
   private void check(MessageLite request) throws EtcdFailure {
     switch (request) {
       case PutRequest put -> check(put);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.StandbyStatus.Promotion;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.ClusterRoleState;
 import sys.storage.raft.node.state.lineage.Epoch;
 import sys.storage.raft.node.state.lineage.EpochHistory;
@@ -26,6 +27,7 @@ final class EntryExecutor implements AutoCloseable {
   private final PartialPrimarySnapshot arriving;
   private final StandbyCopyExecutor copies;
   private Lineage lineage = Lineage.NONE;
+  private ClusterSecret secret = ClusterSecret.NONE;
 
   EntryExecutor(StoredData data, StandbyStorage storage) {
     this.data = data;
@@ -37,6 +39,10 @@ final class EntryExecutor implements AutoCloseable {
     return lineage;
   }
 
+  ClusterSecret secret() {
+    return secret;
+  }
+
   Optional<PartialPrimarySnapshot.Parts> arriving() {
     return arriving.parts();
   }
@@ -45,6 +51,7 @@ final class EntryExecutor implements AutoCloseable {
   void restore(DataInputStream body) throws IOException {
     SnapshotBody.Head head = data.replace(body);
     lineage = head.lineage();
+    secret = head.secret();
     arriving.close();
     if (head.version() >= SnapshotBody.WITH_LINEAGE) {
       arriving.read(body);
@@ -90,6 +97,14 @@ final class EntryExecutor implements AutoCloseable {
    */
   private void apply(ReplicatedSettings rules, Entry entry) {
     boolean newCluster = rules.usedRevisions() > 0;
+    if (newCluster || rules.secret().exists()) {
+      secret = rules.secret();
+    }
+    if (rules.restored() && lineage.role() == ClusterRole.FENCED) {
+      // Only the original cluster was fenced. A cluster that is recovered from its volumes stays
+      // fenced, because it has the same clients.
+      lineage = lineage.with(ClusterRoleState.primary(lineage.standing().version() + 1));
+    }
     if (lineage.standing().acceptsWrites()) {
       // The uncommitted entries do not count as shared with the previous epoch, because a standby
       // may have different writes at their revisions (rule 29 in docs/protocol.md).
@@ -139,6 +154,12 @@ final class EntryExecutor implements AutoCloseable {
           standing.awaits(takeOver) ? takeOver(takeOver, entry) : lineage;
       case StandbyCommand.FormerFenced(UUID epoch) -> formerFenced(epoch);
       case StandbyCommand.StandbySeen(UUID firstEpoch) -> standbySeen(firstEpoch, entry);
+      case StandbyCommand.StandbyCalled(UUID standby) ->
+          standing.acceptsWrites() && lineage.isSource()
+              ? lineage
+                  .seenIn(entry.term())
+                  .with(lineage.standbys().calledIn(standby, entry.term()))
+              : lineage;
       case StandbyCommand.Copying copying ->
           standing.role().copies() ? copies.execute(copying, lineage) : lineage;
     };

@@ -100,7 +100,7 @@ public final class EtcdCommandCost {
     if (reads.isEmpty()) {
       return Optional.of(0L);
     }
-    return readsLittle() ? state.readAtOnce(() -> bytes(state)) : Optional.empty();
+    return readsLittle() ? state.readAtOnce(() -> Optional.of(bytes(state))) : Optional.empty();
   }
 
   /** Returns the estimate, which is at most the limit for one command. May block. */

@@ -14,7 +14,6 @@ import java.util.Optional;
 import sys.storage.raft.etcd.api.AuthEnableResponse;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.CompactionResponse;
-import sys.storage.raft.etcd.api.Compare;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.DeleteRangeResponse;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
@@ -45,10 +44,13 @@ import sys.storage.raft.node.state.command.Value;
 /** Executes one etcd API command as one transaction: all checks run before any change. */
 final class EtcdExecutor {
 
-  /** The most keys that one lease revocation deletes. The rest need further revocations. */
-  private static final int KEYS_PER_REVOCATION = 10_000;
+  /** From this feature level on, a revocation deletes as much as a range deletion may. */
+  private static final int LEVEL_OF_WHOLE_REVOCATIONS = 10;
 
-  private static final int MANY = Integer.MAX_VALUE;
+  /** The most keys that one revocation deletes at lower levels. */
+  private static final int FORMER_KEYS_PER_REVOCATION = 10_000;
+
+  private static final int KEYS_PER_READ = 500;
 
   /** {@link EtcdCommandDataBudget} has already limited the size of a response. */
   private static final EtcdRangeEncoder.Limits RANGE_LIMITS =
@@ -127,10 +129,7 @@ final class EtcdExecutor {
 
   /** Appends to {@code path} the branch that this transaction and each nested one takes. */
   private void choose(TxnRequest txn, List<Boolean> path) throws EtcdFailure {
-    boolean succeeds = true;
-    for (Compare compare : txn.getCompareList()) {
-      succeeds = succeeds && holds(compare);
-    }
+    boolean succeeds = EtcdComparisons.allHold(txn, RangeSource.of(keyspace, keyspace.revision()));
     path.add(succeeds);
     for (RequestOp operation : branch(txn, succeeds)) {
       if (operation.hasRequestTxn()) {
@@ -141,54 +140,6 @@ final class EtcdExecutor {
 
   private static List<RequestOp> branch(TxnRequest txn, boolean succeeds) {
     return succeeds ? txn.getSuccessList() : txn.getFailureList();
-  }
-
-  private boolean holds(Compare compare) throws EtcdFailure {
-    KeyRange range = EtcdRangeReader.range(compare.getKey(), compare.getRangeEnd());
-    boolean any = false;
-    Optional<Key> after = Optional.empty();
-    do {
-      Keyspace.Slice slice = keyspace.scan(range, after, keyspace.revision(), MANY);
-      for (KeyValue item : slice.items()) {
-        any = true;
-        if (!holds(compare, Optional.of(item))) {
-          return false;
-        }
-      }
-      after = slice.resumeAfter();
-    } while (after.isPresent());
-    // A value comparison always fails for a missing key.
-    return any
-        || (compare.getTarget() != Compare.CompareTarget.VALUE && holds(compare, Optional.empty()));
-  }
-
-  private static boolean holds(Compare compare, Optional<KeyValue> item) {
-    int order =
-        switch (compare.getTarget()) {
-          case VERSION ->
-              Long.compare(item.map(KeyValue::version).orElse(0L), compare.getVersion());
-          case CREATE ->
-              Long.compare(
-                  item.map(it -> it.createRevision() + EtcdRangeReader.FIRST_REVISION).orElse(0L),
-                  compare.getCreateRevision());
-          case MOD ->
-              Long.compare(
-                  item.map(it -> it.modRevision() + EtcdRangeReader.FIRST_REVISION).orElse(0L),
-                  compare.getModRevision());
-          case LEASE -> Long.compare(item.map(KeyValue::lease).orElse(0L), compare.getLease());
-          case VALUE ->
-              ByteString.unsignedLexicographicalComparator()
-                  .compare(
-                      ByteString.copyFrom(item.orElseThrow().value().bytes()), compare.getValue());
-          case UNRECOGNIZED -> 0;
-        };
-    return switch (compare.getResult()) {
-      case EQUAL -> order == 0;
-      case NOT_EQUAL -> order != 0;
-      case GREATER -> order > 0;
-      case LESS -> order < 0;
-      case UNRECOGNIZED -> true;
-    };
   }
 
   /** Checks the operations of the chosen branches. */
@@ -336,10 +287,6 @@ final class EtcdExecutor {
     return counted.toByteString().concat(previous.toByteString());
   }
 
-  private void delete(Key key) {
-    changed |= keyspace.delete(key);
-  }
-
   private CompactionResponse compact(CompactionRequest request) throws EtcdFailure {
     long revision = request.getRevision() - EtcdRangeReader.FIRST_REVISION;
     if (revision > keyspace.revision()) {
@@ -370,17 +317,30 @@ final class EtcdExecutor {
     if (!keyspace.leases().has(id)) {
       throw new EtcdFailure(Reason.LEASE_NOT_FOUND);
     }
-    int bytes = 0;
-    for (Key key : keyspace.leases().keysOf(id, KEYS_PER_REVOCATION)) {
-      bytes += keyspace.get(key).map(KeyValue::bytes).orElse(0);
-      if (bytes > EtcdCommandDataBudget.MAX_BYTES) {
-        break;
-      }
-      delete(key);
-    }
+    deleteKeysOf(id);
     if (keyspace.leases().keysOf(id, 1).isEmpty()) {
       keyspace.leases().revoke(id);
     }
     return LeaseRevokeResponse.newBuilder().setHeader(header()).build();
+  }
+
+  /** Deletes the keys of a lease, as far as one command may. The rest need further revocations. */
+  private void deleteKeysOf(long lease) {
+    boolean whole = featureLevel >= LEVEL_OF_WHOLE_REVOCATIONS;
+    int leastBytes = whole ? EtcdCommandDataBudget.MIN_DELETED_BYTES : 0;
+    int bytes = 0;
+    for (int keys = 0; whole || keys < FORMER_KEYS_PER_REVOCATION; keys += KEYS_PER_READ) {
+      List<Key> next = keyspace.leases().keysOf(lease, KEYS_PER_READ);
+      for (Key key : next) {
+        bytes += Math.max(leastBytes, keyspace.get(key).map(KeyValue::bytes).orElse(0));
+        if (bytes > EtcdCommandDataBudget.MAX_BYTES) {
+          return;
+        }
+        changed |= keyspace.delete(key);
+      }
+      if (next.size() < KEYS_PER_READ) {
+        return;
+      }
+    }
   }
 }

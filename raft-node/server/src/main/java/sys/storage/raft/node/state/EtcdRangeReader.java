@@ -1,20 +1,18 @@
 package sys.storage.raft.node.state;
 
-import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.ResponseBuilder;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -35,12 +33,9 @@ public final class EtcdRangeReader {
   static final EtcdRangeEncoder.Limits LIMITS = new EtcdRangeEncoder.Limits(500 << 20, 8 << 20);
 
   /** The memory for one slice, whose last key may have the largest value. */
-  private static final int SLICE_BYTES = 2 << 20;
+  static final int SLICE_BYTES = 2 << 20;
 
-  private static final int BUFFER_BYTES = 64 << 10;
-
-  /** An estimate of the encoding overhead of one key-value pair. */
-  private static final int MESSAGE_BYTES = 48;
+  static final int BUFFER_BYTES = 64 << 10;
 
   private static final ByteString TO_THE_END = ByteString.copyFrom(new byte[1]);
 
@@ -82,7 +77,7 @@ public final class EtcdRangeReader {
    */
   public static Encoded read(KeyValueState state, RangeRequest request, ResponseBuilder responses)
       throws EtcdFailure {
-    Optional<Encoded> small = readOneSlice(state, request, responses.account());
+    Optional<Encoded> small = readOneSlice(state, request, responses.account(), Integer.MAX_VALUE);
     if (small.isPresent()) {
       return small.get();
     }
@@ -99,24 +94,38 @@ public final class EtcdRangeReader {
     }
   }
 
+  /** Reads one small key without ever waiting, or returns empty. An event loop may call this. */
+  public static Optional<Encoded> readAtOnce(
+      KeyValueState state, RangeRequest request, MemoryAccount account) throws EtcdFailure {
+    return isOneLookup(request)
+        ? state.readAtOnce(() -> readOneSlice(state, request, account, MemoryPool.SMALL_BYTES))
+        : Optional.empty();
+  }
+
+  /** An older revision of a key may be at the end of a long chain of versions. */
+  static boolean isOneLookup(RangeRequest request) {
+    return request.getRangeEnd().isEmpty() && request.getRevision() <= 0;
+  }
+
   /**
    * Answers without a reservation if one slice holds the whole range, as it does for most requests.
    * This is safe because the thread never waits while it holds the slice.
    */
   private static Optional<Encoded> readOneSlice(
-      KeyValueState state, RangeRequest request, MemoryAccount account) throws EtcdFailure {
+      KeyValueState state, RangeRequest request, MemoryAccount account, int maxBytes)
+      throws EtcdFailure {
     KeyRange range = range(request.getKey(), request.getRangeEnd());
     StateReadResult.Found<Keyspace.Slice> read =
         requireFound(state.slice(range, Optional.empty(), revision(request), Integer.MAX_VALUE));
-    if (read.value().resumeAfter().filter(last -> range.endsBehind(last.next())).isPresent()) {
+    Optional<LoadedRange> whole = LoadedRange.of(range, read.value());
+    if (whole.isEmpty() || whole.get().encodedBytes() > maxBytes) {
       return Optional.empty();
     }
-    List<KeyValue> items = read.value().items();
-    int size = MESSAGE_BYTES + items.stream().mapToInt(it -> it.bytes() + MESSAGE_BYTES).sum();
+    int size = whole.get().encodedBytes();
     var bytes = new ByteArrayOutputStream(size);
     try {
       var out = CodedOutputStream.newInstance(bytes, Math.min(size, BUFFER_BYTES));
-      EtcdRangeEncoder.encode(request, new Loaded(items), LIMITS, out);
+      EtcdRangeEncoder.encode(request, whole.get(), LIMITS, out);
       long newest = revision(request).isPresent() ? state.revision() : read.revision();
       return Optional.of(
           new Encoded(newest + FIRST_REVISION, account.hold(bytes.toByteArray(), 0)));
@@ -124,25 +133,6 @@ public final class EtcdRangeReader {
       return Optional.empty();
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
-    }
-  }
-
-  /** A whole range that is already in memory, in key order. */
-  private record Loaded(List<KeyValue> items) implements RangeSource {
-
-    @Override
-    public Keyspace.Slice read(KeyRange range, Optional<Key> after) {
-      return new Keyspace.Slice(items, Optional.empty());
-    }
-
-    @Override
-    public Keyspace.Count count(KeyRange range, Optional<Key> after) {
-      return new Keyspace.Count(items.size(), Optional.empty());
-    }
-
-    @Override
-    public KeyValue get(Key key) {
-      return items.get(Collections.binarySearch(Lists.transform(items, KeyValue::key), key));
     }
   }
 

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import sys.storage.raft.node.state.command.Key;
 
 /**
@@ -103,6 +105,23 @@ final class History implements AutoCloseable {
   }
 
   /**
+   * Reports the keys that a revision changes, each as the first and the last key of a span. A large
+   * revision is reported as one span.
+   */
+  void forEachSpan(long revision, BiConsumer<Key, Key> visit) {
+    Span span = largeRevisions.get(revision);
+    if (span != null) {
+      visit.accept(span.first(), span.last());
+      return;
+    }
+    long end = startOf(revision + 1);
+    for (long position = startOf(revision); position < end; position = after(position)) {
+      Key key = keyAt(position);
+      visit.accept(key, key);
+    }
+  }
+
+  /**
    * Skips revisions that have no changes in this history. All earlier changes must have been
    * discarded.
    *
@@ -112,6 +131,14 @@ final class History implements AutoCloseable {
     newest = revision;
     forgotten = revision - 1;
     positions[slot(revision)] = ring.end();
+  }
+
+  /** Returns the revision that was given to {@link #pass}, while that revision is retained. */
+  OptionalLong passed() {
+    long oldest = forgotten + 1;
+    return oldest <= newest && startOf(oldest) == startOf(oldest + 1)
+        ? OptionalLong.of(oldest)
+        : OptionalLong.empty();
   }
 
   /** Whether the change at a position is still retained. False for {@link HistoryRecord#NONE}. */

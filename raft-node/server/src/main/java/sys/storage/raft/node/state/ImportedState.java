@@ -48,7 +48,8 @@ public record ImportedState(
         new HistoryCompactor.Reach(revision, revision, HistoryLimits.DEFAULTS, true),
         revision + 1,
         sessions.toByteArray(),
-        Lineage.NONE);
+        Lineage.NONE,
+        ClusterSecret.NONE);
     out.accounts(accounts);
     out.leases(leases);
     keys.forEach(out::key);

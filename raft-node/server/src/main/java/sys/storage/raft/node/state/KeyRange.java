@@ -32,16 +32,21 @@ public record KeyRange(Optional<Key> from, Optional<Key> to) {
   }
 
   public boolean contains(Key key) {
-    return from.map(first -> first.compareTo(key) <= 0).orElse(true) && endsBehind(key);
+    return startsUpTo(key) && endsBehind(key);
   }
 
   /** Whether this range has a key from {@code first} to {@code last}, both inclusive. */
   boolean overlaps(Key first, Key last) {
-    return endsBehind(first) && from.map(start -> start.compareTo(last) <= 0).orElse(true);
+    return endsBehind(first) && startsUpTo(last);
+  }
+
+  /** Whether the start of the range is not greater than a key. */
+  boolean startsUpTo(Key key) {
+    return from.isEmpty() || from.get().compareTo(key) <= 0;
   }
 
   /** Whether the end of the range is greater than a key. */
   boolean endsBehind(Key key) {
-    return to.map(end -> key.compareTo(end) < 0).orElse(true);
+    return to.isEmpty() || key.compareTo(to.get()) < 0;
   }
 }

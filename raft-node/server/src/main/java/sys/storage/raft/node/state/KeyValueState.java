@@ -14,7 +14,6 @@ import java.util.SortedMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import sys.storage.raft.core.log.Entry;
@@ -40,9 +39,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   static final List<Retention> LEVELS =
       Stream.concat(
               Stream.of(Retention.OF_A_THOUSAND),
-              Collections.nCopies(
-                  EtcdCommandDataBudget.LEVEL_OF_RESULTS - 1, Retention.OF_TWO_MINUTES)
-                  .stream())
+              Collections.nCopies(ClusterSecret.LEVEL - 1, Retention.OF_TWO_MINUTES).stream())
           .toList();
 
   /** The feature level that adds leases and the commands of the etcd API. */
@@ -55,8 +52,10 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   public static final int HIGHEST_FEATURE_LEVEL = LEVELS.size();
 
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
+  private final LongReads longReads = new LongReads();
   private final RevisionSignal signal = new RevisionSignal();
   private final HistoryPins pins;
+  private final ChangeSubscriptions subscriptions;
   private final StoredData data;
   private final EntryExecutor executor;
 
@@ -74,6 +73,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   private volatile PermissionChecker rights = PermissionChecker.OF_ALL;
 
   private volatile Lineage lineage = Lineage.NONE;
+  private volatile ClusterSecret secret = ClusterSecret.NONE;
 
   /** Creates an empty state, for a process without a data directory. */
   public KeyValueState(HistoryLimits options) {
@@ -88,6 +88,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   /** Creates an empty state. */
   public KeyValueState(HistoryLimits options, StandbyStorage storage, HistoryPins.Limits pinned) {
     this.pins = new HistoryPins(pinned);
+    this.subscriptions = new ChangeSubscriptions(pins);
     this.data = new StoredData(options);
     this.executor = new EntryExecutor(data, storage);
     this.keyspace = data.keyspace();
@@ -103,6 +104,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   public List<ApplyResult> apply(List<Entry> entries, long maxReplyBytes) {
     var results = new ArrayList<ApplyResult>(entries.size());
     long replyBytes = 0;
+    Keyspace before = keyspace;
     for (Entry entry : entries) {
       byte[] reply = apply(entry);
       results.add(new ApplyResult(entry.index(), entry.term(), reply));
@@ -111,7 +113,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
         break;
       }
     }
-    signal.reached(keyspace.revision());
+    announce(keyspace != before);
     return results;
   }
 
@@ -135,11 +137,17 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     keyspace = data.keyspace();
     keyspace.compactor().keepFor(pins);
     lineage = executor.lineage();
+    secret = executor.secret();
     revision = keyspace.revision();
     featureLevel = data.sessions().level();
     memoryBytes = keyspace.memoryBytes() - keyspace.compactor().surplusBytes();
     leaseCount = keyspace.leases().count();
     rights = keyspace.rights();
+  }
+
+  /** The secret part of the key that signs tokens. Never blocks. */
+  public ClusterSecret secret() {
+    return secret;
   }
 
   /** Whether a snapshot is being loaded, which blocks readers. This method never blocks. */
@@ -162,6 +170,11 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     } finally {
       lock.writeLock().unlock();
     }
+    announce(true);
+  }
+
+  private void announce(boolean replaced) {
+    subscriptions.dispatch(keyspace, replaced);
     signal.reached(keyspace.revision());
   }
 
@@ -180,7 +193,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
           keyspace,
           applied,
           bytes.toByteArray(),
-          SnapshotBody.version(featureLevel),
+          // A standby has its own secret, even while its primary is at a lower level.
+          SnapshotBody.version(secret.exists() ? ClusterSecret.LEVEL : featureLevel),
           executor);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
@@ -220,17 +234,32 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     }
   }
 
+  /**
+   * Reads one slice of a range or of the history.
+   *
+   * @param isLong whether the slice is part of a {@linkplain LongReads long read}
+   */
+  <T> T readSlice(boolean isLong, Function<Keyspace, T> slice) {
+    return isLong ? longReads.inTurn(() -> read(slice)) : read(slice);
+  }
+
   <T> T read(Function<Keyspace, T> read) {
     return read(() -> read.apply(keyspace));
   }
 
+  /** Reads of this state, which may decline to give a result. */
+  @FunctionalInterface
+  public interface Reads<T, E extends Exception> {
+    Optional<T> run() throws E;
+  }
+
   /** Runs reads of this state, or returns empty if they would have to wait for a command. */
-  <T> Optional<T> readAtOnce(Supplier<T> reads) {
+  public <T, E extends Exception> Optional<T> readAtOnce(Reads<T, E> reads) throws E {
     if (!lock.readLock().tryLock()) {
       return Optional.empty();
     }
     try {
-      return Optional.of(reads.get());
+      return reads.run();
     } finally {
       lock.readLock().unlock();
     }
@@ -314,8 +343,9 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   /** Reads the slice of a range that follows {@code after}, by default at the newest revision. */
   StateReadResult<Keyspace.Slice> slice(
       KeyRange range, Optional<Key> after, OptionalLong revision, int limit) {
-    return read(
-        () -> {
+    return readSlice(
+        after.isPresent(),
+        _ -> {
           long at = revision.orElse(keyspace.revision());
           return at(at, () -> keyspace.scan(range, after, at, limit));
         });
@@ -367,8 +397,9 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    */
   public ChangesResult changes(
       KeyRange range, ChangePosition from, int maxBytes, boolean withBefore, HistoryPins.Pin pin) {
-    return read(
-        () -> {
+    return readSlice(
+        from.isWithinRevision() || revision - from.revision() >= History.SLICE_CHANGES,
+        _ -> {
           long first = keyspace.compactor().firstWatched();
           boolean kept =
               from.revision() >= Math.min(first, pin.revision())
@@ -377,6 +408,18 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
               ? ChangeReader.read(keyspace, range, from, maxBytes, withBefore)
               : new ChangesResult.Compacted(first);
         });
+  }
+
+  /** See {@link ChangeSubscriptions#add}. The caller must close the result. */
+  public ChangeSubscriptions.Subscription subscribe(Runnable wake) {
+    return subscriptions.add(wake);
+  }
+
+  /**
+   * Returns the last {@linkplain SkippedRevisions skipped revision}, if the history begins there.
+   */
+  public OptionalLong lastSkipped() {
+    return read(() -> keyspace.history().passed());
   }
 
   /** The permissions of callers, as of the last applied entry. Never blocks. */
@@ -418,22 +461,6 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   /** Waits until the state reaches a revision. Returns false if the timeout elapses first. */
   public boolean awaitRevision(long revision, Duration timeout) throws InterruptedException {
     return signal.await(revision, timeout);
-  }
-
-  /**
-   * Calls the listener with the newest revision after each {@link #apply} or {@link #restore} that
-   * changed the revision. The listener runs on the apply thread, so it must be quick and must not
-   * throw. Closing the returned subscription removes the listener.
-   */
-  public Subscription onRevision(LongConsumer listener) {
-    return signal.subscribe(listener);
-  }
-
-  /** A listener's registration. Closing it removes the listener. */
-  @FunctionalInterface
-  public interface Subscription extends AutoCloseable {
-    @Override
-    void close();
   }
 
   /** Frees the memory. No method may be called afterwards. */

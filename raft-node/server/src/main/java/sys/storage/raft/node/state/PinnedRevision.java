@@ -2,7 +2,6 @@ package sys.storage.raft.node.state;
 
 import java.util.Optional;
 import java.util.function.Function;
-import sys.storage.raft.node.memory.ResponseBuilder;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -35,24 +34,25 @@ final class PinnedRevision implements RangeSource, AutoCloseable {
 
   /** Reads a slice of at most {@code limit} keys. */
   Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) throws EtcdFailure {
-    ResponseBuilder.letOthersRun();
-    return reading(keyspace -> keyspace.scan(range, after, revision, limit));
+
+    return reading(after.isPresent(), keyspace -> keyspace.scan(range, after, revision, limit));
   }
 
   @Override
   public Keyspace.Count count(KeyRange range, Optional<Key> after) throws EtcdFailure {
-    ResponseBuilder.letOthersRun();
-    return reading(keyspace -> keyspace.count(range, after, revision));
+
+    return reading(after.isPresent(), keyspace -> keyspace.count(range, after, revision));
   }
 
   @Override
   public KeyValue get(Key key) throws EtcdFailure {
-    return reading(keyspace -> keyspace.get(key, revision).orElseThrow());
+    return reading(true, keyspace -> keyspace.get(key, revision).orElseThrow());
   }
 
-  private <T> T reading(Function<Keyspace, T> read) throws EtcdFailure {
+  private <T> T reading(boolean isLong, Function<Keyspace, T> read) throws EtcdFailure {
     return state
-        .read(
+        .readSlice(
+            isLong,
             keyspace ->
                 isReadable(keyspace) ? Optional.of(read.apply(keyspace)) : Optional.<T>empty())
         .orElseThrow(() -> new EtcdFailure(EtcdFailure.Reason.COMPACTED));

@@ -1,6 +1,9 @@
 package sys.storage.raft.node.state;
 
+import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import sys.storage.raft.core.log.Entry;
 
 /**
  * The contents of a feature level entry: the settings that all members use from that entry on.
@@ -11,40 +14,37 @@ import java.nio.ByteBuffer;
  *
  * <p>The binary form, with sizes in bytes, starts with the level (1). From {@link #LEVEL} on,
  * historyRevisions, historyBytes and usedRevisions follow (8 each), and then uncommitted (8) unless
- * it is 0.
+ * it is 0 and nothing follows. From {@link ClusterSecret#LEVEL} on, restored (1) may follow, and
+ * then the secret (32).
  *
  * @param level the feature level, from 1
  * @param history the history limits
- * @param usedRevisions if this cluster is created from another cluster's data, the highest revision
- *     that the other cluster may have used; otherwise 0. The state skips the revisions up to this
- *     one, and compacts its history
+ * @param usedRevisions if this cluster is created from another cluster's data, the time in
+ *     microseconds since 1970; otherwise 0. The state then {@linkplain SkippedRevisions skips} the
+ *     revisions that the other cluster may have used, and compacts its history
  * @param uncommitted the number of entries directly before this one that the other cluster may
  *     never have committed
+ * @param restored whether this cluster is created from a backup, and not from a member's volume
+ * @param secret replaces the cluster's secret. {@link ClusterSecret#NONE} leaves the secret of an
+ *     existing cluster unchanged
  */
 public record ReplicatedSettings(
-    int level, HistoryLimits history, long usedRevisions, long uncommitted) {
+    int level,
+    HistoryLimits history,
+    long usedRevisions,
+    long uncommitted,
+    boolean restored,
+    ClusterSecret secret) {
 
   /** From this feature level on, the log sets the history limits. */
   public static final int LEVEL = 5;
 
-  /**
-   * From this feature level on, a new cluster skips revisions only up to the current time in
-   * microseconds, provided that its clock is plausible. See {@link #lastSkipped}.
-   */
-  private static final int LEVEL_OF_CLOCK = 6;
-
-  /** September 2020 in microseconds. A clock that shows an earlier time was never set. */
-  private static final long EARLIEST_CLOCK = 1_600_000_000_000_000L;
-
-  /** Revisions to skip when the clock is wrong: more than a cluster uses in hours. */
-  static final long LEAST_GAP = 1_000_000_000;
-
   private static final int BYTES = 1 + 3 * Long.BYTES;
-  private static final int NANOS_PER_REVISION = 1_000;
+  private static final int NANOS_PER_MICRO = 1_000;
 
   /** Creates settings for a log whose preceding entries are all committed. */
   public ReplicatedSettings(int level, HistoryLimits history, long usedRevisions) {
-    this(level, history, usedRevisions, 0);
+    this(level, history, usedRevisions, 0, false, ClusterSecret.NONE);
   }
 
   /** Creates settings for an existing cluster, which skips no revisions. */
@@ -54,11 +54,6 @@ public record ReplicatedSettings(
 
   /**
    * Returns the initial settings of a cluster that is created from another cluster's data.
-   *
-   * <p>The revisions that the other cluster used are unknown: its last writes may be on lost disks,
-   * or may be newer than the backup. However, as long as a cluster uses fewer than a million
-   * revisions per second, no revision exceeds the number of microseconds since 1970. The same bound
-   * holds when yet another cluster is later created from the same data.
    *
    * @param wallNanos the current time in nanoseconds since 1970
    */
@@ -72,28 +67,39 @@ public record ReplicatedSettings(
    * uncommitted.
    */
   public ReplicatedSettings after(long entries) {
-    return new ReplicatedSettings(level, history, usedRevisions, entries);
+    return new ReplicatedSettings(level, history, usedRevisions, entries, restored, secret);
+  }
+
+  /** Returns a copy of these settings for a cluster that is created from a backup. */
+  public ReplicatedSettings fromBackup() {
+    return new ReplicatedSettings(level, history, usedRevisions, uncommitted, true, secret);
+  }
+
+  /** Returns a copy of these settings that gives the cluster a new secret. */
+  public ReplicatedSettings with(ClusterSecret next) {
+    return new ReplicatedSettings(level, history, usedRevisions, uncommitted, restored, next);
+  }
+
+  /** Returns an entry as it may leave the cluster (rule 33 in docs/protocol.md). */
+  public static Entry withoutSecret(Entry entry) {
+    if (entry.kind() != Entry.Kind.FEATURE_LEVEL || !decode(entry.payload()).secret.exists()) {
+      return entry;
+    }
+    byte[] payload = decode(entry.payload()).with(ClusterSecret.NONE).encode();
+    return Entry.create(entry.index(), entry.term(), entry.logTimeMillis(), entry.kind(), payload);
   }
 
   static long usedRevisionsAt(long wallNanos) {
-    return Math.max(1, wallNanos / NANOS_PER_REVISION);
+    return Math.max(1, wallNanos / NANOS_PER_MICRO);
   }
 
   /**
    * Returns the last revision that a new cluster skips.
    *
-   * <p>Normally this is the current time in microseconds. From {@link #LEVEL_OF_CLOCK} on, the
-   * fixed {@link #LEAST_GAP} is used only if the clock is wrong. The reason is that the data's
-   * revision plus the gap can exceed the current time, and two restores of the same backup would
-   * then begin at the same revision.
-   *
    * @param revision the newest revision of the data that the cluster is created from
    */
   long lastSkipped(long revision) {
-    boolean clockIsPlausible = usedRevisions > Math.max(revision, EARLIEST_CLOCK);
-    return level() >= LEVEL_OF_CLOCK && clockIsPlausible
-        ? usedRevisions
-        : Math.max(usedRevisions, revision + LEAST_GAP);
+    return SkippedRevisions.last(level(), usedRevisions, revision);
   }
 
   /** Returns the payload of a feature level entry. */
@@ -102,12 +108,20 @@ public record ReplicatedSettings(
       return new byte[] {(byte) level};
     }
     ByteBuffer out =
-        ByteBuffer.allocate(uncommitted == 0 ? BYTES : BYTES + Long.BYTES)
+        ByteBuffer.allocate(BYTES + Long.BYTES + 1 + ClusterSecret.BYTES)
             .put((byte) level)
             .putLong(history.historyRevisions())
             .putLong(history.historyBytes())
             .putLong(usedRevisions);
-    return (uncommitted == 0 ? out : out.putLong(uncommitted)).array();
+    if (restored || secret.exists()) {
+      out.putLong(uncommitted).put((byte) (restored ? 1 : 0));
+    } else if (uncommitted != 0) {
+      out.putLong(uncommitted);
+    }
+    if (secret.exists()) {
+      secret.bytes().copyTo(out);
+    }
+    return Arrays.copyOf(out.array(), out.position());
   }
 
   /** Decodes the payload of an entry. A payload with only a level gets the default limits. */
@@ -120,6 +134,10 @@ public record ReplicatedSettings(
             level,
             new HistoryLimits(in.getLong(), in.getLong()),
             in.getLong(),
-            in.hasRemaining() ? in.getLong() : 0);
+            in.hasRemaining() ? in.getLong() : 0,
+            in.hasRemaining() && in.get() != 0,
+            in.hasRemaining()
+                ? new ClusterSecret(ByteString.copyFrom(in, ClusterSecret.BYTES))
+                : ClusterSecret.NONE);
   }
 }

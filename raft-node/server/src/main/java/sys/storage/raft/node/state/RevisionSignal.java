@@ -1,18 +1,15 @@
 package sys.storage.raft.node.state;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongConsumer;
 
-/** Notifies waiting threads and listeners when the revision advances. */
+/** Notifies waiting threads when the revision advances. */
 final class RevisionSignal {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition risen = lock.newCondition();
-  private final List<LongConsumer> listeners = new CopyOnWriteArrayList<>();
+
   private long revision;
 
   /** Publishes the newest revision. Called on the apply thread. */
@@ -27,7 +24,6 @@ final class RevisionSignal {
     } finally {
       lock.unlock();
     }
-    listeners.forEach(listener -> listener.accept(newest));
   }
 
   boolean await(long wanted, Duration timeout) throws InterruptedException {
@@ -41,10 +37,5 @@ final class RevisionSignal {
     } finally {
       lock.unlock();
     }
-  }
-
-  KeyValueState.Subscription subscribe(LongConsumer listener) {
-    listeners.add(listener);
-    return () -> listeners.remove(listener);
   }
 }

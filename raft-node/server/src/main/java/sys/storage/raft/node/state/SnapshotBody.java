@@ -12,14 +12,15 @@ import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.lineage.KnownStandbys;
 import sys.storage.raft.node.state.lineage.Lineage;
 
 /**
  * Writes and reads the body of a snapshot.
  *
- * <p>The head, with sizes in bytes: version (4), revision (8), oldest revision (8), sessions
- * (length (4) and data), four numbers that describe how much history all members keep (8 each), the
- * {@link Lineage}.
+ * <p>The head, with sizes in bytes: version (4), revision (8), the {@link ClusterSecret} (32),
+ * oldest revision (8), sessions (length (4) and data), four numbers that describe how much history
+ * all members keep (8 each), the {@link Lineage}.
  *
  * <p>Parts follow, each starting with its kind (1): users and roles if there are any, leases, the
  * changes of the history in order, the keys in order, an end marker. The {@link
@@ -27,7 +28,8 @@ import sys.storage.raft.node.state.lineage.Lineage;
  *
  * <p>Each older version lacks what the later ones add. Version 2 adds leases. Version 3 adds users.
  * Version 4 adds how much history is kept, and the changes of the oldest revision. Version 5 adds
- * the lineage and the partial snapshot of the primary.
+ * the lineage and the partial snapshot of the primary. Version 6 adds the secret, and the lineage's
+ * standbys.
  */
 final class SnapshotBody {
 
@@ -39,6 +41,7 @@ final class SnapshotBody {
   static final int WITH_RULES = 4;
 
   static final int WITH_LINEAGE = 5;
+  static final int WITH_SECRET = 6;
 
   private static final int END = 0;
   private static final int CHANGE = 1;
@@ -57,6 +60,9 @@ final class SnapshotBody {
 
   /** Returns the body version that all members can read at a feature level. */
   static int version(int featureLevel) {
+    if (featureLevel >= ClusterSecret.LEVEL) {
+      return WITH_SECRET;
+    }
     if (featureLevel >= Lineage.LEVEL) {
       return WITH_LINEAGE;
     }
@@ -94,10 +100,14 @@ final class SnapshotBody {
         HistoryCompactor.Reach reach,
         long firstChanged,
         byte[] sessions,
-        Lineage lineage)
+        Lineage lineage,
+        ClusterSecret secret)
         throws IOException {
       out.writeInt(version);
       out.writeLong(revision);
+      if (version >= WITH_SECRET) {
+        secret.bytes().writeTo(out);
+      }
       out.writeLong(reach.oldest());
       out.writeInt(sessions.length);
       out.write(sessions);
@@ -109,6 +119,9 @@ final class SnapshotBody {
       }
       if (version >= WITH_LINEAGE) {
         lineage.writeTo(out);
+      }
+      if (version >= WITH_SECRET) {
+        lineage.standbys().writeTo(out);
       }
     }
 
@@ -183,7 +196,8 @@ final class SnapshotBody {
       byte[] sessions,
       long firstChanged,
       HistoryCompactor.Reach reach,
-      Lineage lineage) {}
+      Lineage lineage,
+      ClusterSecret secret) {}
 
   /**
    * Reads the head of a body whose integrity has already been checked.
@@ -193,12 +207,13 @@ final class SnapshotBody {
    */
   static Head readHead(DataInputStream in, HistoryLimits options) throws IOException {
     int version = in.readInt();
-    if (version < WITHOUT_LEASES || version > WITH_LINEAGE) {
+    if (version < WITHOUT_LEASES || version > WITH_SECRET) {
       throw new IOException(
           "the snapshot's body has version %d, but this program reads versions %d to %d"
-              .formatted(version, WITHOUT_LEASES, WITH_LINEAGE));
+              .formatted(version, WITHOUT_LEASES, WITH_SECRET));
     }
     long revision = in.readLong();
+    ClusterSecret secret = version >= WITH_SECRET ? ClusterSecret.readFrom(in) : ClusterSecret.NONE;
     long oldestRevision = in.readLong();
     byte[] sessions = readBytes(in, MAX_SESSION_BYTES);
     long firstChanged = version >= WITH_RULES ? in.readLong() : oldestRevision + 1;
@@ -211,7 +226,10 @@ final class SnapshotBody {
                 true)
             : HistoryCompactor.Reach.from(oldestRevision, options);
     Lineage lineage = version >= WITH_LINEAGE ? Lineage.readFrom(in) : Lineage.NONE;
-    return new Head(version, revision, sessions, firstChanged, reach, lineage);
+    KnownStandbys standbys =
+        version >= WITH_SECRET ? KnownStandbys.readFrom(in) : KnownStandbys.NONE;
+    return new Head(
+        version, revision, sessions, firstChanged, reach, lineage.with(standbys), secret);
   }
 
   /** Reads the parts that follow the head, up to the end of the keys. */

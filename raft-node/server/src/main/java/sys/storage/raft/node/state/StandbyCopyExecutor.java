@@ -89,7 +89,10 @@ final class StandbyCopyExecutor {
       case StandbyCommand.RoleChange change -> owner.after(change);
       case StandbyCommand.HandOver handOver -> owner.after(handOver, epochs);
       case StandbyCommand.TakeOver takeOver -> owner.after(takeOver);
-      case StandbyCommand.FormerFenced _, StandbyCommand.StandbySeen _, StandbyCommand.Copying _ ->
+      case StandbyCommand.FormerFenced _,
+          StandbyCommand.StandbySeen _,
+          StandbyCommand.StandbyCalled _,
+          StandbyCommand.Copying _ ->
           owner;
     };
   }

@@ -36,6 +36,7 @@ public final class StateCapture implements StateMachine.Capture {
   private final long historyEnd;
   private final StateHash hash;
   private final Lineage lineage;
+  private final ClusterSecret secret;
   private final Optional<PartialPrimarySnapshot.Parts> arriving;
 
   /** The caller must hold the state's lock. */
@@ -59,6 +60,7 @@ public final class StateCapture implements StateMachine.Capture {
     this.historyEnd = keyspace.history().end();
     this.hash = new StateHash(keyspace.hash(), metadata.index());
     this.lineage = executor.lineage();
+    this.secret = executor.secret();
     this.arriving = executor.arriving();
   }
 
@@ -79,7 +81,7 @@ public final class StateCapture implements StateMachine.Capture {
   @Override
   public void writeTo(DataOutputStream body) throws IOException {
     var out = new SnapshotBody.Writer(body, version);
-    out.start(revision, reach, firstChanged, sessions, lineage);
+    out.start(revision, reach, firstChanged, sessions, lineage, secret);
     out.accounts(accounts);
     out.leases(leases);
     writeHistory(out);

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.function.LongFunction;
 import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.ConfigurationEntry;
@@ -35,23 +34,30 @@ import sys.storage.raft.node.snapshot.SnapshotStore;
  */
 public final class ForceNewClusterProcedure {
 
+  /** Encodes the new cluster's settings. */
+  @FunctionalInterface
+  public interface Settings {
+    /**
+     * Returns the payload of the feature level entry.
+     *
+     * @param uncommitted how many entries at the end of the log may be uncommitted
+     * @param restored whether the data comes from a backup
+     */
+    byte[] encode(long uncommitted, boolean restored);
+  }
+
   private final DataDirectory directory;
   private final StorageOptions options;
   private final Executor background;
-  private final LongFunction<byte[]> rules;
+  private final Settings rules;
 
   /**
    * Prepares to carry out the directory's decision.
    *
    * @param background prepares log segments in advance
-   * @param rules encodes the new cluster's settings, given how many entries at the end of the log
-   *     may be uncommitted
    */
   ForceNewClusterProcedure(
-      DataDirectory directory,
-      StorageOptions options,
-      Executor background,
-      LongFunction<byte[]> rules) {
+      DataDirectory directory, StorageOptions options, Executor background, Settings rules) {
     this.directory = directory;
     this.options = options;
     this.background = background;
@@ -62,17 +68,12 @@ public final class ForceNewClusterProcedure {
    * Carries out the directory's pending decision, if there is one.
    *
    * @param background prepares log segments in advance
-   * @param rules encodes the new cluster's settings, given how many entries at the end of the log
-   *     may be uncommitted
    * @throws CorruptionException when the directory is damaged, or belongs to neither the old nor
    *     the new cluster
    * @throws IOException when the directory cannot be written; the next start tries again
    */
   public static void carryOut(
-      DataDirectory directory,
-      StorageOptions options,
-      Executor background,
-      LongFunction<byte[]> rules)
+      DataDirectory directory, StorageOptions options, Executor background, Settings rules)
       throws IOException {
     new ForceNewClusterProcedure(directory, options, background, rules).carryOut();
   }
@@ -130,6 +131,8 @@ public final class ForceNewClusterProcedure {
     long logTimeMillis = last.map(Entry::logTimeMillis).orElse(snapshot.logTimeMillis());
     long term = Math.max(before.term(), lastTerm) + 1;
     long uncommitted = Math.max(0, lastIndex - Math.max(before.commit(), snapshot.index()));
+    // The survivor of a recovery is a voter in its own log or snapshot. A restored member is not.
+    boolean restored = last.isEmpty() && !snapshot.configuration().contains(self);
     storage.write(
         List.of(
             new PersistBatch(
@@ -142,7 +145,7 @@ public final class ForceNewClusterProcedure {
                         term,
                         logTimeMillis,
                         Entry.Kind.FEATURE_LEVEL,
-                        rules.apply(uncommitted)),
+                        rules.encode(uncommitted, restored)),
                     Entry.create(
                         lastIndex + 2, term, logTimeMillis, Entry.Kind.CONFIGURATION, alone)),
                 Optional.of(new HardState(term, Optional.of(self), before.commit())),

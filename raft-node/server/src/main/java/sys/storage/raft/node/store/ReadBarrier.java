@@ -1,6 +1,7 @@
 package sys.storage.raft.node.store;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import sys.storage.raft.core.Role;
@@ -53,11 +54,11 @@ final class ReadBarrier {
    * @param byLease whether to trust the leader's lease instead of having a majority confirm the
    *     leader
    */
-  CompletableFuture<ReadResult> await(RaftMember member, boolean byLease) {
+  CompletableFuture<ReadResult> await(RaftMember member, boolean byLease, Executor starter) {
     if (member.status().role() == Role.LEADER) {
-      return member.readable(byLease);
+      return member.readable(byLease, starter);
     }
-    return member.readable(byLease ? lease : linearizable);
+    return member.readable(byLease ? lease : linearizable, starter);
   }
 
   private CompletableFuture<ReadResult> ask(boolean byLease) {

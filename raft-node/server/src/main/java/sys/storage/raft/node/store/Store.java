@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.CommandResult;
@@ -14,6 +15,7 @@ import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.transport.LeaderLink;
+import sys.storage.raft.node.transport.Renewals;
 
 /**
  * Executes commands and makes reads linearizable, on any member. A follower sends a command to the
@@ -30,7 +32,9 @@ public final class Store implements AutoCloseable {
   private final RaftNode node;
   private final LeaderLink leader;
   private final ReadBarrier reads;
+  private final AtomicLong lastApplied = new AtomicLong();
   private final TimeoutSweeper limit;
+  private final TimeoutSweeper catchUp;
   private final TimeoutSweeper lag = new TimeoutSweeper(LAG_MILLIS, () -> false);
 
   /**
@@ -40,17 +44,33 @@ public final class Store implements AutoCloseable {
   public enum WhenBehind {
     /** Answers after one second, even though a local read may not see the write yet. */
     ANSWER,
-    /** Fails with a {@link TimeoutException} after {@link Store#TIMEOUT_MILLIS}, as etcd does. */
+    /**
+     * Waits while the follower catches up. Fails with a {@link TimeoutException}, as etcd does,
+     * when the follower has applied nothing for {@link Store#TIMEOUT_MILLIS}.
+     */
     FAIL
   }
 
   public Store(RaftNode node, LeaderLink leader) {
     this.node = node;
     this.leader = leader;
-    this.limit =
-        new TimeoutSweeper(
-            TIMEOUT_MILLIS, () -> node.member().filter(RaftMember::executesLong).isPresent());
+    this.limit = new TimeoutSweeper(TIMEOUT_MILLIS, () -> executesLong() || leaderExecutesLong());
+    this.catchUp = new TimeoutSweeper(TIMEOUT_MILLIS, () -> hasAdvanced() || executesLong());
     this.reads = new ReadBarrier(node, leader);
+  }
+
+  private boolean executesLong() {
+    return node.member().filter(RaftMember::executesLong).isPresent();
+  }
+
+  private boolean leaderExecutesLong() {
+    return node.member().filter(leader::leaderExecutesLong).isPresent();
+  }
+
+  /** Returns whether this member has applied entries since the previous call. */
+  private boolean hasAdvanced() {
+    long applied = node.member().map(member -> member.status().appliedIndex()).orElse(0L);
+    return lastApplied.getAndSet(applied) < applied;
   }
 
   /**
@@ -120,6 +140,24 @@ public final class Store implements AutoCloseable {
                     : executedHere(member, end.index(), whenBehind).thenApply(_ -> end.value()));
   }
 
+  /** Returns whether {@link #renew} can be used, which requires a remote leader that offers it. */
+  public boolean forwardsRenewals() {
+    return node.member().filter(leader::forwardsRenewals).isPresent();
+  }
+
+  /** Has the remote leader renew a lease; see {@link LeaderLink#renew}. */
+  public CompletableFuture<CommandResult> renew(
+      RaftMember member, byte[] renewal, Executor eventLoop) {
+    CompletableFuture<CommandResult> result = leader.renew(member, renewal, eventLoop);
+    limit.watch(result);
+    return result.exceptionally(Store::late);
+  }
+
+  /** Sets what this member does, as the leader, with the renewals that other members send. */
+  public void answerRenewals(Renewals renewals) {
+    leader.answerRenewals(renewals);
+  }
+
   /**
    * @param index the command's log index, or 0 if the command was not executed
    */
@@ -144,7 +182,7 @@ public final class Store implements AutoCloseable {
     }
     return switch (whenBehind) {
       case FAIL -> {
-        limit.watch(executed);
+        catchUp.watch(executed);
         yield executed;
       }
       case ANSWER -> {
@@ -185,7 +223,12 @@ public final class Store implements AutoCloseable {
    *     leader
    */
   public CompletableFuture<ReadResult> readable(boolean lease) {
-    return current(lease)
+    return readable(lease, Runnable::run);
+  }
+
+  /** Like {@link #readable(boolean)}. The reads of one pass of the event loop share a round. */
+  public CompletableFuture<ReadResult> readable(boolean lease, Executor eventLoop) {
+    return current(lease, eventLoop)
         .thenApply(read -> node.member().map(it -> it.admission().admit(read)).orElse(read));
   }
 
@@ -208,10 +251,14 @@ public final class Store implements AutoCloseable {
    * cluster.
    */
   public CompletableFuture<ReadResult> current(boolean lease) {
+    return current(lease, Runnable::run);
+  }
+
+  private CompletableFuture<ReadResult> current(boolean lease, Executor eventLoop) {
     if (node.member().isEmpty()) {
       return CompletableFuture.completedFuture(noMember());
     }
-    CompletableFuture<ReadResult> readable = reads.await(node.member().get(), lease);
+    CompletableFuture<ReadResult> readable = reads.await(node.member().get(), lease, eventLoop);
     limit.watch(readable);
     return readable.exceptionally(Store::unconfirmed);
   }
@@ -225,6 +272,7 @@ public final class Store implements AutoCloseable {
   @Override
   public void close() {
     limit.close();
+    catchUp.close();
     lag.close();
   }
 }

@@ -16,8 +16,8 @@ import sys.storage.raft.node.member.UncaughtErrors;
  * is set and once when it is cancelled.
  *
  * <p>Two kinds of time do not count, because they say nothing about the cluster. While the process
- * is paused, an answer may arrive and only needs to be read. While the member executes a long
- * command, later commands must wait for it.
+ * is paused, an answer may arrive and only needs to be read. While the member or its leader
+ * executes a long command, later commands must wait for it.
  */
 final class TimeoutSweeper implements AutoCloseable {
 
@@ -43,7 +43,7 @@ final class TimeoutSweeper implements AutoCloseable {
 
   /**
    * @param limitMillis the time after which a future fails with a {@link TimeoutException}
-   * @param busy whether the member is executing a long command
+   * @param busy whether the cluster is doing work that the futures must wait for
    */
   TimeoutSweeper(long limitMillis, BooleanSupplier busy) {
     this.busy = busy;

@@ -4,7 +4,7 @@ package sys.storage.raft.node.transport;
  * A request that a member forwards to the leader.
  *
  * @param id chosen by the sender, and echoed in the {@link ForwardedResponse}
- * @param payload the command; empty for a read index request
+ * @param payload the command or the renewal; empty for any other request
  */
 // The array is never compared, and is passed on without a copy.
 @SuppressWarnings("ArrayRecordComponent")
@@ -17,7 +17,11 @@ record ForwardedRequest(long id, Kind kind, byte[] payload) {
     /** Return the read index: the log index that a linearizable read must wait for. */
     POSITION(2),
     /** Return the read index, relying on the leader's lease. */
-    POSITION_BY_LEASE(3);
+    POSITION_BY_LEASE(3),
+    /** Say whether a long command is being executed. Sent only from feature level 10 on. */
+    ACTIVITY(4),
+    /** Renew a lease; see {@link Renewals}. Sent only from feature level 10 on. */
+    RENEW(5);
 
     private final byte code;
 

@@ -2,9 +2,11 @@ package sys.storage.raft.node.transport;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.eclipse.jetty.websocket.api.Session;
 import org.slf4j.Logger;
@@ -36,6 +38,12 @@ final class ForwardedRequestHandler {
   private final Supplier<Optional<RaftMember>> member;
   private final MemoryAccount account;
 
+  private volatile Renewals renewals =
+      (_, _, _) ->
+          CompletableFuture.completedFuture(
+              new RetryableRefusal(
+                  RetryableRefusal.Why.NOT_LEADING, "the leader's etcd port is closed"));
+
   /**
    * Creates the handler.
    *
@@ -44,6 +52,10 @@ final class ForwardedRequestHandler {
   ForwardedRequestHandler(Supplier<Optional<RaftMember>> member, MemoryAccount account) {
     this.member = member;
     this.account = account;
+  }
+
+  void answerRenewals(Renewals with) {
+    renewals = with;
   }
 
   /** The connection from one member, which carries its requests and their responses. */
@@ -64,20 +76,36 @@ final class ForwardedRequestHandler {
      */
     void receive(ByteBuffer frame) throws MalformedFrameException {
       List<ForwardedRequest> asks = ForwardingCodec.asks(frame);
-      ThreadLanes.helpAfter(() -> asks.forEach(this::take));
+      ThreadLanes.helpAfter(() -> take(asks));
     }
 
-    private void take(ForwardedRequest ask) {
-      var unused =
-          answer(ask)
-              .exceptionally(failure -> failed(ask, failure))
-              .thenAccept(
-                  answer -> {
-                    queue(answer);
-                    if (!member.get().map(it -> it.afterAnswers(outbox::flush)).orElse(false)) {
-                      outbox.flush();
-                    }
-                  });
+    private void take(List<ForwardedRequest> asks) {
+      var rounds = new ArrayList<Runnable>(1);
+      var renewed = new ArrayList<CompletableFuture<Void>>();
+      for (ForwardedRequest ask : asks) {
+        CompletableFuture<Void> queued =
+            answer(ask, rounds::add)
+                .exceptionally(failure -> failed(ask, failure))
+                .thenAccept(this::queue);
+        if (ask.kind() == ForwardedRequest.Kind.RENEW) {
+          renewed.add(queued);
+        } else {
+          var unused = queued.thenRun(this::flushAfterAnswers);
+        }
+      }
+      if (!renewed.isEmpty()) {
+        // The renewals share a round, so their responses can share a frame.
+        var unused =
+            CompletableFuture.allOf(renewed.toArray(CompletableFuture<?>[]::new))
+                .thenRun(outbox::flush);
+      }
+      rounds.forEach(Runnable::run);
+    }
+
+    private void flushAfterAnswers() {
+      if (!member.get().map(it -> it.afterAnswers(outbox::flush)).orElse(false)) {
+        outbox.flush();
+      }
     }
 
     private void queue(ForwardedResponse answer) {
@@ -98,7 +126,7 @@ final class ForwardedRequestHandler {
     return new Connection(session);
   }
 
-  private CompletableFuture<ForwardedResponse> answer(ForwardedRequest ask) {
+  private CompletableFuture<ForwardedResponse> answer(ForwardedRequest ask, Executor starter) {
     Optional<RaftMember> here = member.get();
     if (here.isEmpty()) {
       var blank =
@@ -109,10 +137,21 @@ final class ForwardedRequestHandler {
     RaftMember leader = here.get();
     return switch (ask.kind()) {
       case EXECUTE -> execute(leader, ask);
+      case RENEW ->
+          renewals
+              .renew(leader, ask.payload(), starter)
+              .thenApply(result -> ForwardedResponse.of(ask.id(), 0, result));
+      case ACTIVITY ->
+          CompletableFuture.completedFuture(
+              ForwardedResponse.ofActivity(ask.id(), leader.executesLong()));
       case POSITION ->
-          leader.readable(false).thenApply(result -> ForwardedResponse.of(ask.id(), result));
+          leader
+              .readable(false, starter)
+              .thenApply(result -> ForwardedResponse.of(ask.id(), result));
       case POSITION_BY_LEASE ->
-          leader.readable(true).thenApply(result -> ForwardedResponse.of(ask.id(), result));
+          leader
+              .readable(true, starter)
+              .thenApply(result -> ForwardedResponse.of(ask.id(), result));
     };
   }
 

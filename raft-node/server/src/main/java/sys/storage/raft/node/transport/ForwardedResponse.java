@@ -34,7 +34,10 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
     DISK_FULL(6),
     STOPPING(7),
     /** Sent only from feature level 7 on. */
-    STANDBY(8);
+    STANDBY(8),
+    /** This and the next status answer {@link ForwardedRequest.Kind#ACTIVITY}. */
+    EXECUTING_LONG(9),
+    RESPONSIVE(10);
 
     private final byte code;
 
@@ -82,6 +85,11 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
     return new ForwardedResponse(id, status, 0, 0, notNow.text().getBytes(UTF_8));
   }
 
+  static ForwardedResponse ofActivity(long id, boolean executesLong) {
+    return new ForwardedResponse(
+        id, executesLong ? Status.EXECUTING_LONG : Status.RESPONSIVE, 0, 0, NOTHING);
+  }
+
   static ForwardedResponse overloaded(long id, MemoryExhaustedException reason) {
     return of(id, new RetryableRefusal(Why.OVERLOADED, String.valueOf(reason.getMessage())));
   }
@@ -100,7 +108,8 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
       case DISK_FULL -> new RetryableRefusal(Why.FULL, text());
       case STOPPING -> new RetryableRefusal(Why.STOPPING, text());
       case STANDBY -> new RetryableRefusal(Why.STANDBY, text());
-      case POSITION -> throw new IllegalStateException("a command was answered by " + this);
+      case POSITION, EXECUTING_LONG, RESPONSIVE ->
+          throw new IllegalStateException("a command was answered by " + this);
     };
   }
 

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
@@ -20,12 +22,17 @@ public final class ForwardingConnection extends PongListener {
   private static final Logger log = LoggerFactory.getLogger(ForwardingConnection.class);
   private static final String LOST = "the connection to the leader broke before it answered";
 
+  /** How long a report of a long command is trusted. A leader that has died sends no newer one. */
+  private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
   private final MemberId leader;
   private final AtomicLong nextId = new AtomicLong();
   private final Map<Long, CompletableFuture<ForwardedResponse>> asked = new ConcurrentHashMap<>();
   private final CompletableFuture<PeerConnector.Connection> connection = new CompletableFuture<>();
   private final ForwardedResponseReader reader = new ForwardedResponseReader();
   private final Outbox outbox;
+  private final AtomicBoolean polling = new AtomicBoolean();
+  private volatile long executingUntilNanos = System.nanoTime();
   private volatile boolean closed;
 
   ForwardingConnection(MemberId leader, MemoryAccount account) {
@@ -68,6 +75,21 @@ public final class ForwardingConnection extends PongListener {
       lose();
     }
     return answer;
+  }
+
+  /** Returns the leader's last report, and asks for a new one unless a request is under way. */
+  boolean pollExecutesLong() {
+    if (polling.compareAndSet(false, true)) {
+      var unused =
+          ask(ForwardedRequest.Kind.ACTIVITY, new byte[0], Runnable::run)
+              .thenAccept(
+                  report -> {
+                    boolean executing = report.status() == ForwardedResponse.Status.EXECUTING_LONG;
+                    executingUntilNanos = System.nanoTime() + (executing ? REPORT_NANOS : 0);
+                    polling.set(false);
+                  });
+    }
+    return System.nanoTime() - executingUntilNanos < 0;
   }
 
   private void write(ByteBuffer part, boolean last, Callback written) {

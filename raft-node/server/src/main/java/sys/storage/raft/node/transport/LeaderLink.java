@@ -33,6 +33,9 @@ public final class LeaderLink implements AutoCloseable {
   /** The pause between attempts to connect to a leader that refuses or is unreachable. */
   private static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /** Members of lower feature levels know neither activity requests nor renewals. */
+  private static final int LEVEL_OF_RENEWALS = 10;
+
   private static final byte[] NOTHING = {};
 
   private static final RetryableRefusal UNREACHABLE =
@@ -41,13 +44,15 @@ public final class LeaderLink implements AutoCloseable {
 
   private final PeerConnector connector;
   private final MemoryAccount account;
+  private final ForwardedRequestHandler received;
   private Optional<ForwardingConnection> present = Optional.empty();
   private boolean opening;
   private long triedNanos = System.nanoTime() - REST_NANOS;
   private boolean closed;
 
-  LeaderLink(PeerConnector connector, MemoryAccount account) {
+  LeaderLink(PeerConnector connector, MemoryAccount account, ForwardedRequestHandler received) {
     this.account = account;
+    this.received = received;
     this.connector = connector;
   }
 
@@ -87,6 +92,33 @@ public final class LeaderLink implements AutoCloseable {
     return answer.toCommand();
   }
 
+  /** Returns whether {@link #renew} can be used. */
+  public boolean forwardsRenewals(RaftMember member) {
+    return member.state().featureLevel() >= LEVEL_OF_RENEWALS
+        && to(member, member.status()).isPresent();
+  }
+
+  /**
+   * Has a remote leader renew a lease; see {@link Renewals}.
+   *
+   * @param sender runs the write to the leader; all renewals queued by then share a frame
+   */
+  public CompletableFuture<CommandResult> renew(
+      RaftMember member, byte[] renewal, Executor sender) {
+    return to(member, member.status())
+        .map(
+            leader ->
+                leader
+                    .ask(ForwardedRequest.Kind.RENEW, renewal, sender)
+                    .thenApply(ForwardedResponse::toCommand))
+        .orElseGet(() -> CompletableFuture.completedFuture(UNREACHABLE));
+  }
+
+  /** Sets what this member does, as the leader, with the renewals that other members send. */
+  public void answerRenewals(Renewals renewals) {
+    received.answerRenewals(renewals);
+  }
+
   /**
    * Asks the leader for the read index, which a linearizable read must wait for.
    *
@@ -101,6 +133,16 @@ public final class LeaderLink implements AutoCloseable {
         .map(
             leader -> leader.ask(kind, NOTHING, Runnable::run).thenApply(ForwardedResponse::toRead))
         .orElseGet(() -> CompletableFuture.completedFuture(UNREACHABLE));
+  }
+
+  /**
+   * Returns whether a remote leader has recently reported that it executes a long command, and asks
+   * the leader again. Never blocks. A follower cannot infer the answer from its own work, because
+   * the leader may need much longer for the same command.
+   */
+  public boolean leaderExecutesLong(RaftMember member) {
+    return member.state().featureLevel() >= LEVEL_OF_RENEWALS
+        && to(member, member.status()).filter(ForwardingConnection::pollExecutesLong).isPresent();
   }
 
   /**

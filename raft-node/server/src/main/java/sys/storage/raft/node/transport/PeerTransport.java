@@ -62,17 +62,11 @@ public final class PeerTransport implements AutoCloseable {
     var seen = new InboundPeerAddressCache();
     this.connector = new PeerConnector(addresses, seen, self, locationCheck, promisedNanos, tls);
     this.links = new PeerLinks(self, connector, counters, unreachable);
-    this.leader = new LeaderLink(connector, account);
+    var forwarded = new ForwardedRequestHandler(member, account);
+    this.leader = new LeaderLink(connector, account, forwarded);
     this.listener =
         new PeerListener(
-            self,
-            locationCheck,
-            addresses,
-            seen,
-            clusterId,
-            counters,
-            inbound,
-            new ForwardedRequestHandler(member, account));
+            self, locationCheck, addresses, seen, clusterId, counters, inbound, forwarded);
   }
 
   /** Opens the peer port. The caller must close the port before it closes this transport. */

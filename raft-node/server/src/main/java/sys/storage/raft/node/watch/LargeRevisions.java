@@ -117,7 +117,6 @@ public final class LargeRevisions {
           }
         }
         position = next;
-        ResponseBuilder.letOthersRun();
       }
       out.flush();
       fragmentEnds = ends.add(out.getTotalBytesWritten()).build();

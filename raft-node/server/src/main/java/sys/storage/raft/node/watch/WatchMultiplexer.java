@@ -2,11 +2,11 @@ package sys.storage.raft.node.watch;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.raft.etcd.api.Event;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
@@ -16,11 +16,14 @@ import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.ChangePosition;
+import sys.storage.raft.node.state.ChangeSubscriptions;
 import sys.storage.raft.node.state.ChangesResult;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.HistoryPins.Pin;
 import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.RangeIndex;
+import sys.storage.raft.node.state.SkippedRevisions;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
@@ -28,33 +31,46 @@ import sys.storage.raft.node.state.command.EtcdFailure;
  * separately from the other watches. Once it has caught up, it shares their reads: each new change
  * is read once and delivered to all matching watches. Not thread-safe.
  *
- * <p>The stream pins the changes that it has not delivered yet, so a write does not cancel a watch.
- * The stream holds no events while it waits for its client. It reads them again afterwards.
+ * <p>A stream that has delivered everything pauses until one of its keys changes. Otherwise it pins
+ * the changes that it has not delivered yet, so a write does not cancel a watch. The stream holds
+ * no events while it waits for its client. It reads them again afterwards.
  */
 public final class WatchMultiplexer implements AutoCloseable {
 
   private static final long NO_ID = -1;
+
+  /** A revision of 16 digits that was rounded to 14 digits is too low by at most this much. */
+  private static final long MAX_ROUNDING = 100;
 
   private final KeyValueState state;
   private final WatchResponseSink client;
   private final LargeRevisions largeRevisions;
   private final MemoryAccount account;
   private final Reservation memory;
-  private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
+  private final ChangeSubscriptions.Subscription subscription;
+  private final Map<Long, Registration> watchers = new LinkedHashMap<>();
+  private final RangeIndex<Watcher> byRange = new RangeIndex<>();
   private long nextId;
 
   /** The next revision to deliver to the watches that have caught up. */
   private long next;
 
-  /** Keeps the changes from {@link #next} on. Empty while the stream has no watches. */
-  private Optional<Pin> pin = Optional.empty();
+  private record Registration(
+      Watcher watcher, RangeIndex.Node<Watcher> node, Runnable unsubscribe) {}
 
-  /** Creates a stream without watches. */
+  /**
+   * Creates a stream without watches.
+   *
+   * @param wake asks for a call of {@link #follow}, because a watched key has changed. Runs on the
+   *     apply thread
+   */
   public WatchMultiplexer(
       KeyValueState state,
       WatchResponseSink client,
       LargeRevisions largeRevisions,
-      MemoryAccount account) {
+      MemoryAccount account,
+      Runnable wake) {
+    this.subscription = state.subscribe(wake);
     this.state = state;
     this.client = client;
     this.largeRevisions = largeRevisions;
@@ -80,6 +96,7 @@ public final class WatchMultiplexer implements AutoCloseable {
 
   /** Handles a client's request to create a watch, cancel a watch, or report progress. */
   public void take(WatchRequest request) throws InterruptedException {
+    resume();
     switch (request.getRequestUnionCase()) {
       case CREATE_REQUEST -> create(request.getCreateRequest());
       case CANCEL_REQUEST -> {
@@ -91,7 +108,7 @@ public final class WatchMultiplexer implements AutoCloseable {
       case PROGRESS_REQUEST -> {
         follow();
         // This progress response applies to all watches of the stream.
-        if (!watchers.isEmpty() && watchers.values().stream().allMatch(this::hasBegun)) {
+        if (!watchers.isEmpty() && all().stream().allMatch(this::hasBegun)) {
           client.send(response(NO_ID).build());
         }
       }
@@ -108,6 +125,10 @@ public final class WatchMultiplexer implements AutoCloseable {
   }
 
   private void create(WatchCreateRequest request) throws InterruptedException {
+    if (request.getStartRevision() < 0) {
+      refuse(EtcdFailure.Reason.COMPACTED.text());
+      return;
+    }
     long id = request.getWatchId();
     if (id == 0) {
       while (watchers.containsKey(nextId)) {
@@ -118,15 +139,12 @@ public final class WatchMultiplexer implements AutoCloseable {
       refuse("mvcc: duplicate watch ID provided on the WatchStream");
       return;
     }
-    if (pin.isEmpty()) {
-      pin = Optional.of(state.pinChanges(OptionalLong.empty()));
-      next = pin.get().isReleased() ? state.revision() + 1 : pin.get().revision();
-    }
     long oldest = state.oldestRevision();
     long newest = state.revision();
     // Start at internal revision 1 or later, because revision 0 is the empty store, which has no
     // events.
-    long start = Math.max(1, request.getStartRevision() - EtcdRangeReader.FIRST_REVISION);
+    long start =
+        afterSkip(Math.max(1, request.getStartRevision() - EtcdRangeReader.FIRST_REVISION));
     // As in etcd, permission is checked only when a watch is created. The watch continues even if
     // its user later loses the permission.
     Optional<String> refusal = client.refusal(Watcher.key(request), request.getRangeEnd());
@@ -137,7 +155,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     Watcher watcher;
     try {
       watcher =
-          new Watcher(id, request, request.getStartRevision() <= 0 ? newest + 1 : start, oldest);
+          new Watcher(id, request, request.getStartRevision() == 0 ? newest + 1 : start, oldest);
     } catch (EtcdFailure refused) {
       refuse(refused.reason().text());
       return;
@@ -153,13 +171,16 @@ public final class WatchMultiplexer implements AutoCloseable {
               + account.pool(Share.CONNECTIONS).refusal().getMessage());
       return;
     }
-    watchers.put(id, watcher);
+    watchers.put(
+        id, new Registration(watcher, byRange.add(range, watcher), subscription.add(range)));
     client.send(response(id, newest).setCreated(true).build());
     if (request.getStartRevision() == EtcdRangeReader.FIRST_REVISION && oldest == start) {
       // This watch would miss no event, because only the empty store's revision was compacted.
       // Cancel it anyway, because etcd cancels every watch that starts below the compacted
       // revision.
       cancelCompacted(watcher, start);
+    } else if (SkippedRevisions.isOfAnotherCluster(start, newest)) {
+      cancelCompacted(watcher, state.firstWatched());
     } else if (watcher.next() < next) {
       try (Pin past = state.pinChanges(OptionalLong.of(watcher.next()))) {
         catchUp(watcher, past);
@@ -170,10 +191,28 @@ public final class WatchMultiplexer implements AutoCloseable {
     }
   }
 
+  /**
+   * Moves a start revision out of the last skipped revisions, which no cluster has used. The
+   * gateway lowers a rounded revision, and the first watch of a restored cluster would otherwise
+   * always be cancelled.
+   */
+  private long afterSkip(long start) {
+    long skipped = start < SkippedRevisions.FIRST_LONG ? 0 : state.lastSkipped().orElse(0);
+    return start < skipped && skipped - start <= MAX_ROUNDING ? skipped : start;
+  }
+
   private boolean remove(long id) {
-    Optional<Watcher> removed = Optional.ofNullable(watchers.remove(id));
-    removed.ifPresent(watcher -> memory.giveBack(watcher.heapBytes()));
-    return removed.isPresent();
+    Registration removed = watchers.remove(id);
+    if (removed != null) {
+      byRange.remove(removed.node());
+      removed.unsubscribe().run();
+      memory.giveBack(removed.watcher().heapBytes());
+    }
+    return removed != null;
+  }
+
+  private List<Watcher> all() {
+    return watchers.values().stream().map(Registration::watcher).toList();
   }
 
   private void refuse(String reason) {
@@ -184,8 +223,10 @@ public final class WatchMultiplexer implements AutoCloseable {
   private void catchUp(Watcher watcher, Pin kept) throws InterruptedException {
     while (watcher.next() < next && !client.isGone()) {
       client.awaitReady();
-      Kind read = sendBatch(List.of(watcher), watcher.next(), kept).kind();
-      if (read == Kind.COMPACTED || (read == Kind.TOO_LARGE && !sendLarge(watcher, kept))) {
+      Batch batch = read(watcher.selection(Long.MAX_VALUE), watcher.next(), kept);
+      if (batch.kind() == Kind.SMALL) {
+        send(watcher, batch);
+      } else if (batch.kind() == Kind.COMPACTED || !sendLarge(watcher, kept)) {
         cancelCompacted(watcher, state.firstWatched());
         return;
       }
@@ -201,32 +242,45 @@ public final class WatchMultiplexer implements AutoCloseable {
             .build());
   }
 
-  /** Sends new events to all watches. */
+  private void resume() {
+    next = Math.max(next, subscription.resume());
+  }
+
+  /** Sends new events to all watches, and then pauses the stream. */
   public void follow() throws InterruptedException {
-    if (watchers.isEmpty()) {
-      unpin();
-      next = state.revision() + 1;
-    }
-    while (next <= state.revision() && !watchers.isEmpty() && !client.isGone()) {
-      client.awaitReady();
-      Pin kept = pin.orElseThrow();
-      List<Watcher> all = List.copyOf(watchers.values());
-      next = sendBatch(all, next, kept).next();
-      // A watch is behind now if its events did not fit into the batch, the client's buffer or the
-      // history.
-      for (Watcher watcher : all) {
-        catchUp(watcher, kept);
+    resume();
+    do {
+      while (next <= state.revision() && !watchers.isEmpty() && !client.isGone()) {
+        client.awaitReady();
+        sendNextBatch();
       }
-      kept.advanceTo(next);
-      if (kept.isReleased()) {
-        pin = Optional.of(state.pinChanges(OptionalLong.of(next)));
+      if (watchers.isEmpty()) {
+        next = state.revision() + 1;
       }
+    } while (!client.isGone() && !subscription.pause(next));
+  }
+
+  private void sendNextBatch() throws InterruptedException {
+    Pin kept = subscription.pin();
+    long from = next;
+    Batch batch =
+        read(
+            watchers.size() == 1 ? all().getFirst().selection(Long.MAX_VALUE) : Selection.ALL,
+            from,
+            kept);
+    next = batch.next();
+    // A watch is behind if its events do not fit into the batch, the client's buffer or the
+    // history.
+    for (Watcher behind : batch.kind() == Kind.SMALL ? sendWhileReady(batch) : all()) {
+      behind.seenUpTo(from - 1);
+      catchUp(behind, kept);
     }
+    subscription.advanceTo(next);
   }
 
   /** The result of reading one batch. Only a batch of whole, small revisions is sent. */
   private enum Kind {
-    SENT,
+    SMALL,
     TOO_LARGE,
     COMPACTED
   }
@@ -234,45 +288,49 @@ public final class WatchMultiplexer implements AutoCloseable {
   /**
    * @param next the first revision that the batch does not concern
    */
-  private record Batch(Kind kind, long next) {}
+  private record Batch(Kind kind, List<ChangeEvent> changes, long next) {}
 
-  private Batch sendBatch(List<Watcher> receivers, long from, Pin kept) {
-    Selection wanted =
-        receivers.size() == 1 ? receivers.getFirst().selection(Long.MAX_VALUE) : Selection.ALL;
+  private Batch read(Selection wanted, long from, Pin kept) {
     int pieceBytes = largeRevisions.pieceBytes();
     return switch (state.changes(
         wanted.range(), ChangePosition.startOf(from), pieceBytes, wanted.previous(), kept)) {
-      case ChangesResult.Compacted(long oldest) -> new Batch(Kind.COMPACTED, oldest);
+      case ChangesResult.Compacted(long oldest) -> new Batch(Kind.COMPACTED, List.of(), oldest);
       case ChangesResult.Events batch
           when batch.next().isWithinRevision() || batch.bytes() > pieceBytes ->
-          new Batch(Kind.TOO_LARGE, from + 1);
-      case ChangesResult.Events(List<ChangeEvent> changes, ChangePosition following) -> {
-        for (Watcher watcher : receivers) {
-          sendIfReady(watcher, changes, following.revision() - 1, watcher == receivers.getFirst());
-        }
-        yield new Batch(Kind.SENT, following.revision());
-      }
+          new Batch(Kind.TOO_LARGE, List.of(), from + 1);
+      case ChangesResult.Events(List<ChangeEvent> changes, ChangePosition following) ->
+          new Batch(Kind.SMALL, changes, following.revision());
     };
   }
 
-  /**
-   * @param isFirst whether the client has just been ready
-   */
-  private void sendIfReady(
-      Watcher watcher, List<ChangeEvent> changes, long revision, boolean isFirst) {
-    List<Event> events = new ArrayList<>();
-    for (ChangeEvent change : changes) {
-      if (watcher.wants(change)) {
-        events.add(watcher.selection(change.revision()).event(change));
+  /** Returns the watches that did not get their events, because the client's buffer was full. */
+  private List<Watcher> sendWhileReady(Batch batch) {
+    var concerned = new LinkedHashSet<Watcher>();
+    for (ChangeEvent change : batch.changes()) {
+      byRange.forEachOverlapping(change.key(), change.key(), concerned::add);
+    }
+    var behind = new ArrayList<Watcher>();
+    boolean ready = true;
+    for (Watcher watcher : concerned) {
+      if (ready) {
+        send(watcher, batch);
+        ready = client.isReady();
+      } else {
+        behind.add(watcher);
       }
     }
-    if (!events.isEmpty()) {
-      if (!isFirst && !client.isReady()) {
-        return;
-      }
-      client.send(response(watcher.id(), revision).addAllEvents(events).build());
+    return behind;
+  }
+
+  private void send(Watcher watcher, Batch batch) {
+    List<ChangeEvent> changes = batch.changes().stream().filter(watcher::wants).toList();
+    if (!changes.isEmpty()) {
+      WatchResponse.Builder response = response(watcher.id(), batch.next() - 1);
+      changes.forEach(
+          change -> response.addEvents(watcher.selection(change.revision()).event(change)));
+      client.send(response.build());
     }
-    watcher.seenUpTo(revision);
+    watcher.seenUpTo(batch.next() - 1);
   }
 
   /** Sends a watch its next revision, or returns false if that revision has been compacted. */
@@ -306,7 +364,7 @@ public final class WatchMultiplexer implements AutoCloseable {
    * revision has been reached.
    */
   public void tellProgress() throws InterruptedException {
-    for (Watcher watcher : watchers.values()) {
+    for (Watcher watcher : all()) {
       if (watcher.wantsProgress() && hasBegun(watcher)) {
         client.awaitReady();
         client.send(response(watcher.id()).build());
@@ -314,15 +372,10 @@ public final class WatchMultiplexer implements AutoCloseable {
     }
   }
 
-  private void unpin() {
-    pin.ifPresent(Pin::close);
-    pin = Optional.empty();
-  }
-
   /** Ends all watches without a response. */
   @Override
   public void close() {
-    unpin();
+    subscription.close();
     memory.close();
   }
 }

@@ -16,7 +16,7 @@ final class Watcher {
   private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
   /** The heap for the objects of a watch, besides its keys. */
-  private static final int OBJECT_BYTES = 320;
+  private static final int OBJECT_BYTES = 480;
 
   private final long id;
   private final Selection selection;
@@ -25,7 +25,7 @@ final class Watcher {
   private final boolean takesFragments;
   private final long oldest;
 
-  /** The next revision to process, as an internal revision (the etcd revision minus one). */
+  /** The watch wants no event before this internal revision (the etcd revision minus one). */
   private long next;
 
   /**

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.backup.member.LogMark;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.backup.store.VolumeStore;
 import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
@@ -57,15 +58,19 @@ public final class ArchiveProbe implements AutoCloseable {
             hash,
             bytes.length,
             List.of(hash),
+            Optional.empty(),
+            Optional.of(index),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .write(store);
   }
 
-  /** Archives entries in a file of their own. */
-  public void archive(List<Entry> entries, Instant newest) throws IOException {
-    var draft = new ArchivedLog.Draft();
+  /** Archives entries in a file of their own, which continues the given entry. */
+  public void archive(LogMark previous, List<Entry> entries, Instant newest) throws IOException {
+    var draft = new ArchivedLog.Draft(0, previous);
     draft.add(entries, newest);
-    var unused = draft.write(store, ArchivedLog.folder(FOLDER));
+    var unused = draft.write(store, ArchivedLog.folder(FOLDER), Owner.NONE);
   }
 
   public StateHash at(long revision) throws IOException, InterruptedException {

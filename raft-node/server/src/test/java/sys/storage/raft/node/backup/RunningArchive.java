@@ -29,7 +29,13 @@ public final class RunningArchive implements AutoCloseable {
             calls,
             this.store,
             Clock.systemUTC(),
-            new LogArchiver.Options("demo", members, Duration.ofDays(1)));
+            new ArchiveOptions(
+                "demo",
+                members.stream().map(URI::toString).toList(),
+                Owner.NONE,
+                "test",
+                Duration.ofDays(1),
+                BackupTaker.Quorum.USUAL_PATIENCE));
   }
 
   /**
@@ -41,7 +47,7 @@ public final class RunningArchive implements AutoCloseable {
     while (archive.work()) {
       // There may be more.
     }
-    archive.write();
+    archive.flush();
     return archive.position();
   }
 

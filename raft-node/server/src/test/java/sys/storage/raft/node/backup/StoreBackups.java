@@ -5,6 +5,7 @@ import java.net.URI;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.TransferThrottle;
@@ -19,10 +20,14 @@ public record StoreBackups(BackupStore store) {
       Manifest made =
           new BackupTaker(calls, store, clock)
               .make(
-                  new BackupTaker.Order("demo", name, name, true),
-                  List.of(member),
-                  new TransferThrottle(0));
-      var unused = new Retention(2, 0).apply(store, made);
+                  new BackupTaker.Order(
+                      "demo", name, name, true, Owner.NONE, BackupTaker.Quorum.REQUIRED),
+                  List.of(member.toString()),
+                  new TransferThrottle(0),
+                  _ -> {});
+      new BackupCleanup(
+              store, new Retention(2, 0, Retention.Series.SCHEDULED), Owner.NONE, Set.of(), clock)
+          .run(BackupFolder.of(made.name()));
       return made.name();
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.Reply;
 
@@ -20,9 +21,9 @@ class ReadIndexBatcherTest {
 
   @Test
   void readsThatComeDuringARoundShareTheNextOne() {
-    CompletableFuture<Reply> first = rounds.join();
-    CompletableFuture<Reply> second = rounds.join();
-    CompletableFuture<Reply> third = rounds.join();
+    CompletableFuture<Reply> first = rounds.join(Runnable::run);
+    CompletableFuture<Reply> second = rounds.join(Runnable::run);
+    CompletableFuture<Reply> third = rounds.join(Runnable::run);
     assertThat(begun).hasSize(1);
 
     begun.getFirst().complete(new Reply.ReadReady(1, 7));
@@ -37,9 +38,36 @@ class ReadIndexBatcherTest {
   }
 
   @Test
+  void readsThatComeBeforeTheStarterRunsShareTheFirstRound() {
+    var tasks = new ArrayList<Runnable>();
+    CompletableFuture<Reply> first = rounds.join(tasks::add);
+    CompletableFuture<Reply> second = rounds.join(tasks::add);
+    assertThat(begun).isEmpty();
+    assertThat(tasks).hasSize(1);
+
+    tasks.getFirst().run();
+    CompletableFuture<Reply> late = rounds.join(tasks::add);
+    begun.getFirst().complete(new Reply.ReadReady(1, 7));
+
+    assertThat(first).isCompleted();
+    assertThat(second).isCompleted();
+    assertThat(late).as("a read that came after the round had begun").isNotDone();
+  }
+
+  @Test
+  void aRoundStartsEvenIfItsStarterHasShutDown() {
+    var unused =
+        rounds.join(
+            _ -> {
+              throw new RejectedExecutionException();
+            });
+    assertThat(begun).hasSize(1);
+  }
+
+  @Test
   void aRoundThatFailsFailsItsReadsAndNoOthers() {
-    CompletableFuture<Reply> first = rounds.join();
-    CompletableFuture<Reply> second = rounds.join();
+    CompletableFuture<Reply> first = rounds.join(Runnable::run);
+    CompletableFuture<Reply> second = rounds.join(Runnable::run);
     begun.getFirst().completeExceptionally(new IllegalStateException("no leader"));
     assertThat(first).isCompletedExceptionally();
     begun.getLast().complete(new Reply.ReadReady(2, 9));
@@ -48,9 +76,9 @@ class ReadIndexBatcherTest {
 
   @Test
   void aReadThatIsGivenUpLeavesTheOthersAlone() {
-    CompletableFuture<Reply> first = rounds.join();
-    CompletableFuture<Reply> second = rounds.join();
-    CompletableFuture<Reply> third = rounds.join();
+    CompletableFuture<Reply> first = rounds.join(Runnable::run);
+    CompletableFuture<Reply> second = rounds.join(Runnable::run);
+    CompletableFuture<Reply> third = rounds.join(Runnable::run);
     second.cancel(false);
     begun.getFirst().complete(new Reply.ReadReady(1, 7));
     begun.getLast().complete(new Reply.ReadReady(2, 9));

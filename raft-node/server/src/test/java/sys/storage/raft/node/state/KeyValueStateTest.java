@@ -300,14 +300,10 @@ final class KeyValueStateTest {
                 4));
     assertThat(state.awaitRevision(3, Duration.ZERO)).isTrue();
     assertThat(state.awaitRevision(4, Duration.ofMillis(1))).isFalse();
-    var heard = new ArrayList<Long>();
-    var subscription = state.onRevision(heard::add);
+
     Thread writer = Thread.ofPlatform().start(() -> driver.apply(put("k", "2")));
     assertThat(state.awaitRevision(4, Duration.ofSeconds(10))).isTrue();
     writer.join(10_000);
-    subscription.close();
-    driver.apply(put("k", "3"));
-    assertThat(heard).containsExactly(4L);
   }
 
   @Test

@@ -22,6 +22,10 @@ import sys.storage.raft.node.state.command.Key;
 class ReplicatedSettingsTest {
 
   private static final long MICROS = 1_800_000_000_000_000L;
+
+  /** The last revision that a cluster skips at that time. */
+  private static final long SKIPPED = 2_048_400_000_000L;
+
   private static final ReplicatedSettings NEW_CLUSTER =
       ReplicatedSettings.ofNewCluster(HistoryLimits.DEFAULTS, MICROS * 1_000);
 
@@ -71,24 +75,24 @@ class ReplicatedSettingsTest {
       driver.apply(put("gone", "x"));
       driver.apply(delete("gone"));
       driver.goOnBy(NEW_CLUSTER);
-      assertThat(driver.state.revision()).isEqualTo(MICROS);
-      for (long old : List.of(1L, 3L, 4L, 1_000_000L, MICROS - 1)) {
+      assertThat(driver.state.revision()).isEqualTo(SKIPPED);
+      for (long old : List.of(1L, 3L, 4L, 1_000_000L, SKIPPED - 1)) {
         assertThat(Changes.of(driver.state, Optional.empty(), old, 100))
             .as("a watch from revision %s", old)
-            .isEqualTo(new ChangesResult.Compacted(MICROS));
+            .isEqualTo(new ChangesResult.Compacted(SKIPPED));
       }
-      assertThat(Changes.of(driver.state, Optional.empty(), MICROS, 100))
+      assertThat(Changes.of(driver.state, Optional.empty(), SKIPPED, 100))
           .as("who reads anew can go on from there")
-          .isEqualTo(new ChangesResult.Events(List.of(), MICROS + 1));
+          .isEqualTo(new ChangesResult.Events(List.of(), SKIPPED + 1));
       assertThat(driver.state.get(Key.of("k"), 2))
-          .isEqualTo(new StateReadResult.Compacted<>(2, MICROS));
+          .isEqualTo(new StateReadResult.Compacted<>(2, SKIPPED));
       assertThat(driver.state.get(Key.of("k")).value().orElseThrow().modRevision()).isEqualTo(1);
 
       restartAndCompare(driver);
       driver.apply(put("k", "new"));
       driver.apply(put("gone", "back"));
-      assertThat(driver.state.revision()).isEqualTo(MICROS + 2);
-      assertThat(Changes.of(driver.state, Optional.empty(), MICROS, 1_000))
+      assertThat(driver.state.revision()).isEqualTo(SKIPPED + 2);
+      assertThat(Changes.of(driver.state, Optional.empty(), SKIPPED, 1_000))
           .isInstanceOfSatisfying(
               ChangesResult.Events.class, found -> assertThat(found.events()).hasSize(2));
       restartAndCompare(driver);
@@ -102,10 +106,10 @@ class ReplicatedSettingsTest {
                 new HistoryLimits(1, 1), capture.metadata(), StateDriver.write(capture))) {
       assertThat(restored.state.hash()).isEqualTo(driver.state.hash());
       assertThat(restored.state.historyLimits()).isEqualTo(driver.state.historyLimits());
-      assertThat(Changes.of(restored.state, Optional.empty(), MICROS, 1_000))
-          .isEqualTo(Changes.of(driver.state, Optional.empty(), MICROS, 1_000));
+      assertThat(Changes.of(restored.state, Optional.empty(), SKIPPED, 1_000))
+          .isEqualTo(Changes.of(driver.state, Optional.empty(), SKIPPED, 1_000));
       assertThat(Changes.of(restored.state, Optional.empty(), 2, 1))
-          .isEqualTo(new ChangesResult.Compacted(MICROS));
+          .isEqualTo(new ChangesResult.Compacted(SKIPPED));
     }
   }
 
@@ -116,7 +120,7 @@ class ReplicatedSettingsTest {
       try (var driver = StateDriver.keepingAll()) {
         driver.goOnBy(NEW_CLUSTER);
         driver.goOnBy(ReplicatedSettings.ofNewCluster(HistoryLimits.DEFAULTS, now * 1_000));
-        assertThat(driver.state.revision()).isEqualTo(now);
+        assertThat(driver.state.revision()).isEqualTo(SKIPPED + minutes * 60 * 62_500);
       }
     }
   }
@@ -126,7 +130,7 @@ class ReplicatedSettingsTest {
     try (var driver = StateDriver.keepingAll()) {
       driver.goOnBy(new ReplicatedSettings(5, HistoryLimits.DEFAULTS, MICROS));
       driver.goOnBy(new ReplicatedSettings(5, HistoryLimits.DEFAULTS, MICROS + 1));
-      assertThat(driver.state.revision()).isEqualTo(MICROS + ReplicatedSettings.LEAST_GAP);
+      assertThat(driver.state.revision()).isEqualTo(MICROS + SkippedRevisions.LEAST_GAP);
     }
   }
 
@@ -136,7 +140,7 @@ class ReplicatedSettingsTest {
     try (var driver = StateDriver.keepingAll()) {
       driver.goOnBy(NEW_CLUSTER);
       driver.goOnBy(ReplicatedSettings.ofNewCluster(HistoryLimits.DEFAULTS, 0));
-      assertThat(driver.state.revision()).isEqualTo(MICROS + ReplicatedSettings.LEAST_GAP);
+      assertThat(driver.state.revision()).isEqualTo(SKIPPED + SkippedRevisions.LEAST_GAP);
     }
   }
 

@@ -102,7 +102,7 @@ class ForceNewClusterProcedureTest {
 
   private static void carryOut(MemoryDisk disk) throws IOException {
     try (DataDirectory directory = open(disk)) {
-      new ForceNewClusterProcedure(directory, OPTIONS, Runnable::run, _ -> RULES).carryOut();
+      new ForceNewClusterProcedure(directory, OPTIONS, Runnable::run, (_, _) -> RULES).carryOut();
     }
   }
 

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -53,8 +54,9 @@ class WatchMultiplexerTest {
   private final MemoryAccount account = TestAccounts.ordinary();
   private final LargeRevisions largeRevisions = new LargeRevisions(state, account, PIECE_BYTES);
   private final Answers answers = new Answers();
+  private final AtomicInteger wakes = new AtomicInteger();
   private final WatchMultiplexer watches =
-      new WatchMultiplexer(state, answers, largeRevisions, account);
+      new WatchMultiplexer(state, answers, largeRevisions, account, wakes::incrementAndGet);
 
   @FunctionalInterface
   private interface Step {
@@ -200,7 +202,7 @@ class WatchMultiplexerTest {
   @Test
   void streamsThatSendTheSameLargeEventShareItsBytes() throws InterruptedException {
     var otherAnswers = new Answers();
-    var other = new WatchMultiplexer(state, otherAnswers, largeRevisions, account);
+    var other = new WatchMultiplexer(state, otherAnswers, largeRevisions, account, () -> {});
     watches.take(ofPrefix(it -> it.setWatchId(1)));
     other.take(ofPrefix(it -> it.setWatchId(1)));
     put("p", LARGE_BYTES);
@@ -225,6 +227,20 @@ class WatchMultiplexerTest {
     watches.take(ofPrefix(it -> it.setWatchId(2).setStartRevision(3)));
 
     assertThat(answers.of(2)).extracting(WatchResponse::getCompactRevision).containsExactly(8L);
+  }
+
+  @Test
+  void anIdleStreamIsWokenOnlyForItsKeysAndNeverFallsBehind() throws InterruptedException {
+    watch(1);
+    watches.follow();
+
+    IntStream.range(0, 10).forEach(_ -> put("large", LARGE_BYTES));
+    assertThat(wakes).hasValue(0);
+    put(1);
+    assertThat(wakes).hasValue(1);
+    watches.follow();
+
+    assertThat(answers.of(1)).singleElement().returns(1, WatchResponse::getEventsCount);
   }
 
   @Test
@@ -277,5 +293,22 @@ class WatchMultiplexerTest {
         .flatExtracting(WatchResponse::getEventsList)
         .extracting(event -> event.hasPrevKv())
         .containsExactly(false, true, true, true);
+  }
+
+  @Test
+  void aWatchFromANegativeRevisionIsRefused() throws InterruptedException {
+    put(1);
+
+    watches.take(ofPrefix(create -> create.setStartRevision(-1)));
+
+    assertThat(watches.count()).isZero();
+    assertThat(answers.all)
+        .singleElement()
+        .returns(true, WatchResponse::getCreated)
+        .returns(true, WatchResponse::getCanceled)
+        .returns(-1L, WatchResponse::getWatchId)
+        .returns(
+            "etcdserver: mvcc: required revision has been compacted",
+            WatchResponse::getCancelReason);
   }
 }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.PutResponse;
@@ -101,15 +102,22 @@ final class LargeRequestsTest {
     shared = Optional.empty();
   }
 
-  @Test
-  void fortyTransactionsWithLargeRepliesAreAnsweredThroughAFollowerThatPauses() throws Exception {
+  /** Only a transaction that writes is executed by the leader. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void fortyTransactionsWithLargeRepliesAreAnsweredThroughAFollowerThatPauses(boolean writes)
+      throws Exception {
     DataSet value = cluster().fill(new DataSet("one/", 1, 1_000_000));
     var read =
         RequestOp.newBuilder()
             .setRequestRange(
                 RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(value.key(0))))
             .build();
-    var txn = List.of(TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(15, read)).build());
+    var request = TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(15, read));
+    if (writes) {
+      request.addSuccessBuilder().getRequestPutBuilder().setKey(ByteString.copyFromUtf8("written"));
+    }
+    var txn = List.of(request.build());
     String method = KVGrpc.getTxnMethod().getFullMethodName();
     // A follower that still has to load the code would be paused before it forwards anything.
     client(Pace.Reader.FAST, 1).grpc(method, txn);

@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import sys.storage.raft.etcd.api.PutRequest;
+import sys.storage.raft.etcd.api.RequestOp;
+import sys.storage.raft.etcd.api.TxnRequest;
 
 /**
  * Fills any request of the etcd API, by the names and types of its fields. It prefers arguments
@@ -78,6 +81,13 @@ final class MessageFiller {
       } else {
         message.setField(field, value(field, related, depth));
       }
+    }
+    if (type.equals(TxnRequest.getDescriptor()) && plain && random.nextBoolean()) {
+      // A transaction that writes takes another way: the leader builds its response.
+      var put =
+          RequestOp.newBuilder()
+              .setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(anyName())));
+      message.addRepeatedField(type.findFieldByName("success"), put.build());
     }
     return message.build();
   }

@@ -40,6 +40,7 @@ public final class Catalogue {
             StateMutants.all(),
             WatchMutants.all(),
             StandbyMutants.all(),
+            BackupMutants.all(),
             OperatorMutants.all())
         .flatMap(List::stream);
   }

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -199,7 +200,8 @@ public final class Replacements {
   }
 
   /** Allows a read without confirming that the member is still the leader. */
-  public static CompletableFuture<Reply> readAtOnce(RaftMember member, boolean lease) {
+  public static CompletableFuture<Reply> readAtOnce(
+      RaftMember member, boolean lease, Executor starter) {
     return CompletableFuture.completedFuture(new Reply.ReadReady(0, 0));
   }
 

@@ -86,6 +86,16 @@ final class StandbyMutants {
             killedBy("PrimariesAreAskedFirst"),
             server("standby.PromotionAttempt", new CallReplaced("copied", "equals", "isAnyEpoch"))),
         mutant(
+            "a standby takes a refusal for the primary's silence",
+            "A wrong password turns a planned switch into a forced one (rule 34).",
+            killedBy("PrimariesAreNotOverruled"),
+            server("standby.StandbyReplicator", new CallGives("read", "isAnswer", false))),
+        mutant(
+            "a primary follows the cluster that it has fenced",
+            "Both clusters then refuse writes (rule 35).",
+            killedBy("PrimariesKeepTheirRole"),
+            server("standby.Fencing", new CallGives("objectionToFollowing", "hasLeft", false))),
+        mutant(
             "a standby discards its diverged writes without a record",
             "Clients were told that these writes are durable (rule 29).",
             killedBy("DiscardedWritesAreKept"),

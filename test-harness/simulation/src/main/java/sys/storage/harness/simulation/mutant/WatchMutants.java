@@ -46,6 +46,11 @@ final class WatchMutants {
             killedBy("WatchesAreBookmarkable"),
             server("watch.WatchMultiplexer", new Returns("hasBegun", true))),
         mutant(
+            "a paused stream is not woken for a change of its keys",
+            "The stream later goes on after that change, and its client never gets the event.",
+            killedBy("WatchesAreReliable", "WatchesAreResumable", "WatchesAreBookmarkable"),
+            server("state.History", new CallSkipped("forEachSpan", "accept"))),
+        mutant(
             "a write discards changes that a running watch has not sent yet",
             "One large deletion then cancels the watches of all other keys.",
             killedBy("WatchesSurviveWrites"),

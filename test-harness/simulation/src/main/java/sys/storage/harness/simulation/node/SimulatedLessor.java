@@ -91,6 +91,6 @@ public final class SimulatedLessor implements Lessor.Leases {
   }
 
   void renew(RaftMember leader, long id, Consumer<RenewalResult> answer) {
-    var unused = lessor.renew(leader, id).thenAccept(answer);
+    var unused = lessor.renew(leader, id, Runnable::run).thenAccept(answer);
   }
 }

@@ -1,5 +1,6 @@
 package sys.storage.harness.simulation.standby;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import sys.storage.harness.simulation.state.Replica;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.state.KeyValueState;
@@ -31,24 +33,36 @@ final class Cluster implements AutoCloseable {
   private final Machine reference;
   private final ClusterJudge judge;
   private final long baseIndex;
-  private final long logTimeOffsetMillis;
+  private final Replica.Backup first;
   private final List<Entry> log = new ArrayList<>();
   private final List<Committed> committed = new ArrayList<>();
   private final List<Member> members = new ArrayList<>();
+  private final List<Instant> created = new ArrayList<>();
+  private final List<Moment> moments = new ArrayList<>();
+  private long logTimeOffsetMillis;
+  private boolean rolledBack;
+  private PromotionMode promotionMode = PromotionMode.AUTOMATIC;
+  private boolean hasWrongPassword;
   private Member leader;
   private long term;
   private OptionalInt primaryRegion = OptionalInt.empty();
   private boolean closed;
 
-  private record Committed(Execution execution, Version version) {}
+  private record Committed(Execution execution, Version version, Moment moment) {}
 
   /** A member's snapshot, and the last write in it. */
   record Backup(Replica.Backup snapshot, Version version) {}
 
   /**
    * @param from empty for a new store
+   * @param isRestored whether the data comes from a backup, and not from a volume
    */
-  Cluster(World world, int region, Map<UUID, EpochRecord> epochs, Optional<Backup> from) {
+  Cluster(
+      World world,
+      int region,
+      Map<UUID, EpochRecord> epochs,
+      Optional<Backup> from,
+      boolean isRestored) {
     this.world = world;
     this.region = region;
     this.id = world.newId();
@@ -61,12 +75,13 @@ final class Cluster implements AutoCloseable {
     this.term = base.term() + 1;
     long age = from.isPresent() ? base.logTimeMillis() : world.draws().between(0, MAX_AGE_MILLIS);
     this.logTimeOffsetMillis = age - TimeUnit.NANOSECONDS.toMillis(world.nanos());
-    append(
+    ReplicatedSettings settings =
         from.isPresent()
             ? ReplicatedSettings.ofNewCluster(world.settings(), world.wallNanos())
-            : new ReplicatedSettings(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings()));
+            : new ReplicatedSettings(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings());
+    append((isRestored ? settings.fromBackup() : settings).with(world.newSecret()));
     commit();
-    Replica.Backup first = reference.replica().backup();
+    this.first = reference.replica().backup();
     for (long left = world.draws().between(2, 3); left > 0; left--) {
       members.add(new Member(world, this, first));
     }
@@ -119,6 +134,33 @@ final class Cluster implements AutoCloseable {
     primaryRegion = next;
   }
 
+  PromotionMode promotionMode() {
+    return promotionMode;
+  }
+
+  /** Whether other clusters refuse this cluster's calls. */
+  boolean hasWrongPassword() {
+    return hasWrongPassword;
+  }
+
+  void setAccess(PromotionMode mode, boolean wrongPassword) {
+    promotionMode = mode;
+    hasWrongPassword = wrongPassword;
+  }
+
+  /** Every state that the cluster has committed, including those that were rolled back. */
+  List<Moment> moments() {
+    return moments;
+  }
+
+  Moment newestMoment() {
+    return committed.getLast().moment();
+  }
+
+  Instant created(long index) {
+    return created.get(offset(index));
+  }
+
   long lastIndex() {
     return baseIndex + log.size();
   }
@@ -155,6 +197,7 @@ final class Cluster implements AutoCloseable {
   void append(Entry.Kind kind, byte[] payload) {
     long logTimeMillis = logTimeOffsetMillis + TimeUnit.NANOSECONDS.toMillis(world.nanos());
     log.add(Entry.create(lastIndex() + 1, term, logTimeMillis, kind, payload));
+    created.add(world.now());
   }
 
   /** Commits the whole log. A delayed proposal may find that the cluster no longer exists. */
@@ -162,8 +205,14 @@ final class Cluster implements AutoCloseable {
     while (!closed && commitIndex() < lastIndex()) {
       Entry entry = entry(commitIndex() + 1);
       Execution execution = reference.execute(entry);
-      judge.committed(entry, execution, state());
-      committed.add(new Committed(execution, judge.version()));
+      if (!rolledBack) {
+        judge.committed(entry, execution, state());
+      }
+      Optional<Moment> parent =
+          committed.isEmpty() ? Optional.empty() : Optional.of(newestMoment());
+      moments.add(
+          new Moment(parent, entry.index(), execution, created(entry.index()), world.now()));
+      committed.add(new Committed(execution, judge.version(), moments.getLast()));
     }
   }
 
@@ -174,10 +223,33 @@ final class Cluster implements AutoCloseable {
 
   /** The new leader may lack some entries that were not committed. */
   void elect() {
-    log.subList((int) world.draws().between(committed.size(), log.size()), log.size()).clear();
+    truncate((int) world.draws().between(committed.size(), log.size()));
     leader = anyMember();
     term++;
     append(Entry.Kind.BLANK, new byte[0]);
+  }
+
+  private void truncate(int size) {
+    log.subList(size, log.size()).clear();
+    created.subList(size, created.size()).clear();
+  }
+
+  /**
+   * Restores all volumes from an earlier snapshot. The cluster keeps its ID, and continues with the
+   * term and the log time that it had then.
+   */
+  void rollBack(int lostEntries) {
+    rolledBack = true;
+    truncate(Math.max(1, committed.size() - lostEntries));
+    committed.subList(log.size(), committed.size()).clear();
+    reference.replica().restore(first, world.settings());
+    log.subList(1, log.size()).forEach(reference::execute);
+    members.forEach(member -> member.rollBack(first));
+    term = log.getLast().term();
+    logTimeOffsetMillis =
+        log.getLast().logTimeMillis() - TimeUnit.NANOSECONDS.toMillis(world.nanos());
+    elect();
+    commit();
   }
 
   @Override

@@ -2,12 +2,17 @@ package sys.storage.harness.simulation.standby;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.UUID;
 import sys.storage.harness.simulation.state.Replica;
+import sys.storage.raft.node.backup.member.ExportedSnapshot;
 import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.PrimaryLogPage;
+import sys.storage.raft.node.state.ClusterSecret;
+import sys.storage.raft.node.state.SnapshotBodyStart;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
@@ -21,6 +26,7 @@ final class Link implements PrimaryClient {
   private final int to;
   private boolean askedToHandOver;
   private boolean foundNothingNew;
+  private Optional<Boolean> foundPrimary = Optional.empty();
 
   Link(World world, int from, int to) {
     this.world = world;
@@ -35,6 +41,18 @@ final class Link implements PrimaryClient {
   /** Whether the primary has answered that the standby has its whole log. */
   boolean foundNothingNew() {
     return foundNothingNew;
+  }
+
+  /**
+   * Whether a writable cluster of the caller's epoch has answered; empty if the log was not read.
+   */
+  Optional<Boolean> foundPrimary() {
+    return foundPrimary;
+  }
+
+  @Override
+  public int endpoints() {
+    return 1;
   }
 
   @FunctionalInterface
@@ -60,6 +78,9 @@ final class Link implements PrimaryClient {
   }
 
   private <T> T deliver(Call<T> call) throws IOException, InterruptedException {
+    if (world.regions().get(from).hasWrongPassword()) {
+      throw new Refused("the password is wrong");
+    }
     Cluster cluster = world.regions().get(to);
     return call.answer(cluster, cluster.anyMember());
   }
@@ -85,17 +106,34 @@ final class Link implements PrimaryClient {
 
   @Override
   public PrimaryLogPage read(UUID epoch, long after) throws IOException, InterruptedException {
-    PrimaryLogPage page = call((cluster, member) -> page(cluster, member, epoch, after));
+    foundPrimary = Optional.of(false);
+    PrimaryLogPage page;
+    try {
+      page = call((cluster, member) -> page(cluster, member, epoch, after));
+    } catch (Refused e) {
+      foundPrimary = Optional.of(isWritableIn(epoch));
+      throw e;
+    }
+    foundPrimary = Optional.of(isWritableIn(epoch) && page.epochs().id().equals(epoch));
     foundNothingNew = page.kind() == PrimaryLogPage.Kind.ENTRIES && page.entries().isEmpty();
     return page;
+  }
+
+  private boolean isWritableIn(UUID epoch) {
+    Lineage called = world.regions().get(to).lineage();
+    return called.standing().acceptsWrites()
+        && !called.epochs().isEmpty()
+        && called.epochs().id().equals(epoch);
   }
 
   private PrimaryLogPage page(Cluster cluster, Member member, UUID epoch, long after)
       throws IOException {
     boolean confirmed = confirm(member);
-    Lineage lineage = member.state().lineage();
-    if (lineage.standing().acceptsWrites() && lineage.standbyTerm() < cluster.term()) {
-      member.execute(new StandbyCommand.StandbySeen(world.newId()));
+    Optional<UUID> caller = Optional.of(world.regions().get(from).id());
+    Optional<StandbyCommand> record =
+        CommittedLogReader.recordOfCall(member.state(), cluster.term(), caller, world::newId);
+    if (record.isPresent()) {
+      member.execute(record.get());
     }
     return CommittedLogReader.read(
         member.state(), (first, last, _) -> member.readLog(first, last), epoch, after, confirmed);
@@ -112,8 +150,16 @@ final class Link implements PrimaryClient {
               taken.metadata().logTimeMillis(),
               member.state().memoryBytes(),
               taken.body().length,
-              new Parts(taken.body()));
+              new Parts(withoutSecret(taken.body())));
         });
+  }
+
+  /** Does to a body what {@link ExportedSnapshot} does to a file. */
+  private static byte[] withoutSecret(byte[] body) {
+    byte[] exported = body.clone();
+    Arrays.fill(
+        exported, SnapshotBodyStart.BYTES, SnapshotBodyStart.BYTES + ClusterSecret.BYTES, (byte) 0);
+    return exported;
   }
 
   @Override

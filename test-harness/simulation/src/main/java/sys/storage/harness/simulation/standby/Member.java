@@ -1,6 +1,7 @@
 package sys.storage.harness.simulation.standby;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,8 +10,11 @@ import java.util.Set;
 import java.util.UUID;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.state.Replica;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.backup.member.LogPageReader;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;
@@ -18,6 +22,7 @@ import sys.storage.raft.node.standby.StandbyReplicator;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
@@ -25,7 +30,7 @@ import sys.storage.raft.node.state.lineage.StandbyCommand;
  * A member that lags and restarts, and that runs the real {@link StandbyReplicator} and {@link
  * Fencing}.
  */
-final class Member implements LocalClusterAccess, AutoCloseable {
+final class Member implements LocalClusterAccess, LogPageReader.Log, AutoCloseable {
 
   private static final int MAX_PAGE_ENTRIES = 12;
 
@@ -40,6 +45,14 @@ final class Member implements LocalClusterAccess, AutoCloseable {
   private long compactedIndex;
   private Optional<StandbyReplicator> copier = Optional.empty();
   private boolean busy;
+
+  /** The mode and the endpoints of the current step. */
+  private PromotionMode mode = PromotionMode.AUTOMATIC;
+
+  private boolean hasEndpoints;
+
+  /** Whether the latest request for the log got an answer from a writable cluster of this epoch. */
+  private boolean primaryAnswered;
 
   Member(World world, Cluster cluster, Replica.Backup first) {
     this.world = world;
@@ -80,6 +93,12 @@ final class Member implements LocalClusterAccess, AutoCloseable {
 
   void compactLog() {
     compactedIndex = takeSnapshot().metadata().index();
+  }
+
+  void rollBack(Replica.Backup first) {
+    snapshot = first;
+    compactedIndex = first.metadata().index();
+    restart();
   }
 
   void restart() {
@@ -161,7 +180,10 @@ final class Member implements LocalClusterAccess, AutoCloseable {
     }
     StandbyReplicator running = copier.orElseGet(() -> new StandbyReplicator(this));
     copier = Optional.of(running);
-    var unused = running.step(link.map(PrimaryClient.class::cast));
+    mode = cluster.promotionMode();
+    hasEndpoints = link.isPresent();
+    var unused = running.step(link.map(PrimaryClient.class::cast), mode);
+    link.flatMap(Link::foundPrimary).ifPresent(found -> primaryAnswered = found);
     if (running.status().message().contains("is a former primary")) {
       world.meet(Rare.STANDBY_REFUSED_A_FORMER_PRIMARY);
     }
@@ -187,6 +209,9 @@ final class Member implements LocalClusterAccess, AutoCloseable {
 
   @Override
   public void execute(StandbyCommand command) throws IOException {
+    if (command instanceof StandbyCommand.TakeOver) {
+      checkTakeOver(state().lineage());
+    }
     world.meanwhile();
     World.Fate fate = world.fate();
     if (fate == World.Fate.LATE || fate == World.Fate.DUPLICATED) {
@@ -204,6 +229,47 @@ final class Member implements LocalClusterAccess, AutoCloseable {
       }
       case LOST, LATE -> throw new IOException("the proposal has timed out");
     }
+  }
+
+  private void checkTakeOver(Lineage lineage) {
+    boolean overrules =
+        lineage.position().filter(it -> it.index() != ReplicationPosition.UNKNOWN).isPresent()
+            && !lineage.successor().equals(Optional.of(id()));
+    boolean mayOverrule =
+        switch (mode) {
+          case PLANNED -> false;
+          case AUTOMATIC -> !hasEndpoints || !primaryAnswered;
+          case FORCED -> true;
+        };
+    world.require(
+        !overrules || mayOverrule,
+        "PrimariesAreNotOverruled",
+        () -> "%s takes over without a hand-over in the mode %s".formatted(cluster, mode));
+  }
+
+  @Override
+  public UUID clusterId() {
+    return id();
+  }
+
+  @Override
+  public long appliedIndex() {
+    return state().appliedIndex();
+  }
+
+  @Override
+  public SnapshotMetadata newestSnapshot() {
+    return snapshot.metadata();
+  }
+
+  @Override
+  public Optional<List<Entry>> read(long first, long last, int maxBytes) {
+    return readLog(first, last);
+  }
+
+  @Override
+  public Instant created(Entry entry) {
+    return cluster.created(entry.index());
   }
 
   @Override

@@ -2,8 +2,10 @@ package sys.storage.harness.simulation.standby;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import sys.storage.harness.simulation.coverage.Rare;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.client.admin.StandbyStatus.Promotion;
 import sys.storage.raft.node.state.lineage.ClusterRole;
@@ -28,10 +30,13 @@ final class Settling {
     this.clients = clients;
   }
 
-  void run() {
+  /** Returns the primary at the end. */
+  Cluster run() {
     world.endFaults();
     List<Cluster> clusters = world.regions();
     clusters.forEach(Cluster::commit);
+    // The first promotion must end even if a primary answers, and cannot hand over.
+    clusters.forEach(cluster -> cluster.setAccess(PromotionMode.FORCED, false));
     Cluster primary =
         world.draws().chance(0.3)
             ? world.draws().pick(clusters)
@@ -44,10 +49,12 @@ final class Settling {
     }
     promote(primary);
     converge(primary);
-    clusters.stream()
-        .filter(cluster -> !cluster.equals(primary) && hasCopied(cluster, primary))
-        .findFirst()
-        .ifPresent(standby -> switchOver(primary, standby));
+    Optional<Cluster> next =
+        clusters.stream()
+            .filter(cluster -> !cluster.equals(primary) && hasCopied(cluster, primary))
+            .findFirst();
+    next.ifPresent(standby -> switchOver(primary, standby));
+    return next.orElse(primary);
   }
 
   private void promote(Cluster cluster) {
@@ -57,6 +64,7 @@ final class Settling {
 
   private void switchOver(Cluster former, Cluster next) {
     write(former);
+    next.setAccess(PromotionMode.PLANNED, false);
     if (world.draws().chance(0.5)) {
       switches.follow(former, next);
     }

@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.ReplicatedSettings;
+import sys.storage.raft.node.state.lineage.ClusterRole;
 
 /**
  * Two or three clusters copy each other's logs, switch roles and are restored, while calls and
- * proposals fail. The invariants:
+ * proposals fail. One of them is backed up and archived. In the end, volumes are rolled back. The
+ * invariants:
  *
  * <ul>
  *   <li>StandbysHaveCommittedStates: a standby has the state that the epoch's owner committed at
@@ -36,6 +39,20 @@ import sys.storage.raft.node.state.ReplicatedSettings;
  *   <li>StandbysConverge: without faults, a promotion ends, and each standby reaches the primary's
  *       state or refuses it for a documented reason.
  *   <li>PlannedSwitchesAreLossless: without faults, a promotion loses nothing.
+ *   <li>PrimariesAreNotOverruled: unless the user forces it, a standby does not take over without a
+ *       hand-over from a primary that answers (rule 34).
+ *   <li>PrimariesKeepTheirRole: a promoted cluster does not follow its predecessor (rule 35).
+ *   <li>RestoredClustersAreNotFenced: a backup of a fenced cluster restores as a primary.
+ *   <li>BackupsHaveEarlierWrites: a backup has every write that was acknowledged before it was
+ *       requested, unless it is marked as unconfirmed (rule 30).
+ *   <li>RestoredStatesExisted: a restored state is one that the cluster had, at the reported
+ *       revision (rule 31).
+ *   <li>RestoresReachWhatWasAsked: a restore without a warning has the state at the requested time
+ *       or revision (rule 31).
+ *   <li>RetentionKeepsItsPromise: the newest backups, the verified one, and every moment since the
+ *       oldest of the newest backups can still be restored (rule 32).
+ *   <li>BackupsHaveNoSecret: no file in the destination has any cluster's secret (rule 33).
+ *   <li>ArchivesCatchUp: without faults, a restore to the present is exact.
  *   <li>NothingThrows: no step ends with an unchecked exception.
  * </ul>
  */
@@ -51,6 +68,7 @@ public final class StandbyRun {
   private final Draws draws;
   private final Clients clients;
   private final Switches switches;
+  private final Draws backupDraws;
   private final Map<UUID, EpochRecord> epochs = new HashMap<>();
   private final List<Cluster.Backup> backups = new ArrayList<>();
 
@@ -59,6 +77,7 @@ public final class StandbyRun {
     this.draws = world.draws();
     this.clients = new Clients(draws);
     this.switches = new Switches(world);
+    this.backupDraws = Choices.of(seed).of("backups");
   }
 
   /**
@@ -67,12 +86,15 @@ public final class StandbyRun {
    * @throws Violation when an invariant does not hold
    */
   public Set<Rare> run() {
-    try {
+    try (var archive = new Backups(world, backupDraws, clients)) {
       begin();
       for (int i = 0; i < STEPS; i++) {
         step();
+        if (backupDraws.chance(0.1)) {
+          archive.event();
+        }
       }
-      new Settling(world, switches, clients).run();
+      new Rollbacks(world, clients, archive).run(new Settling(world, switches, clients).run());
       return world.met();
     } catch (Violation violation) {
       throw violation;
@@ -88,7 +110,7 @@ public final class StandbyRun {
   private void begin() {
     int regions = draws.chance(0.7) ? 3 : 2;
     for (int region = 0; region < regions; region++) {
-      world.regions().add(new Cluster(world, region, epochs, Optional.empty()));
+      world.regions().add(new Cluster(world, region, epochs, Optional.empty(), false));
     }
     if (draws.chance(0.1)) {
       // With data of its own, this cluster is unrelated to the others.
@@ -120,7 +142,12 @@ public final class StandbyRun {
     Cluster.Backup from =
         backups.isEmpty() || draws.chance(0.5) ? old.backup() : draws.pick(backups);
     world.pass(draws.between(1, MAX_PAUSE_MILLIS));
-    var restored = new Cluster(world, old.region(), epochs, Optional.of(from));
+    boolean isBackup = draws.chance(0.6);
+    var restored = new Cluster(world, old.region(), epochs, Optional.of(from), isBackup);
+    world.require(
+        !isBackup || restored.lineage().role() != ClusterRole.FENCED,
+        "RestoredClustersAreNotFenced",
+        () -> restored + " was restored from a backup");
     restored.setPrimaryRegion(old.primaryRegion());
     world.regions().set(old.region(), restored);
     old.close();
@@ -179,7 +206,8 @@ public final class StandbyRun {
       }
       case 12, 13 ->
           cluster.append(
-              new ReplicatedSettings(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings()));
+              new ReplicatedSettings(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings())
+                  .with(world.newSecret()));
       case 14 -> world.isolate(cluster.region());
       case 15 -> world.pass(draws.between(1, MAX_PAUSE_MILLIS));
       default -> world.heal();

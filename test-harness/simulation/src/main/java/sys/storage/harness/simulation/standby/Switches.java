@@ -3,11 +3,26 @@ package sys.storage.harness.simulation.standby;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import sys.storage.harness.simulation.coverage.Rare;
+import sys.storage.raft.client.admin.PromotionMode;
+import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.state.lineage.ClusterRole;
+import sys.storage.raft.node.state.lineage.EpochHistory;
+import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /** The role changes that users ask for, both sensible and mistaken. */
 final class Switches {
+
+  private static final List<PromotionMode> MODES =
+      List.of(
+          PromotionMode.AUTOMATIC,
+          PromotionMode.AUTOMATIC,
+          PromotionMode.PLANNED,
+          PromotionMode.FORCED);
+
+  private static final int REFUSED_CALLS = 5;
+  private static final int REFUSED_CALL_MILLIS = 4_000;
 
   private final World world;
 
@@ -38,12 +53,12 @@ final class Switches {
 
   void any() {
     Cluster cluster = world.draws().pick(world.regions());
-    switch (world.draws().below(13)) {
+    switch (world.draws().below(15)) {
       case 0, 1, 2 -> anyIn(ClusterRole.STANDBY).ifPresent(this::plannedSwitch);
       case 3 -> anyIn(ClusterRole.STANDBY).ifPresent(this::failOver);
       case 4 -> world.regions().forEach(this::promote);
       case 5 -> anyIn(ClusterRole.PROMOTING).ifPresent(this::cancel);
-      case 6 -> follow(cluster, world.draws().pick(world.regions()));
+      case 6 -> applyManifest(cluster, world.draws().pick(world.regions()));
       case 7 -> anyIn(ClusterRole.FENCED).ifPresent(this::failBack);
       case 8 -> {
         // Without endpoints, a standby does not wait for its primary.
@@ -51,8 +66,34 @@ final class Switches {
         promote(cluster);
       }
       case 9 -> anyIn(ClusterRole.STANDBY).ifPresent(this::contestedSwitch);
+      case 11 -> anyIn(ClusterRole.STANDBY).ifPresent(this::switchWithWrongPassword);
+      case 10 -> cluster.setAccess(world.draws().pick(MODES), world.draws().chance(0.3));
       default -> anyIn(ClusterRole.PRIMARY).ifPresent(this::followByAll);
     }
+  }
+
+  /** Names any cluster as the primary, as an outdated manifest does. */
+  private void applyManifest(Cluster follower, Cluster source) {
+    Lineage own = follower.lineage();
+    EpochHistory before = source.lineage().epochs();
+    try {
+      var link = new Link(world, follower.region(), source.region());
+      if (Fencing.objectionToFollowing(own, link).isPresent()) {
+        world.meet(Rare.STANDBY_ROLE_REFUSED_BY_A_PRIMARY);
+        return;
+      }
+    } catch (InterruptedException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+    boolean isPredecessor =
+        before.equals(source.lineage().epochs())
+            && !before.id().equals(own.epochs().id())
+            && own.epochs().latest().stream().anyMatch(epoch -> epoch.id().equals(before.id()));
+    world.require(
+        !(own.standing().acceptsWrites() && own.promotion().isPresent() && isPredecessor),
+        "PrimariesKeepTheirRole",
+        () -> "%s follows its predecessor, %s".formatted(follower, source));
+    follow(follower, source);
   }
 
   private Optional<Cluster> anyIn(ClusterRole role) {
@@ -85,6 +126,17 @@ final class Switches {
     primary.setPrimaryRegion(OptionalInt.empty());
     promote(primary);
     work(primary);
+  }
+
+  /** The user corrects the password after the standby's patience has expired. */
+  private void switchWithWrongPassword(Cluster standby) {
+    standby.setAccess(standby.promotionMode(), true);
+    promote(standby);
+    for (int calls = 0; calls < REFUSED_CALLS; calls++) {
+      work(standby);
+      world.pass(REFUSED_CALL_MILLIS);
+    }
+    standby.setAccess(standby.promotionMode(), false);
   }
 
   private static void work(Cluster cluster) {

@@ -1,5 +1,7 @@
 package sys.storage.harness.simulation.standby;
 
+import com.google.protobuf.ByteString;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -12,12 +14,13 @@ import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.invariant.Violation;
+import sys.storage.raft.node.state.ClusterSecret;
 import sys.storage.raft.node.state.HistoryLimits;
 
 /** What the clusters of a run share: the source of randomness, the clock and the network. */
 final class World {
 
-  private static final long START_WALL_NANOS = TimeUnit.DAYS.toNanos(20_000);
+  private static final long START_WALL_NANOS = TimeUnit.DAYS.toNanos(21_000);
 
   private final long seed;
   private final Draws draws;
@@ -26,6 +29,7 @@ final class World {
   private final Set<Integer> isolated = new HashSet<>();
   private final List<Runnable> delayed = new ArrayList<>();
   private final Set<Rare> met = EnumSet.noneOf(Rare.class);
+  private final List<ClusterSecret> secrets = new ArrayList<>();
   private double faultRate;
   private boolean interleaving;
   private long nanos;
@@ -61,6 +65,18 @@ final class World {
     return new UUID(draws.nextLong(), draws.nextLong());
   }
 
+  ClusterSecret newSecret() {
+    byte[] bytes = new byte[ClusterSecret.BYTES];
+    draws.nextBytes(bytes);
+    secrets.add(new ClusterSecret(ByteString.copyFrom(bytes)));
+    return secrets.getLast();
+  }
+
+  /** The secrets of all clusters, because a standby's archive holds its primary's entries. */
+  List<ClusterSecret> secrets() {
+    return secrets;
+  }
+
   /** Short histories, so that some diverged writes are already compacted. */
   HistoryLimits settings() {
     return new HistoryLimits(draws.between(0, 40), draws.between(100, 5_000));
@@ -72,6 +88,10 @@ final class World {
 
   long wallNanos() {
     return START_WALL_NANOS + nanos;
+  }
+
+  Instant now() {
+    return Instant.EPOCH.plusNanos(wallNanos());
   }
 
   void pass(long millis) {

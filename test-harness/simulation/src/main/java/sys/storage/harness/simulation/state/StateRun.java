@@ -47,7 +47,7 @@ public final class StateRun {
     this.seed = seed;
     this.draws = Choices.of(seed).of("states");
     this.commands = new StateCommands(draws);
-    this.wallNanos = TimeUnit.DAYS.toNanos(20_000);
+    this.wallNanos = TimeUnit.DAYS.toNanos(21_000);
   }
 
   /**

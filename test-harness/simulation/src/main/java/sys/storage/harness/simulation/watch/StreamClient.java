@@ -54,6 +54,9 @@ final class StreamClient implements WatchResponseSink {
   /** Whether the member is sending new events, rather than starting a watch. */
   private boolean following;
 
+  /** As in a member, the stream runs only after a request or a change of its keys. */
+  private boolean woken;
+
   /**
    * @param member the index of the member that serves the connection
    */
@@ -85,14 +88,18 @@ final class StreamClient implements WatchResponseSink {
       for (int i = 0; i < followings.size(); i++) {
         if (!followings.get(i).isOpen()) {
           served.watches().take(followings.get(i).request(i + 1, "member " + served.member()));
+          woken = true;
         }
       }
       if (!calm && draws.chance(PROGRESS)) {
         served.watches().take(PROGRESS_REQUEST);
       }
-      following = true;
-      served.watches().follow();
-      following = false;
+      if (woken) {
+        woken = false;
+        following = true;
+        served.watches().follow();
+        following = false;
+      }
       read(underWay.size());
     } catch (ConnectionLost lost) {
       loseConnection();
@@ -105,7 +112,7 @@ final class StreamClient implements WatchResponseSink {
     historyKept = roomy;
     var account = new MemoryAccount(MEMORY, Path.of(""), MemoryAccount.PATIENCE);
     return new WatchMultiplexer(
-        state, this, new LargeRevisions(state, account, PIECE_BYTES), account);
+        state, this, new LargeRevisions(state, account, PIECE_BYTES), account, () -> woken = true);
   }
 
   /** Notes that a member has installed a snapshot, and so never had the changes before it. */

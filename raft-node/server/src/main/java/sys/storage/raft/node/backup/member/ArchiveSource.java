@@ -3,11 +3,14 @@ package sys.storage.raft.node.backup.member;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.Effects;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.PersistBatch;
 import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.member.MemberListener;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.storage.NodeStorage;
@@ -16,11 +19,11 @@ import sys.storage.raft.node.storage.WriteResult;
 /** A member's side of the log archive: committed entries with their times. Thread-safe. */
 public final class ArchiveSource implements MemberListener {
 
-  private static final int PAGE_BYTES = 2 << 20;
-
   private final EntryAgeEstimator ages = new EntryAgeEstimator();
   private volatile Optional<NodeStorage> storage = Optional.empty();
-  private volatile long archivedUntilMillis;
+  private volatile Optional<Report> report = Optional.empty();
+
+  private record Report(ArchiverProgress progress, long receivedNanos) {}
 
   @Override
   public void started(RaftCore core, NodeStorage opened) {
@@ -39,47 +42,69 @@ public final class ArchiveSource implements MemberListener {
     }
   }
 
-  /**
-   * Reads the committed entries after an index.
-   *
-   * @param confirmed see {@link LogPage#confirmed}
-   * @return empty when the next entry was compacted
-   */
-  public Optional<LogPage> read(RaftMember member, long after, boolean confirmed) {
-    // A member executes only entries that are committed and on its own disk.
-    long last = member.state().appliedIndex();
-    if (after >= last) {
-      return Optional.of(
-          new LogPage(member.clusterId(), true, confirmed, Instant.EPOCH, List.of()));
+  /** See {@link LogPageReader#read}. */
+  public LogAnswer read(
+      RaftMember member, long after, Optional<LogMark> expected, boolean confirmed) {
+    return LogPageReader.read(
+        new MemberLog(member, storage.orElseThrow(), ages), after, expected, confirmed);
+  }
+
+  private record MemberLog(RaftMember member, NodeStorage storage, EntryAgeEstimator ages)
+      implements LogPageReader.Log {
+
+    @Override
+    public UUID clusterId() {
+      return member.clusterId();
     }
-    List<Entry> read;
-    try {
-      read = storage.orElseThrow().log().read(after + 1, last, PAGE_BYTES);
-    } catch (IllegalArgumentException _) {
-      return Optional.empty();
+
+    @Override
+    public long appliedIndex() {
+      return member.state().appliedIndex();
     }
-    long term = read.getFirst().term();
-    List<Entry> entries = read.stream().takeWhile(entry -> entry.term() == term).toList();
-    long ageMillis = ages.ageMillis(entries.getLast(), System.nanoTime() / 1_000_000);
-    return Optional.of(
-        new LogPage(
-            member.clusterId(),
-            entries.getLast().index() == last,
-            confirmed,
-            Instant.now().minusMillis(ageMillis),
-            entries));
+
+    @Override
+    public SnapshotMetadata newestSnapshot() {
+      return storage.newestSnapshot();
+    }
+
+    @Override
+    public Optional<List<Entry>> read(long first, long last, int maxBytes) {
+      try {
+        return Optional.of(storage.log().read(first, last, maxBytes));
+      } catch (IllegalArgumentException _) {
+        return Optional.empty();
+      }
+    }
+
+    @Override
+    public Instant created(Entry entry) {
+      return Instant.now().minusMillis(ages.ageMillis(entry, System.nanoTime() / 1_000_000));
+    }
   }
 
   /**
-   * Records the progress that the archiver reports. The member exports this as a metric, so that
-   * the metric is available even when the archiver's pod is gone.
+   * Records the progress that the archiver reports. The member publishes it in its status and as a
+   * metric, so that the archive's delay is known even when the archiver's pod is gone.
    */
-  public void archivedUntil(long epochMillis) {
-    archivedUntilMillis = epochMillis;
+  public void reported(ArchiverProgress progress) {
+    report = Optional.of(new Report(progress, System.nanoTime()));
+  }
+
+  /** The progress of the archive; empty if no archiver has reported any. */
+  public Optional<NodeStatus.Archive> status() {
+    return report.map(
+        last ->
+            new NodeStatus.Archive(
+                last.progress().archiver(),
+                last.progress().until().toString(),
+                last.progress()
+                    .delay()
+                    .plusNanos(System.nanoTime() - last.receivedNanos())
+                    .toMillis()));
   }
 
   /** The archive has all writes before this time, in seconds since 1970; 0 when unknown. */
   public double archivedUntilSeconds() {
-    return archivedUntilMillis / 1e3;
+    return report.map(last -> last.progress().until().toEpochMilli() / 1e3).orElse(0.0);
   }
 }

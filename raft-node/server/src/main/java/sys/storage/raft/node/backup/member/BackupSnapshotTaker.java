@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
-import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.store.Store;
 
@@ -29,29 +28,30 @@ public final class BackupSnapshotTaker {
    * @return the open snapshot, which the caller must close
    * @throws CompletionException when the snapshot could not be written or read
    */
-  public static OpenSnapshotFile take(RaftMember member, Store store, int mebibytesPerSecond)
+  public static ExportedSnapshot take(RaftMember member, Store store, int mebibytesPerSecond)
       throws InterruptedException {
-    awaitNewest(store);
+    boolean confirmed = awaitNewest(store);
     member.takeSnapshot(mebibytesPerSecond).join();
     try {
-      return member.holdSnapshot();
+      return ExportedSnapshot.of(member.holdSnapshot(), confirmed);
     } catch (IOException e) {
       throw new CompletionException(e);
     }
   }
 
-  private static void awaitNewest(Store store) throws InterruptedException {
+  private static boolean awaitNewest(Store store) throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE_NANOS;
     while (System.nanoTime() - deadline < 0) {
       try {
         if (store.current(false).get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)
             instanceof ReadResult.Ready) {
-          return;
+          return true;
         }
       } catch (ExecutionException | TimeoutException _) {
         // A leader may be elected soon.
       }
       Thread.sleep(LOOK_AGAIN_MILLIS);
     }
+    return false;
   }
 }

@@ -21,7 +21,8 @@ import sys.storage.raft.core.log.Entry;
  * @param lastCreated when the leader created the last entry; unused if there are no entries
  */
 public record LogPage(
-    UUID clusterId, boolean complete, boolean confirmed, Instant lastCreated, List<Entry> entries) {
+    UUID clusterId, boolean complete, boolean confirmed, Instant lastCreated, List<Entry> entries)
+    implements LogAnswer {
 
   private static final int HEADER_BYTES = 26;
 

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 
 /**
  * Keeps snapshots open while backups read them. Each snapshot stays open for at least a minute
@@ -22,16 +21,16 @@ public final class OpenSnapshotRegistry {
   private final Map<Long, Held> held = new HashMap<>();
 
   private static final class Held {
-    private final OpenSnapshotFile snapshot;
+    private final ExportedSnapshot snapshot;
     private long readNanos = System.nanoTime();
 
-    private Held(OpenSnapshotFile snapshot) {
+    private Held(ExportedSnapshot snapshot) {
       this.snapshot = snapshot;
     }
   }
 
   /** Takes ownership of a snapshot, and closes the snapshot once it is idle. */
-  public synchronized void hold(OpenSnapshotFile snapshot) throws IOException {
+  public synchronized void hold(ExportedSnapshot snapshot) throws IOException {
     Held before = held.put(snapshot.metadata().index(), new Held(snapshot));
     if (before != null) {
       before.snapshot.close(); // The same file, opened once more.

@@ -13,6 +13,8 @@ import java.util.UUID;
  * @param revision the revision of the newest change in the snapshot
  * @param stateHash the hash of the keys with their revisions, the leases and the users, computed
  *     from the member's memory; absent if the member runs an earlier release
+ * @param confirmed whether a majority has confirmed that the snapshot has every write that was
+ *     acknowledged before the call; absent if the member runs an earlier release
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -22,4 +24,5 @@ public record SnapshotOffer(
     long index,
     long revision,
     long sizeBytes,
-    Optional<String> stateHash) {}
+    Optional<String> stateHash,
+    Optional<Boolean> confirmed) {}

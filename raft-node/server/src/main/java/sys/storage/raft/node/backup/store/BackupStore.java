@@ -3,6 +3,7 @@ package sys.storage.raft.node.backup.store;
 import java.io.Closeable;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 
 /**
  * Stores files under names like {@code demo-1b2c3d4e/monday.json}. A file becomes visible only when
@@ -29,7 +30,15 @@ public interface BackupStore extends Closeable {
    * @param directory the part of the file names before the only slash
    * @return the sorted file names; empty when the directory does not exist
    */
-  List<String> list(String directory) throws StoreException;
+  default List<String> list(String directory) throws StoreException {
+    return List.copyOf(sizes(directory).keySet());
+  }
+
+  /** Returns the files that {@link #list} names, with their sizes in bytes. */
+  SortedMap<String, Long> sizes(String directory) throws StoreException;
+
+  /** Deletes the temporary files that killed processes left in a directory more than a day ago. */
+  default void deleteAbandoned(String directory) throws StoreException {}
 
   /** Deletes a file. Does nothing if the file does not exist. */
   void delete(String name) throws StoreException;

@@ -1,6 +1,8 @@
 package sys.storage.raft.node.backup.store;
 
 import java.net.URI;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -9,7 +11,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -17,7 +22,6 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -33,10 +37,6 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 public final class BucketStore implements BackupStore {
 
   private static final Logger log = LoggerFactory.getLogger(BucketStore.class);
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-
-  /** How long the store may send no data. After this timeout, the S3 client retries a few times. */
-  private static final Duration SILENCE = Duration.ofSeconds(60);
 
   private static final int NOT_FOUND = 404;
 
@@ -50,29 +50,32 @@ public final class BucketStore implements BackupStore {
    * @param prefix the prefix of the object names, without a leading or trailing slash; may be empty
    * @param endpoint the URL of a store other than AWS S3
    * @param region the bucket's region; any name works for a store without regions
+   * @param authority a PEM file with the CA certificates to trust instead of the public ones
    */
-  public record Options(String bucket, String prefix, Optional<URI> endpoint, String region) {}
+  public record Options(
+      String bucket,
+      String prefix,
+      Optional<URI> endpoint,
+      String region,
+      Optional<Path> authority) {}
 
   /**
    * Opens a bucket with the credentials that the environment names.
    *
    * @throws StoreException when there are no credentials
    */
-  public static BucketStore open(Options options) throws StoreException {
-    return new BucketStore(options, Credentials.find());
-  }
-
-  public BucketStore(Options options, AwsCredentialsProvider credentials) {
-    this(options, credentials, SILENCE);
+  public static BucketStore open(Options options, Duration silence) throws StoreException {
+    return new BucketStore(options, Credentials.find(), silence);
   }
 
   /**
-   * Creates a store with a custom socket timeout.
+   * Opens a bucket with the given credentials.
    *
    * @param silence how long the store may send no data before a request is retried; the request
    *     fails after the last retry
    */
-  BucketStore(Options options, AwsCredentialsProvider credentials, Duration silence) {
+  BucketStore(Options options, AwsCredentialsProvider credentials, Duration silence)
+      throws StoreException {
     this.bucket = options.bucket();
     this.prefix = options.prefix().isEmpty() ? "" : options.prefix() + "/";
     S3ClientBuilder builder =
@@ -84,10 +87,7 @@ public final class BucketStore implements BackupStore {
             // Many stores do not support the newer checksum algorithms.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder()
-                    .connectionTimeout(CONNECT_TIMEOUT)
-                    .socketTimeout(silence));
+            .httpClientBuilder(BucketConnections.of(options, silence));
     options.endpoint().ifPresent(it -> builder.endpointOverride(it).forcePathStyle(true));
     this.s3 = builder.build();
   }
@@ -108,7 +108,11 @@ public final class BucketStore implements BackupStore {
       while (cause.getCause() != null) {
         cause = cause.getCause();
       }
-      throw new StoreException("%s cannot be reached: %s".formatted(describe(), cause), e);
+      String hint =
+          cause instanceof GeneralSecurityException
+              ? ". For a private CA, add ca.crt to the credentials Secret, or use --s3-ca"
+              : "";
+      throw new StoreException("%s cannot be reached: %s%s".formatted(describe(), cause, hint), e);
     }
   }
 
@@ -146,17 +150,19 @@ public final class BucketStore implements BackupStore {
   }
 
   @Override
-  public List<String> list(String directory) throws StoreException {
+  public SortedMap<String, Long> sizes(String directory) throws StoreException {
     return told(
         () ->
             s3
                 .listObjectsV2Paginator(it -> it.bucket(bucket).prefix(prefix + directory + "/"))
                 .contents()
                 .stream()
-                .map(S3Object::key)
-                .map(key -> key.substring(prefix.length()))
-                .sorted()
-                .toList());
+                .collect(
+                    Collectors.toMap(
+                        object -> object.key().substring(prefix.length()),
+                        S3Object::size,
+                        (first, _) -> first,
+                        TreeMap::new)));
   }
 
   @Override

@@ -8,7 +8,7 @@ public final class StoreException extends IOException {
 
   @Serial private static final long serialVersionUID = 1;
 
-  StoreException(String message, Throwable cause) {
+  public StoreException(String message, Throwable cause) {
     super(message, cause);
   }
 }

@@ -8,9 +8,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,19 +109,37 @@ public final class VolumeStore implements BackupStore {
   }
 
   @Override
-  public List<String> list(String directory) throws StoreException {
+  public SortedMap<String, Long> sizes(String directory) throws StoreException {
+    var sizes = new TreeMap<String, Long>();
+    for (Path file : files(directory)) {
+      String name = directory + "/" + file.getFileName();
+      if (!name.endsWith(PARTIAL)) {
+        size(name).ifPresent(bytes -> sizes.put(name, bytes));
+      }
+    }
+    return sizes;
+  }
+
+  private List<Path> files(String directory) throws StoreException {
     return told(
         () -> {
           try (Stream<Path> files = Files.list(root.resolve(directory))) {
-            return files
-                .map(file -> directory + "/" + file.getFileName())
-                .filter(name -> !name.endsWith(PARTIAL))
-                .sorted()
-                .toList();
+            return files.toList();
           } catch (NoSuchFileException _) {
             return List.of();
           }
         });
+  }
+
+  @Override
+  public void deleteAbandoned(String directory) throws StoreException {
+    long before = Instant.now().minus(Duration.ofDays(1)).toEpochMilli();
+    for (Path file : files(directory)) {
+      long modified = file.toString().endsWith(PARTIAL) ? file.toFile().lastModified() : 0;
+      if (modified > 0 && modified < before) {
+        var _ = told(() -> Files.deleteIfExists(file));
+      }
+    }
   }
 
   @Override

@@ -23,8 +23,8 @@ import sys.storage.raft.node.state.command.Caller;
  *
  * @param enabled whether authentication is enabled
  * @param revision counts the changes, starting at 1
- * @param tokenKey the key with which members sign tokens; replaced whenever authentication is
- *     enabled
+ * @param tokenKey one part of the key with which members sign tokens. Backups contain it, so the
+ *     key also has the cluster's secret; replaced whenever authentication is enabled
  * @param users the users by name
  * @param roles maps each role's name to its permissions, which are sorted by key
  */

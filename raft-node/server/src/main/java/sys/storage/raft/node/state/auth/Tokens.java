@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import sys.storage.raft.node.state.command.Caller;
@@ -36,16 +37,24 @@ public final class Tokens {
   private static final int HASH_BYTES = 32;
   private static final int HEAD_BYTES = 2 * Long.BYTES;
   private static final int MAX_IN_USE = 10_000;
+  private static final int MAX_VERIFIED = 256;
 
   /**
-   * A token younger than this is not cached, because its signed expiry time suffices. Caching such
-   * tokens would fill the cache with single-use ones, since a member creates a new token for each
-   * call that it forwards.
+   * A token younger than this is not recorded as in use, because its signed expiry time suffices.
+   * Such tokens would fill the cache with single-use ones, since a member creates a new token for
+   * each call that it forwards.
    */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
+  private final Supplier<ByteString> secret;
   private final LongSupplier clock;
   private final Cache<String, Used> inUse;
+
+  /** The fresh tokens whose signatures were checked last. Checking costs more than a small read. */
+  private final Cache<String, Verified> verified =
+      CacheBuilder.newBuilder().maximumSize(MAX_VERIFIED).build();
+
+  private record Verified(ByteString key, Signed content) {}
 
   /** A cached token's caller, and the key with which the token was signed. */
   private record Used(ByteString key, Caller caller) {}
@@ -53,9 +62,14 @@ public final class Tokens {
   /** The signed contents of a token. */
   private record Signed(long expiresMillis, Caller caller) {}
 
-  /** Uses the system clock. */
-  public Tokens() {
-    this(System::currentTimeMillis);
+  /**
+   * Uses the system clock.
+   *
+   * @param secret supplies the part of the key that no backup contains; empty below the feature
+   *     level that introduces it
+   */
+  public Tokens(Supplier<ByteString> secret) {
+    this(secret, System::currentTimeMillis);
   }
 
   /**
@@ -63,7 +77,8 @@ public final class Tokens {
    *
    * @param clock the time in milliseconds, on which the members must roughly agree
    */
-  Tokens(LongSupplier clock) {
+  Tokens(Supplier<ByteString> secret, LongSupplier clock) {
+    this.secret = secret;
     this.clock = clock;
     this.inUse =
         CacheBuilder.newBuilder()
@@ -91,7 +106,7 @@ public final class Tokens {
     byte[] signed =
         ByteBuffer.allocate(content.length + HASH_BYTES)
             .put(content)
-            .put(hash(accounts, content))
+            .put(hash(key(accounts), content))
             .array();
     return Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
   }
@@ -104,9 +119,11 @@ public final class Tokens {
    *     does not expire in that case
    */
   public Optional<Caller> check(Accounts accounts, String token, boolean inHand) {
+    ByteString key = key(accounts);
     Used known = inUse.getIfPresent(token);
-    if (known == null || !known.key().equals(accounts.tokenKey())) {
-      Optional<Signed> signed = read(accounts, token);
+    if (known == null || !known.key().equals(key)) {
+      Optional<Signed> signed =
+          accounts.tokenKey().isEmpty() ? Optional.empty() : verify(key, token);
       if (signed.isEmpty()) {
         return Optional.empty();
       }
@@ -114,7 +131,7 @@ public final class Tokens {
       if (leftMillis < 0 && !inHand) {
         return Optional.empty();
       }
-      known = new Used(accounts.tokenKey(), signed.get().caller());
+      known = new Used(key, signed.get().caller());
       if (leftMillis < LIFETIME.minus(FRESH).toMillis()) {
         inUse.put(token, known);
       }
@@ -123,20 +140,34 @@ public final class Tokens {
         .filter(caller -> caller.equals(accounts.caller(caller.user())));
   }
 
-  private static Optional<Signed> read(Accounts accounts, String token) {
+  private ByteString key(Accounts accounts) {
+    return secret.get().concat(accounts.tokenKey());
+  }
+
+  private Optional<Signed> verify(ByteString key, String token) {
+    Verified known = verified.getIfPresent(token);
+    if (known != null && known.key().equals(key)) {
+      return Optional.of(known.content());
+    }
+    Optional<Signed> signed = read(key, token);
+    signed.ifPresent(content -> verified.put(token, new Verified(key, content)));
+    return signed;
+  }
+
+  private static Optional<Signed> read(ByteString key, String token) {
     ByteBuffer signed;
     try {
       signed = ByteBuffer.wrap(Base64.getUrlDecoder().decode(token));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
-    if (signed.remaining() < HEAD_BYTES + HASH_BYTES || accounts.tokenKey().isEmpty()) {
+    if (signed.remaining() < HEAD_BYTES + HASH_BYTES) {
       return Optional.empty();
     }
     byte[] content = new byte[signed.remaining() - HASH_BYTES];
     byte[] hash = new byte[HASH_BYTES];
     signed.get(content).get(hash);
-    if (!MessageDigest.isEqual(hash, hash(accounts, content))) {
+    if (!MessageDigest.isEqual(hash, hash(key, content))) {
       return Optional.empty();
     }
     ByteBuffer parts = ByteBuffer.wrap(content);
@@ -146,10 +177,10 @@ public final class Tokens {
     return Optional.of(new Signed(expiresMillis, new Caller(user, since)));
   }
 
-  private static byte[] hash(Accounts accounts, byte[] content) {
+  private static byte[] hash(ByteString key, byte[] content) {
     try {
       Mac mac = Mac.getInstance(HASH);
-      mac.init(new SecretKeySpec(accounts.tokenKey().toByteArray(), HASH));
+      mac.init(new SecretKeySpec(key.toByteArray(), HASH));
       return mac.doFinal(content);
     } catch (GeneralSecurityException impossible) {
       throw new IllegalStateException(impossible);

@@ -60,6 +60,11 @@ public record EpochHistory(UUID origin, List<Epoch> latest) {
         && latest.get(latest.size() - 2).id().equals(other.id());
   }
 
+  /** Whether another cluster is still in one of the epochs before this cluster's current one. */
+  public boolean hasLeft(EpochHistory other) {
+    return !other.id().equals(id()) && indexOf(other.id()) >= 0;
+  }
+
   /**
    * Explains why a cluster with these epochs must not replace its data with a snapshot of another
    * cluster.
@@ -73,7 +78,7 @@ public record EpochHistory(UUID origin, List<Epoch> latest) {
           "this cluster has data of its own, which is not a copy of the primary's data: check the"
               + " endpoints, or create a new cluster as the standby");
     }
-    if (!source.id().equals(id()) && indexOf(source.id()) >= 0) {
+    if (hasLeft(source)) {
       return Optional.of(
           ("the cluster at the endpoints is a former primary: it is in epoch %d, and this cluster"
                   + " is in epoch %d. Promote this cluster, and make the other one its standby")

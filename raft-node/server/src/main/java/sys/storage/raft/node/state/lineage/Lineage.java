@@ -23,7 +23,8 @@ public record Lineage(
     Optional<ReplicationPosition> position,
     long standbyTerm,
     Optional<Promotion> promotion,
-    Optional<Diverged> diverged) {
+    Optional<Diverged> diverged,
+    KnownStandbys standbys) {
 
   /** From this feature level on, a cluster can be a standby or have one. */
   public static final int LEVEL = 7;
@@ -36,7 +37,8 @@ public record Lineage(
           Optional.empty(),
           0,
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          KnownStandbys.NONE);
 
   public ClusterRole role() {
     return standing.role();
@@ -63,26 +65,47 @@ public record Lineage(
   }
 
   public Lineage with(ClusterRoleState next) {
-    return new Lineage(epochs, next, position, standbyTerm, promotion, diverged);
+    return new Lineage(epochs, next, position, standbyTerm, promotion, diverged, standbys);
   }
 
   public Lineage with(Promotion next) {
-    return new Lineage(epochs, standing, position, standbyTerm, Optional.of(next), diverged);
+    return new Lineage(
+        epochs, standing, position, standbyTerm, Optional.of(next), diverged, standbys);
   }
 
   public Lineage with(Diverged next) {
-    return new Lineage(epochs, standing, position, standbyTerm, promotion, Optional.of(next));
+    return new Lineage(
+        epochs, standing, position, standbyTerm, promotion, Optional.of(next), standbys);
+  }
+
+  public Lineage with(KnownStandbys next) {
+    return new Lineage(epochs, standing, position, standbyTerm, promotion, diverged, next);
+  }
+
+  /**
+   * Whether a standby exists that has not contacted this cluster in a term, and may have taken
+   * over.
+   */
+  public boolean awaitsStandbyIn(long term) {
+    return (standbyTerm > 0 && standbyTerm < term)
+        || standbys.terms().values().stream().anyMatch(called -> called < term);
   }
 
   /** Records that a standby has contacted this cluster. */
   public Lineage seenIn(long term) {
-    return new Lineage(epochs, standing, position, term, promotion, diverged);
+    return new Lineage(epochs, standing, position, term, promotion, diverged, standbys);
   }
 
   /** The lineage of a cluster that has copied another cluster's log up to a position. */
   public Lineage copying(EpochHistory source, ReplicationPosition reached) {
     return new Lineage(
-        source, standing.withoutEpoch(), Optional.of(reached), 0, Optional.empty(), diverged);
+        source,
+        standing.withoutEpoch(),
+        Optional.of(reached),
+        0,
+        Optional.empty(),
+        diverged,
+        KnownStandbys.NONE);
   }
 
   /** The lineage of a primary that has just started an epoch. */
@@ -93,10 +116,14 @@ public record Lineage(
         Optional.empty(),
         0,
         Optional.empty(),
-        diverged);
+        diverged,
+        KnownStandbys.NONE);
   }
 
-  /** Writes the fields in order. An optional field is 1 followed by its value, or 0 if empty. */
+  /**
+   * Writes the fields in order, without the standbys. An optional field is 1 followed by its value,
+   * or 0 if empty.
+   */
   public void writeTo(DataOutput out) throws IOException {
     epochs.writeTo(out);
     standing.writeTo(out);
@@ -130,6 +157,7 @@ public record Lineage(
             : Optional.empty(),
         in.readBoolean()
             ? Optional.of(new Diverged(in.readLong(), in.readLong()))
-            : Optional.empty());
+            : Optional.empty(),
+        KnownStandbys.NONE);
   }
 }

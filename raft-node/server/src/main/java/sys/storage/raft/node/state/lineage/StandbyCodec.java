@@ -19,6 +19,7 @@ import sys.storage.raft.node.state.lineage.StandbyCommand.HandOver;
 import sys.storage.raft.node.state.lineage.StandbyCommand.LoadEnd;
 import sys.storage.raft.node.state.lineage.StandbyCommand.LoadPart;
 import sys.storage.raft.node.state.lineage.StandbyCommand.Promote;
+import sys.storage.raft.node.state.lineage.StandbyCommand.StandbyCalled;
 import sys.storage.raft.node.state.lineage.StandbyCommand.StandbySeen;
 import sys.storage.raft.node.state.lineage.StandbyCommand.TakeOver;
 
@@ -40,6 +41,7 @@ public final class StandbyCodec {
   private static final int ENTER_EPOCH = 8;
   private static final int LOAD_PART = 9;
   private static final int LOAD_END = 10;
+  private static final int STANDBY_CALLED = 11;
 
   /**
    * The limit for a decoded length, so that a corrupt length cannot exhaust the heap. It is larger
@@ -127,6 +129,10 @@ public final class StandbyCodec {
         out.writeByte(STANDBY_SEEN);
         Uuids.write(firstEpoch, out);
       }
+      case StandbyCalled(UUID standby) -> {
+        out.writeByte(STANDBY_CALLED);
+        Uuids.write(standby, out);
+      }
       case Copy(UUID epoch, long currentAtMillis, List<Entry> entries) -> {
         out.writeByte(COPY);
         Uuids.write(epoch, out);
@@ -172,6 +178,7 @@ public final class StandbyCodec {
       case HAND_OVER -> new HandOver(Uuids.read(in), Uuids.read(in), in.readLong());
       case FORMER_FENCED -> new FormerFenced(Uuids.read(in));
       case STANDBY_SEEN -> new StandbySeen(Uuids.read(in));
+      case STANDBY_CALLED -> new StandbyCalled(Uuids.read(in));
       case COPY -> new Copy(Uuids.read(in), in.readLong(), readEntries(in));
       case ENTER_EPOCH -> new EnterEpoch(EpochHistory.readFrom(in));
       case LOAD_PART -> new LoadPart(Uuids.read(in), in.readLong(), readBlock(in));

@@ -64,6 +64,13 @@ public sealed interface StandbyCommand {
   record StandbySeen(UUID firstEpoch) implements StandbyCommand {}
 
   /**
+   * Records which standby has contacted the primary. Requires {@link KnownStandbys#LEVEL}.
+   *
+   * @param standby the id of the standby's cluster
+   */
+  record StandbyCalled(UUID standby) implements StandbyCommand {}
+
+  /**
    * Executes committed entries of the primary.
    *
    * @param currentAtMillis see {@link ReplicationPosition#currentAtMillis}

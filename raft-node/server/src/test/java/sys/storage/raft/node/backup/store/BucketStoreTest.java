@@ -20,13 +20,14 @@ class BucketStoreTest {
 
   BucketStoreTest() throws IOException {}
 
-  private BucketStore open(String name) {
+  private BucketStore open(String name) throws StoreException {
     return open(name, Duration.ofMinutes(1));
   }
 
-  private BucketStore open(String name, Duration silence) {
+  private BucketStore open(String name, Duration silence) throws StoreException {
     return new BucketStore(
-        new BucketStore.Options(name, "raft", Optional.of(bucket.endpoint()), "us-east-1"),
+        new BucketStore.Options(
+            name, "raft", Optional.of(bucket.endpoint()), "us-east-1", Optional.empty()),
         StaticCredentialsProvider.create(AwsBasicCredentials.create("key", "secret")),
         silence);
   }
@@ -87,7 +88,7 @@ class BucketStoreTest {
   }
 
   @Test
-  void aRefusalIsToldInTheWordsOfTheStore() {
+  void aRefusalIsToldInTheWordsOfTheStore() throws StoreException {
     try (BucketStore other = open("other")) {
       assertThatThrownBy(() -> other.size("demo-1/monday.json"))
           .isInstanceOf(StoreException.class)
@@ -112,7 +113,7 @@ class BucketStoreTest {
   }
 
   @Test
-  void aStoreThatAnswersNothingIsGivenUp() {
+  void aStoreThatAnswersNothingIsGivenUp() throws StoreException {
     bucket.fallSilent();
     try (BucketStore impatient = open(MemoryBucket.NAME, Duration.ofMillis(100))) {
       assertThatThrownBy(() -> impatient.size("demo-1/monday.json"))

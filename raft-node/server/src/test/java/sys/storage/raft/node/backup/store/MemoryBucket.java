@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -11,17 +13,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
@@ -29,6 +34,8 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 public final class MemoryBucket implements AutoCloseable {
 
   static final String NAME = "backups";
+  private static final InetSocketAddress ANY_PORT =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   private final Map<String, byte[]> objects = new ConcurrentSkipListMap<>();
   private final Map<String, Map<Integer, byte[]>> uploads = new ConcurrentSkipListMap<>();
@@ -46,13 +53,24 @@ public final class MemoryBucket implements AutoCloseable {
   private record Refusal(int status, String code, String message) {}
 
   public MemoryBucket() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    this(HttpServer.create(ANY_PORT, 0));
+  }
+
+  /** Creates a bucket that speaks only TLS. */
+  public static MemoryBucket with(SSLContext tls) throws IOException {
+    HttpsServer server = HttpsServer.create(ANY_PORT, 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    return new MemoryBucket(server);
+  }
+
+  private MemoryBucket(HttpServer server) {
+    this.server = server;
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::handle);
     server.start();
   }
 
-  URI endpoint() {
+  public URI endpoint() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
@@ -85,15 +103,21 @@ public final class MemoryBucket implements AutoCloseable {
   }
 
   /** Opens the bucket as a store. */
-  public BackupStore open() {
+  public BackupStore open() throws StoreException {
     return new BucketStore(
-        new BucketStore.Options(NAME, "raft", Optional.of(endpoint()), "us-east-1"),
-        StaticCredentialsProvider.create(AwsBasicCredentials.create("key", "secret")));
+        new BucketStore.Options(
+            NAME, "raft", Optional.of(endpoint()), "us-east-1", Optional.empty()),
+        StaticCredentialsProvider.create(AwsBasicCredentials.create("key", "secret")),
+        Duration.ofMinutes(1));
   }
 
   /** Stops a process before the bucket answers the next request with that HTTP method. */
   public void stopAtNext(String method, Closeable process) {
     stops.put(method, process);
+  }
+
+  public Set<String> names() {
+    return Set.copyOf(objects.keySet());
   }
 
   public int unfinishedUploads() {
@@ -187,9 +211,12 @@ public final class MemoryBucket implements AutoCloseable {
       send(call, 200, "<ListMultipartUploadsResult/>");
     } else if (key.isEmpty()) {
       String keys =
-          objects.keySet().stream()
-              .filter(name -> name.startsWith(query.getOrDefault("prefix", "")))
-              .map("<Contents><Key>%s</Key></Contents>"::formatted)
+          objects.entrySet().stream()
+              .filter(it -> it.getKey().startsWith(query.getOrDefault("prefix", "")))
+              .map(
+                  it ->
+                      "<Contents><Key>%s</Key><Size>%d</Size></Contents>"
+                          .formatted(it.getKey(), it.getValue().length))
               .collect(Collectors.joining());
       send(call, 200, "<ListBucketResult>%s</ListBucketResult>".formatted(keys));
     } else if (!objects.containsKey(key)) {

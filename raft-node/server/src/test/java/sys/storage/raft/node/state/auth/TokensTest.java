@@ -19,7 +19,7 @@ class TokensTest {
   private static final Duration NEARLY = Tokens.LIFETIME.minusMinutes(1);
 
   private long nowMillis = 1_700_000_000_000L;
-  private final Tokens tokens = new Tokens(() -> nowMillis);
+  private final Tokens tokens = new Tokens(() -> ByteString.EMPTY, () -> nowMillis);
   private final Accounts accounts = accounts("key", 3);
   private final String token = tokens.sign(accounts, ALICE);
 

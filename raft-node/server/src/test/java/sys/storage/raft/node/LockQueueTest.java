@@ -1,11 +1,14 @@
 package sys.storage.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.EtcdClient.bytes;
 
+import io.grpc.Context;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -19,6 +22,7 @@ import sys.storage.raft.etcd.api.ElectionGrpc;
 import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.etcd.api.LeaderKey;
 import sys.storage.raft.etcd.api.LeaderRequest;
+import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
 import sys.storage.raft.etcd.api.LockGrpc;
 import sys.storage.raft.etcd.api.LockRequest;
@@ -26,10 +30,11 @@ import sys.storage.raft.etcd.api.LockResponse;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.ResignRequest;
 import sys.storage.raft.etcd.api.UnlockRequest;
+import sys.storage.raft.node.store.Store;
 
-/** Locks and elections of the etcd API: one holds them at a time. */
+/** Locks and elections, in cases that {@link CoordinationScript} does not compare with etcd. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class EtcdLineTest {
+class LockQueueTest {
 
   private static final long NO_LEASE = 0;
 
@@ -140,6 +145,48 @@ class EtcdLineTest {
             .resign(ResignRequest.newBuilder().setLeader(first).build());
     assertThat(waiting.get().getLease()).isNotEqualTo(first.getLease());
     assertThat(leader("election")).isEqualTo("second");
+  }
+
+  /** Etcd tells such a candidate that it has won. */
+  @Test
+  void aCandidateWhoseLeaseHasExpiredIsNotElected() {
+    LeaderKey first = campaign(one(), "expired", NO_LEASE, "first");
+    long lease = one().grant(60);
+    CompletableFuture<LeaderKey> waiting =
+        second("expired", () -> campaign(other(), "expired", lease, "second"));
+
+    for (long revoked : List.of(lease, first.getLease())) {
+      var unused = one().leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(revoked).build());
+    }
+
+    assertThatThrownBy(waiting::join).hasMessageContaining("session is expired");
+  }
+
+  @Test
+  void aClientThatGivesUpWithoutAQuorumLeavesTheQueueLater(@TempDir Path directory)
+      throws Exception {
+    try (ThreeMembers cluster = ThreeMembers.ofRaftCluster(directory);
+        Context.CancellableContext call = Context.current().withCancellation()) {
+      EtcdClient client = cluster.client(ThreeMembers.OWN);
+      long lease = client.grant(1_000);
+      String key = "outage/" + Long.toHexString(lease);
+      lock(client, "outage", client.grant(1_000));
+      var unused =
+          CompletableFuture.runAsync(
+              call.wrap(
+                  () -> {
+                    lock(client, "outage", lease);
+                  }),
+              Thread::startVirtualThread);
+      await().atMost(TestCluster.PATIENCE).until(() -> !client.get(key).isEmpty());
+
+      cluster.loseQuorum();
+      call.cancel(null);
+      Thread.sleep(Store.TIMEOUT_MILLIS + 1_000); // The outage outlasts the first attempt to leave.
+      cluster.regainQuorum();
+
+      await().atMost(TestCluster.PATIENCE).until(() -> client.get(key).isEmpty());
+    }
   }
 
   @Test

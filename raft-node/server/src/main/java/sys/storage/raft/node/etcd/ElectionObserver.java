@@ -1,0 +1,94 @@
+package sys.storage.raft.node.etcd;
+
+import com.google.protobuf.ByteString;
+import sys.storage.raft.etcd.api.KeyValue;
+import sys.storage.raft.etcd.api.LeaderResponse;
+import sys.storage.raft.etcd.api.RangeResponse;
+import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.node.state.ChangeEvent;
+import sys.storage.raft.node.state.EtcdRangeReader;
+import sys.storage.raft.node.state.KeyValueState;
+
+/**
+ * Streams the leader of an election, each value that the leader proclaims, and each later leader.
+ * The stream goes on while the cluster has no quorum.
+ */
+final class ElectionObserver implements BlockingCallRunner.Work {
+
+  private final KeyValueState state;
+  private final QueueKeys keys;
+  private final ByteString name;
+  private final FlowControlledSender<LeaderResponse> out;
+  private final CallWaiter waiter;
+
+  /** The entry that the client knows. Its value is dropped, because a value may be large. */
+  private KeyValue told = KeyValue.getDefaultInstance();
+
+  /** The header of the last read or change that has been handled. */
+  private ResponseHeader header = ResponseHeader.getDefaultInstance();
+
+  ElectionObserver(
+      KeyValueState state,
+      QueueKeys keys,
+      ByteString name,
+      FlowControlledSender<LeaderResponse> out,
+      CallWaiter waiter) {
+    this.state = state;
+    this.keys = keys;
+    this.name = name;
+    this.out = out;
+    this.waiter = waiter;
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    while (true) {
+      out.awaitReady();
+      if (tellCurrentLeader() || tellFirstCandidate()) {
+        tellProclamations();
+      }
+    }
+  }
+
+  /** Returns false if the election has no candidate. */
+  private boolean tellCurrentLeader() throws InterruptedException {
+    RangeResponse first = waiter.persistently(() -> keys.first(name));
+    header = first.getHeader();
+    first.getKvsList().forEach(this::tell);
+    return first.getKvsCount() > 0;
+  }
+
+  private boolean tellFirstCandidate() throws InterruptedException {
+    try (var changes = new ChangeCursor(state, QueueKeys.rangeOf(name), header, waiter)) {
+      return tellNext(changes);
+    }
+  }
+
+  /** Returns when the leader's key is deleted. */
+  private void tellProclamations() throws InterruptedException {
+    try (var changes = new ChangeCursor(state, QueueKeys.rangeOf(told), header, waiter)) {
+      do {
+        out.awaitReady();
+      } while (tellNext(changes));
+    }
+  }
+
+  /** Returns false if the next change is a deletion, or has been compacted. */
+  private boolean tellNext(ChangeCursor changes) throws InterruptedException {
+    if (!(changes.next().orElse(null) instanceof ChangeEvent.Written written)) {
+      return false;
+    }
+    KeyValue entry = EtcdRangeReader.message(written.keyValue());
+    header = header.toBuilder().setRevision(entry.getModRevision()).build();
+    tell(entry);
+    return true;
+  }
+
+  private void tell(KeyValue entry) {
+    KeyValue withoutValue = entry.toBuilder().clearValue().build();
+    if (!withoutValue.equals(told)) {
+      told = withoutValue;
+      out.send(LeaderResponse.newBuilder().setHeader(header).setKv(entry).build());
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package sys.storage.raft.node.etcd;
+
+import java.util.Optional;
+import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.etcd.api.TxnRequest;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.ResponseBuilder;
+import sys.storage.raft.node.rpc.CallMemory;
+import sys.storage.raft.node.state.EtcdRangeReader;
+import sys.storage.raft.node.state.EtcdRangeReader.Encoded;
+import sys.storage.raft.node.state.EtcdTxnReader;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.PermissionChecker.Use;
+import sys.storage.raft.node.state.command.EtcdFailure;
+
+/** Reads keys for the current caller. */
+abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
+
+  abstract Encoded read(Q request, ResponseBuilder responses) throws EtcdFailure;
+
+  abstract Optional<Encoded> readAtOnce(Q request, MemoryAccount account) throws EtcdFailure;
+
+  static KvQuery<RangeRequest> ofRanges(KeyValueState state, CallerAuthenticator credentials) {
+    return new KvQuery<>() {
+      @Override
+      Encoded read(RangeRequest request, ResponseBuilder responses) throws EtcdFailure {
+        authorize(request);
+        return EtcdRangeReader.read(state, request, responses);
+      }
+
+      @Override
+      Optional<Encoded> readAtOnce(RangeRequest request, MemoryAccount account) throws EtcdFailure {
+        authorize(request);
+        return EtcdRangeReader.readAtOnce(state, request, account);
+      }
+
+      private void authorize(RangeRequest request) throws EtcdFailure {
+        state
+            .rights()
+            .require(Use.READ, credentials.caller(), request.getKey(), request.getRangeEnd());
+      }
+    };
+  }
+
+  static KvQuery<TxnRequest> ofTransactions(KeyValueState state, CallerAuthenticator credentials) {
+    return new KvQuery<>() {
+      @Override
+      Encoded read(TxnRequest request, ResponseBuilder responses) throws EtcdFailure {
+        return EtcdTxnReader.read(state, request, credentials.caller(), responses);
+      }
+
+      @Override
+      Optional<Encoded> readAtOnce(TxnRequest request, MemoryAccount account) throws EtcdFailure {
+        return EtcdTxnReader.readAtOnce(state, request, credentials.caller(), account);
+      }
+    };
+  }
+
+  @Override
+  public final EncodedResponse at(RaftMember member, Q request) {
+    try {
+      return response(member, read(request, CallMemory.current().responses()));
+    } catch (EtcdFailure refused) {
+      throw EtcdErrors.of(refused);
+    }
+  }
+
+  @Override
+  public final Optional<EncodedResponse> atOnce(RaftMember member, Q request) {
+    try {
+      return readAtOnce(request, CallMemory.current().account())
+          .map(found -> response(member, found));
+    } catch (EtcdFailure refused) {
+      throw EtcdErrors.of(refused);
+    }
+  }
+
+  private static EncodedResponse response(RaftMember member, Encoded found) {
+    return new EncodedResponse(
+        ResponseHeaders.of(member, found.etcdRevision()), CallMemory.current().own(found.body()));
+  }
+}

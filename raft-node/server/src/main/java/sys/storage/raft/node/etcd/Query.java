@@ -1,0 +1,33 @@
+package sys.storage.raft.node.etcd;
+
+import io.grpc.StatusRuntimeException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import sys.storage.raft.node.member.RaftMember;
+
+/** Finds an answer in the state of a member. */
+@FunctionalInterface
+interface Query<Q, A> {
+
+  /** Returns the answer. May block. */
+  A at(RaftMember member, Q request);
+
+  /** Returns the answer if that is quick, and needs no waiting. An event loop may call this. */
+  default Optional<A> atOnce(RaftMember member, Q request) {
+    return Optional.empty();
+  }
+
+  /** Answers without blocking. A thread costs more than a small read, so it is the last resort. */
+  default CompletableFuture<A> answer(RaftMember member, Q request) {
+    try {
+      return atOnce(member, request)
+          .map(CompletableFuture::completedFuture)
+          .orElseGet(
+              () ->
+                  CompletableFuture.supplyAsync(
+                      () -> at(member, request), BlockingCallRunner.threads()));
+    } catch (StatusRuntimeException refused) {
+      return CompletableFuture.failedFuture(refused);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package sys.storage.raft.node.gateway;
+
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
+import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
+import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
+import io.netty.handler.ssl.SslHandler;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import sys.storage.raft.node.gateway.Routes.Route;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.rpc.ApiCall;
+import sys.storage.raft.node.rpc.CallRegistry;
+
+/** Turns an HTTP/1.1 connection into a WebSocket that carries one call. Runs on the event loop. */
+final class WebSocketHandshake {
+
+  /** A browser cannot set headers, so it sends its token as the protocols {@code Bearer, TOKEN}. */
+  private static final String BEARER = "Bearer";
+
+  private static final Metadata.Key<String> AUTHORIZATION =
+      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** Small reads limit the number of requests that arrive after the call has stopped reading. */
+  private static final int READ_BYTES = 2 << 10;
+
+  /** A frame, the message that it belongs to, and the requests that wait for the service. */
+  private static final int CONNECTION_BYTES = 3 * WebSocketCall.MAX_MESSAGE_BYTES;
+
+  private WebSocketHandshake() {}
+
+  static boolean isRequested(GatewayHttpExchange exchange) {
+    HttpHeaders headers = exchange.headers();
+    return exchange.method().equals(HttpMethod.GET)
+        && exchange.connection().pipeline().get(HttpServerCodec.class) != null
+        && headers.containsValue(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE, true)
+        && headers.contains(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET, true);
+  }
+
+  static void answer(GatewayHttpExchange exchange, CallRegistry port, Route route) {
+    HttpHeaders headers = exchange.headers();
+    if (!headers.contains(HttpHeaderNames.SEC_WEBSOCKET_KEY)
+        || !"13".equals(headers.get(HttpHeaderNames.SEC_WEBSOCKET_VERSION))) {
+      Gateway.refuse(
+          exchange,
+          Status.INVALID_ARGUMENT.withDescription(
+              "a WebSocket needs Sec-WebSocket-Key and Sec-WebSocket-Version: 13"));
+    } else if (isOfAnotherOrigin(headers) && hasCertificate(exchange.connection())) {
+      // CORS keeps other pages from using the browser's certificate, but does not cover WebSockets.
+      Gateway.refuse(
+          exchange,
+          Status.PERMISSION_DENIED.withDescription(
+              "a page of another origin may not use a client certificate"));
+    } else if (!reserveMemory(exchange.connection(), port.account())) {
+      Gateway.refuse(
+          exchange, ApiCall.overloaded(port.account().pool(Share.CONNECTIONS).refusal()));
+    } else {
+      upgrade(exchange, port, route);
+    }
+  }
+
+  private static boolean isOfAnotherOrigin(HttpHeaders headers) {
+    String origin = headers.get(HttpHeaderNames.ORIGIN);
+    return origin != null && !origin.endsWith("://" + headers.get(HttpHeaderNames.HOST));
+  }
+
+  private static boolean hasCertificate(Channel connection) {
+    SslHandler tls = connection.pipeline().get(SslHandler.class);
+    try {
+      return tls != null && tls.engine().getSession().getPeerCertificates().length > 0;
+    } catch (SSLPeerUnverifiedException _) {
+      return false;
+    }
+  }
+
+  private static boolean reserveMemory(Channel connection, MemoryAccount account) {
+    Reservation memory = account.newReservation(Share.CONNECTIONS);
+    var unused = connection.closeFuture().addListener(_ -> memory.close());
+    return memory.tryCharge(CONNECTION_BYTES, MemoryAccount.LONG_LIVED_FILL);
+  }
+
+  private static void upgrade(GatewayHttpExchange exchange, CallRegistry port, Route route) {
+    Channel connection = exchange.connection();
+    ChannelPipeline pipeline = connection.pipeline();
+    exchange.memory().close();
+    pipeline.remove(HttpRequestAggregator.class);
+    pipeline.remove(HttpServerExpectContinueHandler.class);
+    pipeline.remove(HttpServerKeepAliveHandler.class);
+    connection.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(READ_BYTES));
+
+    var limits =
+        WebSocketDecoderConfig.newBuilder()
+            .maxFramePayloadLength(WebSocketCall.MAX_MESSAGE_BYTES)
+            .closeOnProtocolViolation(false)
+            .build();
+    var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, exchange.uri());
+    request.headers().set(exchange.headers());
+    var unused =
+        new WebSocketServerHandshaker13(exchange.uri(), BEARER, limits)
+            .handshake(connection, request);
+    pipeline.addLast(new WebSocketFrameAggregator(WebSocketCall.MAX_MESSAGE_BYTES));
+    WebSocketCall.start(port, route, exchange.client(), pipeline, metadata(exchange.headers()));
+  }
+
+  private static Metadata metadata(HttpHeaders headers) {
+    Metadata metadata = GrpcMetadataConverter.of(headers);
+    String protocols = headers.get(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, "");
+    if (protocols.startsWith(BEARER + ",")) {
+      metadata.put(AUTHORIZATION, protocols.substring(BEARER.length() + 1).strip());
+    }
+    return metadata;
+  }
+}

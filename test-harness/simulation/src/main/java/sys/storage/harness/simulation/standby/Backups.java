@@ -1,0 +1,299 @@
+package sys.storage.harness.simulation.standby;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import sys.storage.harness.simulation.choice.Draws;
+import sys.storage.harness.simulation.coverage.Rare;
+import sys.storage.raft.node.backup.ArchiveOptions;
+import sys.storage.raft.node.backup.ArchiveUpkeep;
+import sys.storage.raft.node.backup.BackupCleanup;
+import sys.storage.raft.node.backup.BackupTaker;
+import sys.storage.raft.node.backup.LogArchiver;
+import sys.storage.raft.node.backup.Manifest;
+import sys.storage.raft.node.backup.Owner;
+import sys.storage.raft.node.backup.PointInTimeOptions;
+import sys.storage.raft.node.backup.PointInTimeState;
+import sys.storage.raft.node.backup.RestoreReport;
+import sys.storage.raft.node.backup.Retention;
+import sys.storage.raft.node.backup.UnusableBackupException;
+import sys.storage.raft.node.snapshot.TransferThrottle;
+
+/**
+ * Backs up the cluster of one region, archives its log, and tries restores. The real commands run
+ * against a faulty destination.
+ */
+final class Backups implements AutoCloseable {
+
+  private static final String NAME = "demo";
+  private static final double FAULTS = 0.03;
+  private static final int MERGED_FILES = 3;
+  private static final int MOST_POLLS = 200;
+
+  private final World world;
+  private final Draws draws;
+  private final Clients clients;
+  private final Path directory;
+  private final Retention retention;
+  private final ArchiveOptions options;
+  private final BackupJudge judge;
+  private final Destination destination;
+  private final AdminCalls calls;
+
+  /** Whether files get damaged in this run. Nothing is promised about a damaged file's contents. */
+  private final boolean damages;
+
+  /** Times to which the current cluster could once be restored exactly. */
+  private final Map<UUID, List<Instant>> reached = new HashMap<>();
+
+  private LogArchiver archiver;
+  private Optional<String> verified = Optional.empty();
+  private int region;
+  private int names;
+
+  @FunctionalInterface
+  private interface Command {
+    void run() throws IOException, InterruptedException;
+  }
+
+  Backups(World world, Draws draws, Clients clients) {
+    this.world = world;
+    this.draws = draws;
+    this.clients = clients;
+    this.directory = temporaryDirectory();
+    this.retention =
+        new Retention(1 + draws.below(3), 0, draws.pick(List.of(Retention.Series.values())));
+    this.options =
+        new ArchiveOptions(
+            NAME,
+            AdminCalls.MEMBERS,
+            draws.chance(0.5) ? Owner.NONE : Owner.of("uid"),
+            "",
+            Duration.ofMillis(draws.between(1, 600)),
+            Duration.ZERO);
+    this.damages = draws.chance(0.25);
+    this.judge = new BackupJudge(world, retention, this::cluster);
+    this.destination = new Destination(draws, judge::stored);
+    this.calls = new AdminCalls(world, draws, this::cluster, directory);
+    this.archiver = new LogArchiver(calls, destination, world::now, options);
+  }
+
+  private static Path temporaryDirectory() {
+    try {
+      return Files.createTempDirectory("simulated-backups");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Cluster cluster() {
+    return world.regions().get(region);
+  }
+
+  /** Continues with the cluster of another region. */
+  void turnTo(Cluster next) {
+    region = next.region();
+    restartArchiver();
+  }
+
+  /** The entries that the archiver has read, but not stored, are lost. */
+  void restartArchiver() {
+    archiver = new LogArchiver(calls, destination, world::now, options);
+  }
+
+  /** Does one random thing. Must not be called inside a call of a state machine. */
+  void event() {
+    int what = draws.below(100);
+    if (what < 60) {
+      attempt(this::archive);
+    } else if (what < 68) {
+      attempt(this::backUp);
+    } else if (what < 75) {
+      attempt(this::keepUp);
+      checkPromises();
+    } else if (what < 80) {
+      restartArchiver();
+    } else if (what < 86) {
+      calls.partition();
+    } else if (what < 90) {
+      calls.heal();
+    } else if (what < 92 && damages) {
+      destination.damageOne();
+    } else {
+      restoreAnyMoment();
+    }
+  }
+
+  private void attempt(Command command) {
+    destination.behave(world.hasFaults() ? FAULTS : 0, () -> {});
+    try {
+      command.run();
+    } catch (IOException _) {
+      // A later attempt continues.
+    } catch (InterruptedException impossible) {
+      throw new IllegalStateException(impossible);
+    } finally {
+      destination.behave(0, () -> {});
+    }
+  }
+
+  private void archive() throws IOException, InterruptedException {
+    for (int polls = 0; polls < MOST_POLLS && archiver.work(); polls++) {
+      world.pass(1);
+    }
+  }
+
+  private void backUp() throws IOException, InterruptedException {
+    boolean scheduled = retention.series() == Retention.Series.SCHEDULED && draws.chance(0.7);
+    var quorum = new BackupTaker.Quorum(Duration.ZERO, !scheduled && draws.chance(0.3));
+    String name = "backup-" + names++;
+    var cleanup =
+        new BackupCleanup(
+            destination,
+            retention,
+            options.owner(),
+            Set.copyOf(verified.stream().toList()),
+            world::now);
+    BackupTaker.Preparation cleanUp = scheduled ? cleanup::run : _ -> {};
+    long acknowledged = cluster().commitIndex();
+    Manifest made =
+        new BackupTaker(calls, destination, world::now)
+            .make(
+                new BackupTaker.Order(NAME, name, name, scheduled, options.owner(), quorum),
+                options.members(),
+                new TransferThrottle(TransferThrottle.UNLIMITED),
+                cleanUp);
+    judge.backedUp(made, acknowledged, quorum.isOptional());
+    cleanUp.prepare(folder());
+    if (draws.chance(0.3)) {
+      verified = Optional.of(made.name());
+    }
+  }
+
+  private String folder() {
+    return NAME + "-" + cluster().id().toString().substring(0, 8);
+  }
+
+  /** The archiver keeps working meanwhile, as it does on its own thread. */
+  private void keepUp() throws IOException, InterruptedException {
+    destination.behave(FAULTS, this::archiveMeanwhile);
+    new ArchiveUpkeep(
+            calls, destination, world::now, options, retention, Duration.ofSeconds(3), MERGED_FILES)
+        .run(folder());
+  }
+
+  private void archiveMeanwhile() {
+    if (draws.chance(0.05)) {
+      write();
+      attempt(this::archive);
+      destination.behave(FAULTS, this::archiveMeanwhile);
+    }
+  }
+
+  private void write() {
+    world.pass(1);
+    clients.send(cluster());
+    cluster().commit();
+  }
+
+  private void checkPromises() {
+    if (damages) {
+      return;
+    }
+    List<Manifest> promised = judge.promisedBackups();
+    Stream.concat(promised.stream().map(Manifest::name), verified.stream())
+        .forEach(name -> judge.requireKept(destination.has(name + ".snapshot"), name));
+    List<Instant> times =
+        reachedTimes().stream()
+            .filter(time -> !promised.isEmpty() && !time.isBefore(promised.getFirst().taken()))
+            .toList();
+    if (!times.isEmpty()) {
+      Instant time = draws.pick(times);
+      Optional<RestoreReport> report = restore(Optional.empty(), Optional.of(time));
+      judge.requireKept(
+          isExact(report), "the state at %s (the restore gives %s)".formatted(time, report));
+      world.meet(Rare.RESTORE_REPEATED_AFTER_RETENTION);
+    }
+  }
+
+  private List<Instant> reachedTimes() {
+    return reached.computeIfAbsent(cluster().id(), _ -> new ArrayList<>());
+  }
+
+  private static boolean isExact(Optional<RestoreReport> report) {
+    return report.filter(it -> it.warning().isEmpty()).isPresent();
+  }
+
+  private void restoreAnyMoment() {
+    if (draws.chance(0.2)) {
+      long revision = Math.max(0, cluster().state().revision() - draws.below(20));
+      var _ = restore(Optional.of(revision), Optional.empty());
+      return;
+    }
+    Instant time = world.now().minusMillis(draws.chance(0.3) ? 0 : draws.below(8_000));
+    restore(Optional.empty(), Optional.of(time))
+        .filter(this::endsAfterItsBackup)
+        .map(report -> Instant.parse(report.time()))
+        .ifPresent(reachedTimes()::add);
+  }
+
+  private boolean endsAfterItsBackup(RestoreReport report) {
+    return judge.backups().stream()
+        .anyMatch(
+            backup ->
+                backup.name().equals(report.backup())
+                    && backup.taken().isBefore(Instant.parse(report.time())));
+  }
+
+  /** Returns empty if the restore is refused. */
+  private Optional<RestoreReport> restore(Optional<Long> revision, Optional<Instant> time) {
+    try (PointInTimeState past =
+        PointInTimeState.at(
+            destination, folder(), new PointInTimeOptions(revision, time), directory)) {
+      judge.restored(past, revision, time);
+      return Optional.of(past.report());
+    } catch (UnusableBackupException _) {
+      return Optional.empty();
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Without faults, the archive must catch up, whatever has happened before. */
+  void settle() {
+    calls.heal();
+    cluster().members().forEach(Member::catchUp);
+    if (damages) {
+      attempt(this::backUp);
+    }
+    attempt(this::archive);
+    write();
+    world.pass(1);
+    attempt(this::archive);
+    attempt(archiver::flush);
+    Optional<RestoreReport> report = restore(Optional.empty(), Optional.of(world.now()));
+    world.require(
+        isExact(report), "ArchivesCatchUp", () -> "a restore to the present gives " + report);
+  }
+
+  @Override
+  public void close() {
+    try {
+      Files.deleteIfExists(directory.resolve("snapshot"));
+      Files.delete(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

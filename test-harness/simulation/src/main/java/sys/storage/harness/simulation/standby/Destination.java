@@ -1,0 +1,137 @@
+package sys.storage.harness.simulation.standby;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import sys.storage.harness.simulation.choice.Draws;
+import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.backup.store.StoreException;
+
+/** A store for backups, in memory. A call may fail before or after it has taken effect. */
+final class Destination implements BackupStore {
+
+  private final Draws draws;
+  private final Observer observer;
+  private final SortedMap<String, byte[]> files = new TreeMap<>();
+  private double faultRate;
+  private Runnable meanwhile = () -> {};
+
+  /** Sees each file that is stored. */
+  @FunctionalInterface
+  interface Observer {
+    void stored(String name, byte[] content);
+  }
+
+  Destination(Draws draws, Observer observer) {
+    this.draws = draws;
+    this.observer = observer;
+  }
+
+  /**
+   * Sets the conditions for the following calls.
+   *
+   * @param concurrent what another process does between two calls
+   */
+  void behave(double faults, Runnable concurrent) {
+    faultRate = faults;
+    meanwhile = concurrent;
+  }
+
+  /** Truncates, changes or deletes a random file. */
+  void damageOne() {
+    if (files.isEmpty()) {
+      return;
+    }
+    String name = draws.pick(List.copyOf(files.keySet()));
+    byte[] content = Objects.requireNonNull(files.get(name));
+    int at = draws.below(Math.max(1, content.length));
+    if (draws.chance(0.3)) {
+      files.remove(name);
+    } else if (draws.chance(0.5) || name.endsWith(".json") || content.length == 0) {
+      files.put(name, Arrays.copyOf(content, Math.min(at, content.length)));
+    } else {
+      content[at]++;
+    }
+  }
+
+  boolean has(String name) {
+    return files.containsKey(name);
+  }
+
+  private void call() throws StoreException {
+    meanwhile.run();
+    if (draws.chance(faultRate)) {
+      throw new StoreException("the store does not answer", new IOException());
+    }
+  }
+
+  @Override
+  public Upload create(String name) {
+    var content = new ByteArrayOutputStream();
+    return new Upload() {
+      @Override
+      public void write(byte[] bytes) {
+        content.writeBytes(bytes);
+      }
+
+      @Override
+      public void finish() throws StoreException {
+        call();
+        files.put(name, content.toByteArray());
+        observer.stored(name, content.toByteArray());
+        call();
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  @Override
+  public OptionalLong size(String name) throws StoreException {
+    call();
+    byte[] content = files.get(name);
+    return content == null ? OptionalLong.empty() : OptionalLong.of(content.length);
+  }
+
+  @Override
+  public byte[] read(String name, long offset, int length) throws StoreException {
+    call();
+    byte[] content = files.get(name);
+    if (content == null) {
+      throw new StoreException(name + " does not exist", new NoSuchFileException(name));
+    }
+    int from = (int) Math.min(offset, content.length);
+    return Arrays.copyOfRange(content, from, Math.min(content.length, from + length));
+  }
+
+  @Override
+  public SortedMap<String, Long> sizes(String directory) throws StoreException {
+    call();
+    var sizes = new TreeMap<String, Long>();
+    files
+        .subMap(directory + "/", directory + "0")
+        .forEach((name, content) -> sizes.put(name, (long) content.length));
+    return sizes;
+  }
+
+  @Override
+  public void delete(String name) throws StoreException {
+    call();
+    files.remove(name);
+  }
+
+  @Override
+  public String describe() {
+    return "the destination";
+  }
+
+  @Override
+  public void close() {}
+}
