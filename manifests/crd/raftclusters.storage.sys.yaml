@@ -430,7 +430,7 @@ spec:
                             minLength: 1
                             type: string
                           credentialsSecret:
-                            description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+                            description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Its optional key ca.crt holds the certificate authorities of the endpoint
                             maxLength: 253
                             type: string
                           endpoint:
@@ -727,6 +727,13 @@ spec:
                     x-kubernetes-validations:
                     - message: "each endpoint of replicaOf must have the form https://HOST:PORT or http://HOST:PORT: put credentials in the Secret that secretName names"
                       rule: "self.all(e, e.matches(r'^https?://(([a-zA-Z0-9]([-a-zA-Z0-9]*[a-zA-Z0-9])?[.])*[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?[.]?|((25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])[.]){3}(25[0-5]|2[0-4][0-9]|1?[0-9]?[0-9])|\\[[0-9a-fA-F:.]+\\])(:[0-9]{1,5})?/?$'))"
+                  promotion:
+                    description: "What happens when replicaOf is removed and the primary does not hand over. automatic (the default): the standby takes over once the primary has not answered for 10 s. planned: the standby keeps waiting. forced: the standby takes over after 10 s, even from a primary that answers"
+                    maxLength: 16
+                    type: string
+                    x-kubernetes-validations:
+                    - messageExpression: "'promotion ' + self + ' is unknown: use automatic, planned or forced'"
+                      rule: "self in ['', 'automatic', 'planned', 'forced']"
                   secretName:
                     description: "Name of a Secret in the same namespace with the credentials for the primary. It may contain username and password (a user with the role root), ca.crt (the CA to trust), and tls.crt and tls.key (a client certificate)"
                     maxLength: 253
@@ -806,7 +813,7 @@ spec:
                             minLength: 1
                             type: string
                           credentialsSecret:
-                            description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+                            description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Its optional key ca.crt holds the certificate authorities of the endpoint
                             maxLength: 253
                             type: string
                           endpoint:

@@ -22,6 +22,7 @@ tests:
       - {series: 'raftcluster_backup_due_timestamp_seconds{namespace="n", raftcluster="demo"}', values: '3000x90'}
       - {series: 'raftcluster_drill_due_timestamp_seconds{namespace="n", raftcluster="demo"}', values: '0x90'}
       - {series: 'raftcluster_backup_verified{namespace="n", raftcluster="demo"}', values: '0x5 1x85'}
+      - {series: 'raftcluster_log_archived{namespace="n", raftcluster="demo"}', values: '1x80 0x2 1x8'}
     promql_expr_test:
       - expr: ALERTS
         eval_time: 85m
@@ -115,6 +116,16 @@ tests:
           - {labels: '{alertname="RaftBackupNotVerified"}', value: 1}
           - {labels: '{alertname="RaftBackupOverdue"}', value: 1}
           - {labels: '{alertname="RaftDrillOverdue"}', value: 1}
+  - name: the archive stops
+    interval: 1m
+    input_series:
+      - {series: 'raftcluster_log_archived{namespace="n", raftcluster="demo"}', values: '0x10'}
+      - {series: 'raftcluster_log_archived{namespace="n", raftcluster="fine"}', values: '1x10'}
+    promql_expr_test:
+      - expr: count by (alertname, raftcluster) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="RaftLogNotArchived", raftcluster="demo"}', value: 1}
   - name: standbys lag or have no copy, and a former primary is fenced
     interval: 1m
     input_series:

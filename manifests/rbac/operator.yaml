@@ -33,9 +33,10 @@ rules:
     resources: [raftclusters/status]
     verbs: [patch]
   # create, delete: to start scheduled backups, and to remove expired ones.
+  # patch: to copy the result into an annotation, which survives a restore without the status.
   - apiGroups: [storage.sys]
     resources: [raftbackups]
-    verbs: [get, list, watch, create, delete]
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [storage.sys]
     resources: [raftbackups/status]
     verbs: [patch]

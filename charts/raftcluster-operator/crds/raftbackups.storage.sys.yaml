@@ -46,6 +46,9 @@ spec:
         properties:
           spec:
             properties:
+              allowUnconfirmed:
+                description: "Take the backup even if no majority of the members confirms that it is current. Such a backup may lack acknowledged writes, and has status.unconfirmed"
+                type: boolean
               cluster:
                 description: "Name of the RaftCluster to back up, in the same namespace"
                 maxLength: 40
@@ -77,7 +80,7 @@ spec:
                         minLength: 1
                         type: string
                       credentialsSecret:
-                        description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+                        description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Its optional key ca.crt holds the certificate authorities of the endpoint
                         maxLength: 253
                         type: string
                       endpoint:
@@ -161,7 +164,7 @@ spec:
                         minLength: 1
                         type: string
                       credentialsSecret:
-                        description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+                        description: Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Its optional key ca.crt holds the certificate authorities of the endpoint
                         maxLength: 253
                         type: string
                       endpoint:
@@ -217,6 +220,9 @@ spec:
               startedAt:
                 description: When the backup started
                 type: string
+              unconfirmed:
+                description: True if no majority of the members confirmed that the backup is current. It may lack acknowledged writes
+                type: boolean
             type: object
         required:
         - spec

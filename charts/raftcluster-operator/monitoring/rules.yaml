@@ -130,6 +130,14 @@ spec:
             summary: "The restore drill of {{ $labels.namespace }}/{{ $labels.raftcluster }} is overdue by {{ $value | humanizeDuration }}"
             runbook: docs/troubleshooting.md#raftdrilloverdue
             runbook_url: docs/troubleshooting.md#raftdrilloverdue
+        - alert: RaftLogNotArchived
+          expr: max by (namespace, raftcluster) (raftcluster_log_archived) == 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "The log archive of {{ $labels.namespace }}/{{ $labels.raftcluster }} lacks recent writes"
+            runbook: docs/troubleshooting.md#raftlognotarchived
+            runbook_url: docs/troubleshooting.md#raftlognotarchived
         - alert: RaftStandbyLags
           # "unless" also catches a standby whose delay is unknown (NaN).
           expr: >-

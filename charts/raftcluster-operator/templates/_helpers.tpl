@@ -32,7 +32,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 # create, delete: to start scheduled backups, and to remove expired ones.
 - apiGroups: [storage.sys]
   resources: [raftbackups]
-  verbs: [get, list, watch, create, delete]
+  verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [storage.sys]
   resources: [raftbackups/status]
   verbs: [patch]

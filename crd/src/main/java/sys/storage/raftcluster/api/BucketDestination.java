@@ -23,7 +23,7 @@ public record BucketDestination(
         String region,
     @JsonPropertyDescription(
             "Name of a Secret in the same namespace that contains AWS_ACCESS_KEY_ID and"
-                + " AWS_SECRET_ACCESS_KEY")
+                + " AWS_SECRET_ACCESS_KEY. Its optional key ca.crt holds the certificate authorities of the endpoint")
         @Size(max = 253)
         String credentialsSecret,
     @JsonPropertyDescription(

@@ -40,6 +40,11 @@ public record DestinationSpec(
     return !persistentVolumeClaim.equals(ClaimDestination.NONE);
   }
 
+  /** Whether both hold the same files, whatever their credentials. */
+  public boolean isSamePlace(DestinationSpec other) {
+    return locationOf("").equals(other.locationOf("")) && s3.endpoint().equals(other.s3.endpoint());
+  }
+
   /** The place of a file there, for people. */
   public String locationOf(String name) {
     return onVolume()

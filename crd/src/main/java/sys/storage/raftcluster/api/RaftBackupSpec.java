@@ -18,7 +18,12 @@ public record RaftBackupSpec(
     @JsonPropertyDescription(
             "Where to store the backup. Defaults to spec.backup.destination of the RaftCluster")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DestinationSpec.class)
-        DestinationSpec destination) {
+        DestinationSpec destination,
+    @JsonPropertyDescription(
+            "Take the backup even if no majority of the members confirms that it is current. Such a"
+                + " backup may lack acknowledged writes, and has status.unconfirmed")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean allowUnconfirmed) {
 
   public RaftBackupSpec {
     cluster = cluster == null ? "" : cluster;

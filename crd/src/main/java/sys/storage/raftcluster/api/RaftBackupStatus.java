@@ -23,11 +23,28 @@ public record RaftBackupStatus(
     @JsonPropertyDescription("Member from which the backup was taken") String member,
     @JsonPropertyDescription("When the backup started") String startedAt,
     @JsonPropertyDescription("When the backup completed") String completedAt,
+    @JsonPropertyDescription(
+            "True if no majority of the members confirmed that the backup is current. It may lack"
+                + " acknowledged writes")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean unconfirmed,
     @JsonPropertyDescription("Current conditions of the backup") List<Condition> conditions) {
 
   public static final RaftBackupStatus EMPTY =
       new RaftBackupStatus(
-          BackupPhase.PENDING, 0, 0, "", "", "", "", DestinationSpec.NONE, "", "", "", List.of());
+          BackupPhase.PENDING,
+          0,
+          0,
+          "",
+          "",
+          "",
+          "",
+          DestinationSpec.NONE,
+          "",
+          "",
+          "",
+          false,
+          List.of());
 
   public RaftBackupStatus {
     phase = phase == null ? BackupPhase.PENDING : phase;
@@ -66,6 +83,7 @@ public record RaftBackupStatus(
         member,
         since,
         completedAt,
+        unconfirmed,
         others);
   }
 }

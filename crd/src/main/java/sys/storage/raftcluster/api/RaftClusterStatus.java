@@ -62,6 +62,9 @@ public record RaftClusterStatus(
   /** The condition that says whether the log is being archived; by the same one. */
   public static final String LOG_ARCHIVED = "LogArchived";
 
+  /** The condition that says which state a restore reached; by the same one. */
+  public static final String RESTORED = "Restored";
+
   /** The status of a cluster that no operator has looked at. */
   public static final RaftClusterStatus EMPTY =
       new RaftClusterStatus(

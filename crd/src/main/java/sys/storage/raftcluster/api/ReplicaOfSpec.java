@@ -32,7 +32,15 @@ public record ReplicaOfSpec(
             value = "self.matches('^([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?$')",
             messageExpression =
                 "'secretName ' + self + ' is not the name of a Secret in the same namespace'")
-        String secretName) {
+        String secretName,
+    @JsonPropertyDescription(
+            "What happens when replicaOf is removed and the primary does not hand over. automatic (the default): the standby takes over once the primary has not answered for 10 s. planned: the standby keeps waiting. forced: the standby takes over after 10 s, even from a primary that answers")
+        @Size(max = 16)
+        @ValidationRule(
+            value = "self in ['', 'automatic', 'planned', 'forced']",
+            messageExpression =
+                "'promotion ' + self + ' is unknown: use automatic, planned or forced'")
+        String promotion) {
 
   /** The field is absent: the cluster is not a standby. */
   public static final ReplicaOfSpec NONE = new ReplicaOfSpec();
@@ -46,6 +54,12 @@ public record ReplicaOfSpec(
   public ReplicaOfSpec {
     endpoints = endpoints == null ? List.of() : List.copyOf(endpoints);
     secretName = secretName == null ? "" : secretName;
+    promotion = promotion == null ? "" : promotion;
+  }
+
+  /** Names a primary, with the default promotion mode. */
+  public ReplicaOfSpec(List<String> endpoints, String secretName) {
+    this(endpoints, secretName, "");
   }
 
   /** The value that is not serialized. */

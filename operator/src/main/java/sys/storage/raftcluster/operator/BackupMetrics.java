@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import sys.storage.raftcluster.operator.backup.BackupGauges;
+import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
 
 /** Exports the backup metrics of each cluster. Thread-safe. */
 final class BackupMetrics implements BackupGauges {
@@ -41,6 +42,14 @@ final class BackupMetrics implements BackupGauges {
     Known found = known.computeIfAbsent(new Key(namespace, cluster, figure), this::register);
     found.value.set(value);
     found.seenNanos.set(nanos.getAsLong());
+  }
+
+  @Override
+  public void remove(String namespace, String cluster, Figure figure) {
+    Known found = known.remove(new Key(namespace, cluster, figure));
+    if (found != null) {
+      registry.remove(found.gauge);
+    }
   }
 
   private Known register(Key key) {

@@ -28,6 +28,7 @@ import sys.storage.raftcluster.operator.backup.BackupPrerequisites;
 import sys.storage.raftcluster.operator.backup.RaftBackupReconciler;
 import sys.storage.raftcluster.operator.backup.ScheduledBackups;
 import sys.storage.raftcluster.operator.observe.AdminClients;
+import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
 
 /** The running operator. */
@@ -59,6 +60,7 @@ public final class RaftOperator implements AutoCloseable {
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicBoolean closing = new AtomicBoolean();
   private final Operator operator;
+  private final MemberReports members;
   private final TerminatingNamespaceCleanup dying;
   private final KubernetesClient client;
   private final OperatorOptions options;
@@ -84,6 +86,7 @@ public final class RaftOperator implements AutoCloseable {
             writes,
             Clock.systemUTC(),
             UUID::randomUUID);
+    members = reconciliation.reports();
     operator = new Operator(overrider -> configure(overrider, client, options));
     operator.register(
         new RaftClusterReconciler(
@@ -131,17 +134,26 @@ public final class RaftOperator implements AutoCloseable {
   }
 
   private void makeBackups() {
+    var writes = new ApiServerWrites(client, Clock.systemUTC());
     operator.register(
-        new RaftBackupReconciler(client, Clock.systemUTC()),
-        overrider -> configure(overrider, RaftBackupReconciler.NAME, options));
+        new RaftBackupReconciler(client, writes::publishAbout, Clock.systemUTC()),
+        overrider -> {
+          configure(overrider, RaftBackupReconciler.NAME, options);
+          // A drill changes the status, and the record in the annotation must follow.
+          overrider.withGenerationAware(false);
+        });
     operator.register(
         new ScheduledBackups(
             client,
             options.namespaces(),
-            new ApiServerWrites(client, Clock.systemUTC())::publish,
+            writes::publishAbout,
+            members,
             metrics.backups(),
             Clock.systemUTC()),
-        overrider -> configure(overrider, ScheduledBackups.NAME, options));
+        overrider -> {
+          configure(overrider, ScheduledBackups.NAME, options);
+          overrider.withGenerationAware(false).withOnUpdateFilter(ScheduledBackups::isConcerned);
+        });
   }
 
   public boolean isHealthy() {

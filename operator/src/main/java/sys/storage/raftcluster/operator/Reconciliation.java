@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -15,6 +16,7 @@ import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.act.ActionExecutor;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
+import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.StatusReader;
@@ -43,6 +45,7 @@ public final class Reconciliation {
   private final KubernetesWrites kubernetes;
   private final Clock clock;
   private final Supplier<UUID> identities;
+  private final MemberReports reports = new MemberReports();
 
   /**
    * Creates the reconciliation.
@@ -60,6 +63,11 @@ public final class Reconciliation {
     this.kubernetes = kubernetes;
     this.clock = clock;
     this.identities = identities;
+  }
+
+  /** What the members said in the latest passes. No pass reads it. */
+  MemberReports reports() {
+    return reports;
   }
 
   /**
@@ -143,7 +151,9 @@ public final class Reconciliation {
   private ReportInputs decide(RaftCluster cluster, KubernetesObjects objects)
       throws InterruptedException {
     DesiredState desired = SpecReader.of(cluster);
+    Instant askedAt = clock.instant();
     Observation seen = observer.observe(StatusReader.of(statusOf(cluster)), objects);
+    reports.saw(cluster, new MemberReports.Answers(askedAt, seen.answering().toList()));
     Action action = Planner.plan(desired, seen, clock.instant());
     return new ReportInputs(
         cluster, desired, seen, action, new Outcome.Pending(), identities.get(), clock.instant());

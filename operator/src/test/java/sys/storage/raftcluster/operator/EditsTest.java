@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.kubernetes.resource.ResourceTypes;
 import sys.storage.raftcluster.operator.act.ApiServerWrites;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
+import sys.storage.raftcluster.operator.edits.BackupStory;
 import sys.storage.raftcluster.operator.edits.EditedCluster;
 import sys.storage.raftcluster.operator.edits.Story;
 import sys.storage.raftcluster.operator.model.Broken;
@@ -67,6 +68,22 @@ class EditsTest {
           "edits: %,d sequences, %,d passes, each cluster converged or said why%n",
           books.size() * CHAPTERS, passes);
     }
+  }
+
+  @Test
+  void aTrueBackupConditionHasItsEvidence() {
+    var story = new BackupStory();
+    int stories = Math.ceilDiv(SEQUENCES, BackupStory.CHAPTERS);
+    for (long seed = SEED; seed < SEED + stories; seed++) {
+      try {
+        story.play(seed);
+      } catch (RuntimeException | Broken e) {
+        throw new IllegalStateException(
+            "make test-edits EDITS_SEED=%d SEQUENCES=1".formatted(seed), e);
+      }
+    }
+    System.out.printf(
+        "edits: %,d seeds with backups, each true condition had its evidence%n", stories);
   }
 
   @Test

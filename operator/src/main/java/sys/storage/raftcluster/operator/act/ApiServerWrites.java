@@ -152,7 +152,7 @@ public final class ApiServerWrites implements KubernetesWrites {
   @Override
   public Optional<String> restore(
       RaftCluster cluster, MemberId node, UUID clusterId, long operatorEpoch) {
-    return new RestorePodRunner(client).work(cluster, node, clusterId, operatorEpoch);
+    return new RestorePodRunner(client, clock).work(cluster, node, clusterId, operatorEpoch);
   }
 
   private Optional<Secret> adminSecret(RaftCluster cluster) {
@@ -290,7 +290,12 @@ public final class ApiServerWrites implements KubernetesWrites {
 
   @Override
   public void publish(RaftCluster cluster, ClusterEvent notice) {
-    var metadata = cluster.getMetadata();
+    publishAbout(cluster, notice);
+  }
+
+  /** Publishes an event about a RaftCluster or a RaftBackup. A failure is only logged. */
+  public void publishAbout(HasMetadata object, ClusterEvent notice) {
+    var metadata = object.getMetadata();
     Instant now = clock.instant();
     String text = notice.text();
     var event =
@@ -300,8 +305,8 @@ public final class ApiServerWrites implements KubernetesWrites {
             .withNamespace(metadata.getNamespace())
             .endMetadata()
             .withNewInvolvedObject()
-            .withApiVersion(cluster.getApiVersion())
-            .withKind(cluster.getKind())
+            .withApiVersion(object.getApiVersion())
+            .withKind(object.getKind())
             .withName(metadata.getName())
             .withNamespace(metadata.getNamespace())
             .withUid(metadata.getUid())

@@ -1,6 +1,7 @@
 package sys.storage.raftcluster.operator.backup;
 
 import java.time.Instant;
+import java.util.Optional;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /** Receives the backup metrics that dashboards and alerts use. */
@@ -22,7 +23,9 @@ public interface BackupGauges {
         "raftcluster_drill_due_timestamp_seconds",
         "Due time of the next drill, in seconds since the Unix epoch"),
     VERIFIED(
-        "raftcluster_backup_verified", "1 if the latest drill restored a backup, 0 if it did not");
+        "raftcluster_backup_verified", "1 if the latest drill restored a backup, 0 if it did not"),
+    LOG_ARCHIVED(
+        "raftcluster_log_archived", "1 if the archive of the log is current, 0 if it is not");
 
     private final String metric;
     private final String description;
@@ -42,6 +45,27 @@ public interface BackupGauges {
   }
 
   void set(String namespace, String cluster, Figure figure, long value);
+
+  /** Removes a metric that has no value any more, so that it raises no alert. */
+  void remove(String namespace, String cluster, Figure figure);
+
+  default void remove(RaftCluster cluster, Figure figure) {
+    remove(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName(), figure);
+  }
+
+  /** Sets a metric whose value is 1 or 0. */
+  default void set(RaftCluster cluster, Figure figure, boolean holds) {
+    set(
+        cluster.getMetadata().getNamespace(),
+        cluster.getMetadata().getName(),
+        figure,
+        holds ? 1 : 0);
+  }
+
+  /** Sets a metric whose value is a time, or removes it. */
+  default void set(RaftCluster cluster, Figure figure, Optional<Instant> time) {
+    time.ifPresentOrElse(it -> set(cluster, figure, it), () -> remove(cluster, figure));
+  }
 
   /** Sets a metric whose value is a time. */
   default void set(RaftCluster cluster, Figure figure, Instant time) {

@@ -27,21 +27,50 @@ record BackupWrites(KubernetesClient client, InstantSource clock) {
     return conditions.stream().filter(one -> one.getType().equals(type)).findFirst();
   }
 
+  /** Sets a condition of the cluster. */
+  void report(RaftCluster cluster, ClusterCondition which, Finding finding) {
+    condition(cluster, conditions(cluster), finding.as(which.type), which.manager);
+  }
+
   /**
-   * Sets or removes one condition. Writes nothing if the condition is unchanged.
+   * Removes a condition of the cluster. An apply without it would not do that, because the main
+   * controller copies the condition and so becomes its second owner.
+   */
+  void withdraw(RaftCluster cluster, ClusterCondition which) {
+    if (which.in(cluster).isEmpty()) {
+      return;
+    }
+    // Read again, because this pass may have changed the list.
+    RaftCluster fresh = client.resource(cluster).get();
+    int index =
+        fresh == null
+            ? -1
+            : conditions(fresh).stream().map(Condition::getType).toList().indexOf(which.type);
+    if (index < 0) {
+      return;
+    }
+    String path = "/status/conditions/" + index;
+    client
+        .resource(cluster)
+        .subresource("status")
+        .patch(
+            PatchContext.of(PatchType.JSON),
+            JSON.asJson(
+                List.of(
+                    Map.of("op", "test", "path", path + "/type", "value", which.type),
+                    Map.of("op", "remove", "path", path))));
+  }
+
+  /**
+   * Sets one condition. Writes nothing if the condition is unchanged.
    *
    * @param before all current conditions of the resource
    * @param manager the field manager, which must own this condition and no other
    */
-  void condition(
-      HasMetadata resource,
-      List<Condition> before,
-      String type,
-      Optional<Condition> wanted,
-      String manager) {
-    Optional<Condition> old = find(before, type);
-    Optional<Condition> now = wanted.map(it -> since(it, old));
-    if (now.equals(old)) {
+  void condition(HasMetadata resource, List<Condition> before, Condition wanted, String manager) {
+    Optional<Condition> old = find(before, wanted.getType());
+    Condition now = since(wanted, old);
+    if (old.equals(Optional.of(now))) {
       return;
     }
     client
@@ -58,7 +87,7 @@ record BackupWrites(KubernetesClient client, InstantSource clock) {
                     "apiVersion", resource.getApiVersion(),
                     "kind", resource.getKind(),
                     "metadata", Map.of("name", resource.getMetadata().getName()),
-                    "status", Map.of("conditions", now.stream().toList()))));
+                    "status", Map.of("conditions", List.of(now)))));
   }
 
   private Condition since(Condition now, Optional<Condition> before) {
@@ -71,11 +100,9 @@ record BackupWrites(KubernetesClient client, InstantSource clock) {
         .build();
   }
 
-  void annotate(RaftCluster cluster, String name, String value) {
+  void annotate(HasMetadata resource, String name, String value) {
     client
-        .resources(RaftCluster.class)
-        .inNamespace(cluster.getMetadata().getNamespace())
-        .withName(cluster.getMetadata().getName())
+        .resource(resource)
         .patch(
             PatchContext.of(PatchType.JSON_MERGE),
             JSON.asJson(Map.of("metadata", Map.of("annotations", Map.of(name, value)))));

@@ -6,41 +6,62 @@ import java.util.Optional;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /**
- * The time of a RaftCluster's last drill (a test restore, see {@link RestoreDrills}), and the
- * RaftBackup that the drill tested. Both are stored on the RaftCluster, because the RaftBackup may
- * be deleted.
+ * A RaftCluster's last drill (a test restore, see {@link RestoreDrills}). It is stored in an
+ * annotation of the RaftCluster, because the RaftBackup may be deleted and a status may be dropped.
+ *
+ * @param backup the name of the RaftBackup that the drill tested
+ * @param folder the folder of the backup, which names the cluster ID
  */
-record LastDrill(Instant at, String backup) {
+record LastDrill(Instant at, String backup, String folder, Finding result) {
 
-  /** The annotation, with a value such as {@code 2026-12-23T04:00:07Z demo-20261223-0300}. */
+  /** The annotation. Its value is {@code TIME BACKUP FOLDER REASON MESSAGE}. */
   static final String ANNOTATION = "storage.sys/last-drill";
 
+  private static final int WORDS = 5;
+
   /**
-   * Reads the annotation of a cluster.
+   * Reads the annotation of a cluster. A drill of another cluster ID's backup is ignored.
    *
    * @param now the current time. If the annotation's time is later than this, the annotation is
    *     ignored, because it was written while a clock was ahead.
    */
-  static Optional<LastDrill> of(RaftCluster cluster, Instant now) {
+  static Optional<LastDrill> of(RaftCluster cluster, BackupHistory history, Instant now) {
     return Optional.ofNullable(cluster.getMetadata().getAnnotations())
         .map(annotations -> annotations.get(ANNOTATION))
-        .flatMap(LastDrill::parse)
+        .flatMap(text -> parse(text, history))
+        .filter(last -> last.folder.equals(history.folder()))
         .filter(last -> !last.at.isAfter(now));
   }
 
-  private static Optional<LastDrill> parse(String text) {
-    String[] parts = text.split(" ", 2);
+  private static Optional<LastDrill> parse(String text, BackupHistory history) {
+    String[] words = text.split(" ", WORDS);
     try {
-      return parts.length < 2
-          ? Optional.empty()
-          : Optional.of(new LastDrill(Instant.parse(parts[0]), parts[1]));
+      Instant at = Instant.parse(words[0]);
+      if (words.length == WORDS) {
+        return Optional.of(new LastDrill(at, words[1], words[2], result(words[3], words[4])));
+      }
+      // An earlier release wrote only the first two words, and left the result on the RaftBackup.
+      return history.good().stream()
+          .filter(it -> words.length == 2 && it.getMetadata().getName().equals(words[1]))
+          .flatMap(
+              it -> BackupWrites.find(it.progress().conditions(), RestoreDrills.VERIFIED).stream())
+          .filter(it -> it.getMessage().contains(words[0]))
+          .map(
+              it ->
+                  new LastDrill(
+                      at, words[1], history.folder(), result(it.getReason(), it.getMessage())))
+          .findFirst();
     } catch (DateTimeException e) {
       return Optional.empty(); // The value was edited and is invalid.
     }
   }
 
+  private static Finding result(String reason, String text) {
+    return new Finding(reason.equals(RestoreDrills.VERIFIED), reason, text);
+  }
+
   @Override
   public String toString() {
-    return at + " " + backup;
+    return String.join(" ", at.toString(), backup, folder, result.reason(), result.text());
   }
 }

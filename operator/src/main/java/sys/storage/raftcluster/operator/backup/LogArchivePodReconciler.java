@@ -1,48 +1,50 @@
 package sys.storage.raftcluster.operator.backup;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.ConditionBuilder;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStateRunning;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicReference;
 import sys.storage.raftcluster.api.BackupSpec;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
+import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.workload.BackupPods;
+import sys.storage.raftcluster.operator.workload.WantedPod;
 
-/**
- * Maintains the pod that archives the log of a cluster. The condition {@code LogArchived} reports
- * whether archiving works. A failure becomes visible because the pod's container exits once
- * archiving has failed for half a minute.
- */
+/** Maintains the pod that archives the log of a cluster, and the condition {@code LogArchived}. */
 final class LogArchivePodReconciler {
 
-  private static final String MANAGER = "raftcluster-archive";
+  private static final Duration NEXT_LOOK = Duration.ofSeconds(10);
 
-  /**
-   * Archiving counts as working once the container has run for this long, because a container that
-   * cannot archive exits sooner.
-   */
-  private static final Duration STEADY = Duration.ofMinutes(1);
-
-  private static final Duration NEXT_LOOK = Duration.ofSeconds(20);
-
-  private final BackupPodClient pods;
+  private final PodLifecycle pods;
   private final BackupWrites writes;
+  private final MemberReports members;
+  private final BackupGauges figures;
   private final InstantSource clock;
 
-  LogArchivePodReconciler(BackupPodClient pods, BackupWrites writes, InstantSource clock) {
+  /** When this process began to work. It may have waited for the Lease before. */
+  private final AtomicReference<Optional<Instant>> firstPass =
+      new AtomicReference<>(Optional.empty());
+
+  LogArchivePodReconciler(
+      PodLifecycle pods,
+      BackupWrites writes,
+      MemberReports members,
+      BackupGauges figures,
+      InstantSource clock) {
     this.pods = pods;
     this.writes = writes;
+    this.members = members;
+    this.figures = figures;
     this.clock = clock;
+  }
+
+  /** A hibernating cluster writes nothing, and none of its members would answer. */
+  static boolean isWanted(RaftCluster cluster) {
+    BackupSpec backup = cluster.getSpec().backup();
+    return backup.archive() && backup.destination().asked() && cluster.getSpec().replicas() > 0;
   }
 
   /**
@@ -51,78 +53,45 @@ final class LogArchivePodReconciler {
    * @return when to reconcile again; empty if the cluster's log is not archived
    */
   Optional<Instant> work(RaftCluster cluster) {
-    BackupSpec wanted = cluster.getSpec().backup();
-    Optional<Pod> found =
-        pods.find(cluster.getMetadata().getNamespace(), BackupPods.archiveNameFor(cluster));
-    // A hibernating cluster writes nothing, and none of its members would answer.
-    if (!wanted.archive() || !wanted.destination().asked() || cluster.getSpec().replicas() == 0) {
-      found.ifPresent(pods::delete);
-      report(cluster, Optional.empty());
+    if (!isWanted(cluster)) {
+      figures.remove(cluster, Figure.LOG_ARCHIVED);
+      writes.withdraw(cluster, ClusterCondition.ARCHIVED);
+      pods.remove(cluster, BackupPods.archiveNameFor(cluster));
       return Optional.empty();
     }
-    Pod pod = new BackupPods(cluster, wanted.destination()).toArchive();
-    if (found.isEmpty()) {
-      pods.create(pod);
-    } else if (found.get().getMetadata().getDeletionTimestamp() == null) {
-      boolean ended = PodProgress.of(found.get()) instanceof PodProgress.Lost;
-      if (ended || !does(found.get()).equals(does(pod))) {
-        pods.delete(found.get());
-      } else {
-        report(cluster, Optional.of(condition(found.get(), wanted)));
-      }
-    }
+    WantedPod wanted =
+        new BackupPods(cluster, cluster.getSpec().backup().destination()).toArchive();
+    Optional<Finding> finding =
+        switch (pods.run(wanted, PodLimits.ARCHIVE)) {
+          case PodOutcome.Working pod ->
+              answers(cluster)
+                  .map(
+                      it -> ArchiveEvidence.of(cluster, wanted.digest(), pod, it, clock.instant()));
+          case PodOutcome.Blocked(String reason, String why) ->
+              Optional.of(Finding.no(reason, why));
+          case PodOutcome.Done _, PodOutcome.GivenUp _ -> {
+            pods.remove(cluster, wanted.name());
+            yield Optional.of(
+                Finding.no("ArchiveFails", "the pod that archives the log has ended"));
+          }
+        };
+    finding.ifPresent(
+        it -> {
+          figures.set(cluster, Figure.LOG_ARCHIVED, it.holds());
+          writes.report(cluster, ClusterCondition.ARCHIVED, it);
+        });
     return Optional.of(clock.instant().plus(NEXT_LOOK));
   }
 
-  /**
-   * Returns the image and the arguments, which decide whether the pod must be replaced. Other
-   * fields are not compared, because the API server or a webhook may add to them.
-   */
-  private static List<String> does(Pod pod) {
-    Container container = pod.getSpec().getContainers().getFirst();
-    return Stream.concat(Stream.of(container.getImage()), container.getArgs().stream()).toList();
-  }
-
-  private Condition condition(Pod pod, BackupSpec wanted) {
-    if (isSteady(pod)) {
-      return condition(
-          "True",
-          "Archiving",
-          "the log is being archived continuously to %s"
-              .formatted(wanted.destination().locationOf("")));
-    }
-    Optional<String> trouble =
-        PodProgress.of(pod) instanceof PodProgress.Trying(var why, int _) ? why : Optional.empty();
-    return trouble
-        .map(why -> condition("False", "ArchiveFails", why))
-        .orElseGet(
-            () -> condition("False", "Starting", "the pod that archives the log is starting"));
-  }
-
-  private boolean isSteady(Pod pod) {
-    return pod.getStatus() != null
-        && pod.getStatus().getContainerStatuses().stream()
-            .map(ContainerStatus::getState)
-            .flatMap(state -> Optional.ofNullable(state).map(ContainerState::getRunning).stream())
-            .map(ContainerStateRunning::getStartedAt)
-            .anyMatch(since -> Instant.parse(since).plus(STEADY).isBefore(clock.instant()));
-  }
-
-  private static Condition condition(String status, String reason, String text) {
-    return new ConditionBuilder()
-        .withType(RaftClusterStatus.LOG_ARCHIVED)
-        .withStatus(status)
-        .withReason(reason)
-        .withMessage(text)
-        .build();
-  }
-
-  private void report(RaftCluster cluster, Optional<Condition> condition) {
-    writes.condition(
-        cluster,
-        BackupWrites.conditions(cluster),
-        RaftClusterStatus.LOG_ARCHIVED,
-        condition,
-        MANAGER);
+  /** Empty while an operator that has just started has not heard the members yet. */
+  private Optional<MemberReports.Answers> answers(RaftCluster cluster) {
+    Instant now = clock.instant();
+    Instant first = firstPass.updateAndGet(it -> it.or(() -> Optional.of(now))).orElseThrow();
+    return members
+        .latest(cluster)
+        .or(
+            () ->
+                Optional.of(new MemberReports.Answers(now, List.of()))
+                    .filter(_ -> first.plus(ArchiveEvidence.LONGEST_DELAY).isBefore(now)));
   }
 }

@@ -3,17 +3,20 @@ package sys.storage.raftcluster.operator.backup;
 import static java.util.stream.Collectors.joining;
 
 import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateRunning;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import sys.storage.raftcluster.operator.workload.Names;
 
 /**
  * The progress of a backup, restore, drill or archive pod. The kubelet restarts its container after
- * a failure.
+ * a failure. Only that container counts, because an injected sidecar may come first and never end.
  */
 sealed interface PodProgress {
 
@@ -21,8 +24,9 @@ sealed interface PodProgress {
    * The pod has succeeded.
    *
    * @param message the container's termination message
+   * @param at when the container exited
    */
-  record Done(String message) implements PodProgress {}
+  record Done(String message, Optional<Instant> at) implements PodProgress {}
 
   /**
    * The pod has not finished yet.
@@ -47,18 +51,45 @@ sealed interface PodProgress {
     if (status == null) {
       return new Trying(Optional.empty(), 0);
     }
-    Optional<ContainerStatus> container = status.getContainerStatuses().stream().findFirst();
-    String phase = Objects.requireNonNullElse(status.getPhase(), "");
-    if (phase.equals("Succeeded")) {
+    Optional<ContainerStatus> container = container(pod);
+    Optional<ContainerStateTerminated> success =
+        container
+            .map(ContainerStatus::getState)
+            .map(ContainerState::getTerminated)
+            .filter(end -> Objects.equals(end.getExitCode(), 0))
+            .filter(
+                _ -> pod.getSpec() == null || !"Always".equals(pod.getSpec().getRestartPolicy()));
+    if (success.isPresent()) {
       return new Done(
-          container.map(ContainerStatus::getState).flatMap(PodProgress::lastWords).orElse(""));
+          success.map(ContainerStateTerminated::getMessage).orElse("").strip(),
+          success.map(ContainerStateTerminated::getFinishedAt).map(Instant::parse));
     }
-    if (phase.equals("Failed")) {
-      return new Lost(text(status.getReason(), status.getMessage()));
+    String phase = Objects.requireNonNullElse(status.getPhase(), "");
+    if (phase.equals("Failed") || phase.equals("Succeeded")) {
+      return new Lost(
+          text(
+              Objects.requireNonNullElse(status.getReason(), "the pod was terminated"),
+              status.getMessage()));
     }
     return new Trying(
         container.flatMap(PodProgress::trouble).or(() -> noPlace(pod)),
         container.map(PodProgress::failures).orElse(0));
+  }
+
+  /** When the container started, if it is running. */
+  static Optional<Instant> runningSince(Pod pod) {
+    return container(pod)
+        .map(ContainerStatus::getState)
+        .map(ContainerState::getRunning)
+        .map(ContainerStateRunning::getStartedAt)
+        .map(Instant::parse);
+  }
+
+  private static Optional<ContainerStatus> container(Pod pod) {
+    return Stream.ofNullable(pod.getStatus())
+        .flatMap(status -> status.getContainerStatuses().stream())
+        .filter(it -> Names.CONTAINER.equals(it.getName()))
+        .findFirst();
   }
 
   private static Optional<String> trouble(ContainerStatus container) {

@@ -1,13 +1,12 @@
 package sys.storage.raftcluster.operator.backup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -18,14 +17,15 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +34,10 @@ import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupStatus;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Ownership;
+import sys.storage.raftcluster.operator.workload.WantedPod;
 
 /**
  * Runs a pod that takes the backup for each RaftBackup. Even if the operator is killed at any
@@ -50,16 +52,12 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
   /** The only condition that this controller sets: whether the backup is complete. */
   static final String COMPLETE = "Complete";
 
+  static final String RUNNING = "Running";
+  static final String TRYING_AGAIN = "TryingAgain";
+
   private static final Logger LOG = LoggerFactory.getLogger(RaftBackupReconciler.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
   private static final Duration AT_ONCE = Duration.ofMillis(1);
-
-  /**
-   * The backup fails after this many failed attempts of its container. With the kubelet's restart
-   * back-off, they take about five minutes.
-   */
-  private static final int TRIES = 6;
 
   private static final PatchContext APPLY =
       new PatchContext.Builder()
@@ -69,12 +67,22 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
           .build();
 
   private final KubernetesClient client;
-  private final BackupPodClient pods;
+  private final PodLifecycle pods;
+  private final BackupWrites writes;
+  private final BiConsumer<HasMetadata, ClusterEvent> events;
   private final InstantSource clock;
 
-  public RaftBackupReconciler(KubernetesClient client, InstantSource clock) {
+  /**
+   * Creates the controller.
+   *
+   * @param events publishes Kubernetes events for users
+   */
+  public RaftBackupReconciler(
+      KubernetesClient client, BiConsumer<HasMetadata, ClusterEvent> events, InstantSource clock) {
     this.client = client;
-    this.pods = new BackupPodClient(client);
+    this.pods = new PodLifecycle(client, clock);
+    this.writes = new BackupWrites(client, clock);
+    this.events = events;
     this.clock = clock;
   }
 
@@ -98,7 +106,8 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     }
     RaftBackupStatus before = backup.progress();
     if (before.ended()) {
-      pod(backup).ifPresent(pods::delete);
+      keepRecord(backup);
+      pods.remove(backup, BackupPods.nameFor(backup));
       return UpdateControl.noUpdate();
     }
     RaftBackupStatus after = next(backup, before);
@@ -106,19 +115,42 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
       write(backup, after);
     }
     return UpdateControl.<RaftBackup>noUpdate()
-        .rescheduleAfter(after.destination().equals(before.destination()) ? LOOK_AGAIN : AT_ONCE);
+        .rescheduleAfter(
+            after.destination().equals(before.destination()) && !after.ended()
+                ? LOOK_AGAIN
+                : AT_ONCE);
   }
 
-  private Optional<Pod> pod(RaftBackup backup) {
-    return pods.find(backup.getMetadata().getNamespace(), BackupPods.nameFor(backup));
+  private void keepRecord(RaftBackup backup) {
+    if (BackupRecord.read(backup).equals(Optional.of(backup.progress()))) {
+      return;
+    }
+    try {
+      writes.annotate(backup, BackupRecord.ANNOTATION, BackupRecord.textFor(backup));
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      // The operator may have been updated before its roles. The backup is good all the same.
+      LOG.warn("the result of a backup is not recorded in its annotation: {}", ApiErrors.quote(e));
+    }
   }
 
   private RaftBackupStatus next(RaftBackup backup, RaftBackupStatus before) {
-    Optional<Pod> pod = pod(backup);
-    return pod.isPresent() ? look(backup, before, pod.get()) : begin(backup, before);
-  }
-
-  private RaftBackupStatus begin(RaftBackup backup, RaftBackupStatus before) {
+    if (before.conditions().isEmpty()) {
+      Optional<RaftBackupStatus> recorded = BackupRecord.read(backup);
+      if (recorded.isPresent()) {
+        return recorded.get();
+      }
+      if (BackupRecord.isRestored(backup)) {
+        return at(
+            before,
+            BackupPhase.FAILED,
+            BackupRecord.NOT_TAKEN_AGAIN,
+            "this RaftBackup was restored without its result, and is not taken again. Its file may"
+                + " still exist: restore it with restoreFrom.destination and restoreFrom.name");
+      }
+    }
     String name = backup.getSpec().cluster();
     RaftCluster cluster =
         client
@@ -127,7 +159,10 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
             .withName(name)
             .get();
     if (cluster == null) {
-      return waiting(before, "NoCluster", "there is no RaftCluster " + name);
+      return waiting(backup, "NoCluster", "there is no RaftCluster " + name);
+    }
+    if (cluster.getSpec().replicas() == 0) {
+      return waiting(backup, "Hibernated", "spec.replicas of RaftCluster %s is 0".formatted(name));
     }
     DestinationSpec destination =
         Stream.of(
@@ -139,108 +174,152 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
             .orElse(DestinationSpec.NONE);
     if (!destination.asked()) {
       return waiting(
-          before,
+          backup,
           "NoDestination",
           "no destination: set spec.destination, or spec.backup.destination of RaftCluster %s"
               .formatted(name));
     }
+    RaftBackupStatus running =
+        before.at(
+            BackupPhase.RUNNING,
+            destination,
+            before.startedAt().isEmpty() ? now().toString() : before.startedAt(),
+            conditions(before, "False", RUNNING, "the backup is in progress"));
     // Record the destination before creating the pod. A later pass that finds the pod may have no
     // other way to learn the destination.
-    if (before.destination().asked()) {
-      pods.create(new BackupPods(cluster, destination).toMake(backup));
-    }
-    return before.at(
-        BackupPhase.RUNNING,
-        destination,
-        before.startedAt().isEmpty() ? now().toString() : before.startedAt(),
-        conditions(before, "False", "Running", "the backup is in progress"));
+    return before.destination().asked() ? run(backup, cluster, running) : running;
   }
 
-  private RaftBackupStatus waiting(RaftBackupStatus before, String reason, String text) {
-    return before.at(
-        BackupPhase.PENDING,
-        before.destination(),
-        before.startedAt(),
-        conditions(before, "False", reason, text));
-  }
-
-  private RaftBackupStatus look(RaftBackup backup, RaftBackupStatus before, Pod pod) {
-    if (pod.getMetadata().getDeletionTimestamp() != null) {
-      return before;
-    }
-    return switch (PodProgress.of(pod)) {
-      case PodProgress.Done(String message) -> whole(backup, before, message);
-      case PodProgress.Lost(String why) -> {
-        pods.delete(pod); // The next pass creates a new pod.
-        yield trying(before, why);
+  /** Stops the pod, unless it has finished. The deadlines begin again when the wait is over. */
+  private RaftBackupStatus waiting(RaftBackup backup, String reason, String text) {
+    RaftBackupStatus before = backup.progress();
+    Optional<Pod> pod =
+        pods.own(backup, BackupPods.nameFor(backup)).filter(it -> Ownership.isOf(backup, it));
+    if (pod.isPresent()) {
+      if (pods.judge(pod.get(), PodLimits.BACKUP) instanceof PodOutcome.Done done) {
+        return whole(backup, before, done);
       }
-      case PodProgress.Trying(var trouble, int failures) when failures >= TRIES ->
-          before.at(
-              BackupPhase.FAILED,
-              before.destination(),
-              before.startedAt(),
-              conditions(
-                  before,
-                  "False",
-                  "Failed",
-                  trouble.orElse("the backup pod failed %d times".formatted(TRIES))));
-      case PodProgress.Trying(var trouble, int _) ->
-          trouble.map(why -> trying(before, why)).orElse(before);
+      pods.remove(backup, BackupPods.nameFor(backup));
+    }
+    return before.at(
+        BackupPhase.PENDING, before.destination(), "", conditions(before, "False", reason, text));
+  }
+
+  private RaftBackupStatus run(RaftBackup backup, RaftCluster cluster, RaftBackupStatus running) {
+    DestinationSpec destination = running.destination();
+    PodOutcome outcome =
+        pods.run(
+            new BackupPods(cluster, destination).toMake(backup),
+            PodLimits.BACKUP,
+            pod -> BackupPods.isScheduled(backup) ? withRetention(pod, cluster, destination) : pod);
+    // The backup has the deadlines too, because it may have no pod, or one pod after another.
+    Duration age = Duration.between(Instant.parse(running.startedAt()), now());
+    return switch (outcome) {
+      case PodOutcome.Done done -> whole(backup, running, done);
+      case PodOutcome.GivenUp it -> failed(running, it.why());
+      case PodOutcome.Blocked(String reason, String why) ->
+          PodLimits.BACKUP
+              .passed(age, /* running= */ false, 0)
+              .map(limit -> failed(running, limit + ": " + why))
+              .orElseGet(() -> at(running, BackupPhase.RUNNING, reason, why));
+      case PodOutcome.Working(var trouble, var _) ->
+          PodLimits.BACKUP
+              .passed(age, /* running= */ true, 0)
+              .map(limit -> failed(running, new PodOutcome.GivenUp(limit, trouble).why()))
+              .or(() -> trouble.map(why -> at(running, BackupPhase.RUNNING, TRYING_AGAIN, why)))
+              .orElse(running);
     };
   }
 
-  private RaftBackupStatus trying(RaftBackupStatus before, String why) {
-    return before.at(
-        before.phase(),
-        before.destination(),
-        before.startedAt(),
-        conditions(before, "False", "TryingAgain", why));
+  private WantedPod withRetention(WantedPod pod, RaftCluster cluster, DestinationSpec destination) {
+    BackupHistory history = BackupHistory.of(cluster, beside(cluster));
+    return pod.withRetention(
+        history.newestVerified(destination), history.oldestScheduled(destination));
   }
 
-  private RaftBackupStatus whole(RaftBackup backup, RaftBackupStatus before, String message) {
-    JsonNode result;
-    try {
-      result = JSON.readTree(message);
-    } catch (JsonProcessingException e) {
-      return trying(before, "the backup pod reported no result: " + message);
+  private Stream<RaftBackup> beside(HasMetadata object) {
+    return client
+        .resources(RaftBackup.class)
+        .inNamespace(object.getMetadata().getNamespace())
+        .list()
+        .getItems()
+        .stream();
+  }
+
+  private RaftBackupStatus failed(RaftBackupStatus before, String why) {
+    return at(before, BackupPhase.FAILED, "Failed", why);
+  }
+
+  private RaftBackupStatus at(
+      RaftBackupStatus before, BackupPhase phase, String reason, String text) {
+    return before.at(
+        phase, before.destination(), before.startedAt(), conditions(before, "False", reason, text));
+  }
+
+  private RaftBackupStatus whole(RaftBackup backup, RaftBackupStatus before, PodOutcome.Done done) {
+    Optional<BackupResult> parsed = BackupResult.of(done.message());
+    if (parsed.isEmpty()) {
+      return failed(before, "the backup pod reported no result: " + done.message());
     }
-    Instant now = now();
-    Instant since = before.startedAt().isEmpty() ? now : Instant.parse(before.startedAt());
-    String name = result.path("name").asText();
-    String location = before.destination().locationOf(name + ".snapshot");
-    forget(backup, result.path("deleted"));
+    BackupResult result = parsed.get();
+    // The container's end counts, because the operator may read the result much later.
+    Instant since = before.startedAt().isEmpty() ? done.at() : Instant.parse(before.startedAt());
+    Instant end = done.at().isBefore(since) ? since : done.at();
+    String location = before.destination().locationOf(result.name() + ".snapshot");
+    var problems = new ArrayList<>(result.problems());
+    problems.addAll(forget(backup, result.deleted()));
+    String text =
+        result.confirmed()
+            ? "the backup is complete"
+            : "the backup is complete, but no majority confirmed it, so it may lack acknowledged writes";
+    if (!problems.isEmpty()) {
+      String warning = "retention is incomplete: " + String.join("; ", problems);
+      events.accept(
+          backup, new ClusterEvent(ClusterEvent.Severity.WARNING, "RetentionIncomplete", warning));
+      text += "; " + warning;
+    }
     LOG.info(
         "{}/{}: {}", backup.getMetadata().getNamespace(), backup.getMetadata().getName(), location);
     return new RaftBackupStatus(
         BackupPhase.SUCCEEDED,
-        result.path("revision").asLong(),
-        result.path("sizeBytes").asLong(),
-        Duration.between(since, now).toSeconds() + "s",
-        "sha256:" + result.path("sha256").asText(),
+        result.revision(),
+        result.sizeBytes(),
+        Duration.between(since, end).toSeconds() + "s",
+        "sha256:" + result.sha256(),
         location,
-        name,
+        result.name(),
         before.destination(),
-        result.path("member").asText(),
+        result.member(),
         before.startedAt(),
-        now.toString(),
-        conditions(before, "True", "Whole", "the backup is complete"));
+        end.toString(),
+        !result.confirmed(),
+        conditions(before, "True", result.confirmed() ? "Whole" : "Unconfirmed", text));
   }
 
-  /** Deletes the RaftBackups whose files the backup pod has deleted from the store. */
-  private void forget(RaftBackup backup, JsonNode deleted) {
-    Set<String> names = new HashSet<>();
-    deleted.forEach(name -> names.add(name.asText()));
-    if (names.isEmpty()) {
-      return;
+  /**
+   * Deletes the scheduled RaftBackups whose files are gone from this backup's destination.
+   *
+   * @return the deletions that the API server refused
+   */
+  private List<String> forget(RaftBackup backup, List<String> deleted) {
+    if (deleted.isEmpty()) {
+      return List.of();
     }
-    client
-        .resources(RaftBackup.class)
-        .inNamespace(backup.getMetadata().getNamespace())
-        .list()
-        .getItems()
-        .stream()
-        .filter(one -> names.contains(one.progress().name()))
-        .forEach(one -> client.resource(one).delete());
+    var problems = new ArrayList<String>();
+    for (RaftBackup one : beside(backup).filter(BackupPods::isScheduled).toList()) {
+      if (deleted.contains(one.progress().name())
+          && one.progress().destination().isSamePlace(backup.progress().destination())) {
+        try {
+          client.resource(one).delete();
+        } catch (KubernetesClientException e) {
+          ApiErrors.requireAnswer(e);
+          problems.add(
+              "RaftBackup %s cannot be deleted: %s"
+                  .formatted(one.getMetadata().getName(), ApiErrors.quote(e)));
+        }
+      }
+    }
+    return problems;
   }
 
   private Instant now() {

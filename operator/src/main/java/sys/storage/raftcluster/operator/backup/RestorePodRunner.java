@@ -1,8 +1,9 @@
 package sys.storage.raftcluster.operator.backup;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.List;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
@@ -12,6 +13,7 @@ import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RestoreSpec;
 import sys.storage.raftcluster.operator.workload.BackupPods;
+import sys.storage.raftcluster.operator.workload.WantedPod;
 
 /**
  * Runs a pod that sends a backup to the first member of a new cluster. The operator, the pod or the
@@ -20,12 +22,17 @@ import sys.storage.raftcluster.operator.workload.BackupPods;
  */
 public final class RestorePodRunner {
 
-  private final KubernetesClient client;
-  private final BackupPodClient pods;
+  /** How long a member may take to restart with the data that it has received. */
+  private static final Duration RESTARTS_WITHIN = Duration.ofMinutes(1);
 
-  public RestorePodRunner(KubernetesClient client) {
+  private final KubernetesClient client;
+  private final PodLifecycle pods;
+  private final InstantSource clock;
+
+  public RestorePodRunner(KubernetesClient client, InstantSource clock) {
     this.client = client;
-    this.pods = new BackupPodClient(client);
+    this.pods = new PodLifecycle(client, clock);
+    this.clock = clock;
   }
 
   private record Source(DestinationSpec destination, String name) {}
@@ -47,46 +54,25 @@ public final class RestorePodRunner {
           "there is no successful RaftBackup %s in namespace %s"
               .formatted(spec.backup(), cluster.getMetadata().getNamespace()));
     }
-    Pod wanted =
+    WantedPod wanted =
         new BackupPods(cluster, source.get().destination())
             .toRestore(source.get().name(), node, clusterId, operatorEpoch);
-    Optional<Pod> found =
-        pods.find(wanted.getMetadata().getNamespace(), wanted.getMetadata().getName());
-    if (found.isEmpty()) {
-      pods.create(wanted);
-      return Optional.empty();
-    }
-    return found.get().getMetadata().getDeletionTimestamp() == null
-        ? look(found.get(), words(wanted).equals(words(found.get())))
-        : Optional.empty();
-  }
-
-  /**
-   * Checks an existing restore pod, and deletes the pod if it cannot complete the restore.
-   *
-   * @param wanted whether the pod sends the desired backup to the desired disk
-   */
-  private Optional<String> look(Pod pod, boolean wanted) {
-    return switch (PodProgress.of(pod)) {
-      case PodProgress.Trying(var trouble, int _) when wanted -> trouble;
-      case PodProgress.Lost(String why) -> {
-        pods.delete(pod);
-        yield Optional.of(why);
+    return switch (pods.run(wanted, PodLimits.RESTORE)) {
+      case PodOutcome.Working(var trouble, var _) -> trouble;
+      case PodOutcome.Blocked(String _, String why) -> Optional.of(why);
+      case PodOutcome.GivenUp it -> {
+        pods.remove(cluster, wanted.name());
+        yield Optional.of(it.why());
       }
-      // The member still has no data, and this pod will not provide it. Either the pod targets
-      // another disk or backup, or it has finished and the member has lost the restored data.
-      case PodProgress.Done _, PodProgress.Trying _ -> {
-        pods.delete(pod);
+      case PodOutcome.Done(String _, Instant at) -> {
+        // The member was seen without data, perhaps just before the pod finished, and RestoreReport
+        // needs the pod's result. A member that stays blank has lost the data.
+        if (at.plus(RESTARTS_WITHIN).isBefore(clock.instant())) {
+          pods.remove(cluster, wanted.name());
+        }
         yield Optional.empty();
       }
     };
-  }
-
-  /** The pod's arguments without the epoch, so that a new operator keeps its predecessor's pod. */
-  private static List<String> words(Pod pod) {
-    return pod.getSpec().getContainers().getFirst().getArgs().stream()
-        .filter(word -> !word.startsWith(BackupPods.OPERATOR_EPOCH))
-        .toList();
   }
 
   private Optional<Source> source(RaftCluster cluster, RestoreSpec wanted) {

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.observe;
 
+import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -9,7 +10,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.PodProblem.Kind;
+import sys.storage.raftcluster.operator.workload.Names;
 
 /**
  * Reports how often a member's container has exited, since when, and why. A crash-looping container
@@ -56,6 +60,25 @@ final class ContainerExits {
                                 + " raise spec.resources.limits.memory")
                             .formatted(pod.getMetadata().getName()))
                     : new PodProblem(Kind.NODE_FAILS, text(pod, status, end, events)));
+  }
+
+  /**
+   * Whether the member's only exit is the one that a restore asks for. The first member exits with
+   * code 0 when it has received the backup, and loads the backup at its next start.
+   */
+  static boolean isPlannedRestart(RaftCluster cluster, Pod pod, PodEvents events) {
+    return cluster.getSpec().restoreFrom().asked()
+        && pod.getMetadata().getName().equals(new Names(cluster.getMetadata().getName()).pod(0))
+        && !events.endedByProbe(pod)
+        && pod.getStatus().getContainerStatuses().stream()
+            .filter(it -> it.getName().equals(Names.CONTAINER))
+            .anyMatch(it -> restarts(it) == 1 && hasNoFailedExit(it));
+  }
+
+  private static boolean hasNoFailedExit(ContainerStatus status) {
+    return Stream.of(status.getState(), status.getLastState())
+        .flatMap(state -> Optional.ofNullable(state).map(ContainerState::getTerminated).stream())
+        .allMatch(end -> Objects.equals(end.getExitCode(), 0));
   }
 
   private static boolean isNews(ContainerStateTerminated end, Instant now) {

@@ -106,9 +106,10 @@ public record KubernetesObjects(
             CreationFailures.latest(set, pods, events),
             memory,
             now),
-        pods(names::ordinal, set, pods, podEvents, now),
+        pods(cluster, names::ordinal, set, pods, podEvents, now),
         claims(cluster, names, set, pods, claims),
         pods(
+            cluster,
             names::readOrdinal,
             statefulSet(pieces, ManagedObject.READ_REPLICAS),
             all,
@@ -276,6 +277,7 @@ public record KubernetesObjects(
    * @param ordinals parses the ordinal from a pod's name; empty for a pod of another StatefulSet
    */
   private static SortedMap<Integer, ObservedPod> pods(
+      RaftCluster cluster,
       Function<String, OptionalInt> ordinals,
       Optional<StatefulSet> set,
       Collection<Pod> pods,
@@ -300,7 +302,12 @@ public record KubernetesObjects(
               Readiness.of(pod, now),
               pod.getMetadata().getDeletionTimestamp() != null,
               isOutdated(pod, set) && !RestoredPods.isRestoring(pod),
-              PodProblems.of(pod, events, now).or(() -> RestoredPods.problem(pod))));
+              PodProblems.of(pod, events, now)
+                  .filter(
+                      it ->
+                          it.kind() != PodProblem.Kind.NODE_FAILS
+                              || !ContainerExits.isPlannedRestart(cluster, pod, events))
+                  .or(() -> RestoredPods.problem(pod))));
     }
     return result;
   }

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Optional;
 import sys.storage.raft.client.Login;
 import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.ReplicaOfSpec;
 import sys.storage.raftcluster.operator.workload.Digest;
@@ -42,7 +43,8 @@ public final class PrimarySecret {
               secret.flatMap(PrimarySecret::login),
               secret.flatMap(it -> text(it, "ca.crt")),
               secret.flatMap(it -> text(it, "tls.crt")),
-              secret.flatMap(it -> text(it, "tls.key"))));
+              secret.flatMap(it -> text(it, "tls.key")),
+              promotion(spec)));
     } catch (IllegalArgumentException e) {
       // An invalid endpoint can get this far, because the CRD's validation is less strict about
       // IPv6 addresses than PrimaryAccess is.
@@ -50,6 +52,15 @@ public final class PrimarySecret {
           "each of spec.replicaOf.endpoints must have the form https://HOST:PORT or"
               + " http://HOST:PORT");
     }
+  }
+
+  /** Returns empty for the default, because earlier releases refuse the field. */
+  private static Optional<PromotionMode> promotion(ReplicaOfSpec spec) {
+    return switch (spec.promotion()) {
+      case "planned" -> Optional.of(PromotionMode.PLANNED);
+      case "forced" -> Optional.of(PromotionMode.FORCED);
+      default -> Optional.empty();
+    };
   }
 
   private static LookupResult<PrimaryAccess> unusable(ReplicaOfSpec spec, String defect) {
@@ -102,7 +113,8 @@ public final class PrimarySecret {
         String.join(
             " ",
             cluster.getStatus() == null ? "" : cluster.getStatus().clusterId(),
-            String.join(",", cluster.getSpec().replicaOf().endpoints()),
+            String.join(",", cluster.getSpec().replicaOf().endpoints())
+                + cluster.getSpec().replicaOf().promotion(),
             secret
                 .map(Secret::getMetadata)
                 .map(it -> it.getUid() + "/" + it.getResourceVersion())

@@ -19,7 +19,16 @@ import sys.storage.raftcluster.operator.observe.PodProblem;
  */
 public final class CopiedVolumes {
 
+  static final String REMOVE_PRIMARY =
+      "spec.replicaOf names the original's primary, which a promotion of the copy would fence:"
+          + " remove spec.replicaOf first";
+
   private CopiedVolumes() {}
+
+  /** Whether a cluster that is created from the copies would be a standby of a running primary. */
+  static boolean wouldFollowPrimary(DesiredState desired, Observation seen) {
+    return desired.standby() && seen.answering().anyMatch(CopiedVolumes::isCopy);
+  }
 
   /**
    * A message that says that the disks are copies, and what a user can do. Empty if they are not
@@ -45,7 +54,10 @@ public final class CopiedVolumes {
                                     copy.here(),
                                     desired.names().cluster(),
                                     node.member().name(),
-                                    notCompared(seen, node))));
+                                    notCompared(seen, node)
+                                        + (desired.standby()
+                                            ? " The field " + REMOVE_PRIMARY + "."
+                                            : ""))));
   }
 
   /**

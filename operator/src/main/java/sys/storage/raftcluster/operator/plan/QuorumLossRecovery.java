@@ -150,6 +150,9 @@ public final class QuorumLossRecovery {
                   + " annotated the right cluster")
               .formatted(request.clusterId(), meant.map(UUID::toString).orElse("none")));
     }
+    if (request.binding().isEmpty() && CopiedVolumes.wouldFollowPrimary(desired, seen)) {
+      return refused(CopiedVolumes.REMOVE_PRIMARY);
+    }
     return majority(seen, request.clusterId())
         .flatMap(
             alive ->

@@ -49,6 +49,10 @@ public final class ClusterEvents {
     // same event above.
     StandbyEvents.of(it.before(), after)
         .filter(notice -> !notices.contains(notice))
+        // A cluster that is restored from a standby's backup has that role only for a moment.
+        .filter(
+            notice ->
+                it.desired().standby() || !notice.reason().equals(StandbyEvents.BECAME_STANDBY))
         .forEach(notices::add);
     return notices;
   }

@@ -37,7 +37,8 @@ final class Conditions {
       Set.of(
           RaftClusterStatus.BACKED_UP,
           RaftClusterStatus.BACKUP_VERIFIED,
-          RaftClusterStatus.LOG_ARCHIVED);
+          RaftClusterStatus.LOG_ARCHIVED,
+          RaftClusterStatus.RESTORED);
 
   /** What a condition says. */
   record Verdict(boolean holds, String reason, String text) {}
@@ -64,7 +65,10 @@ final class Conditions {
             SwitchoverConditions.diverged(it).stream(),
             // The backup controller owns these conditions, so they are kept unchanged.
             it.before().conditions().stream()
-                .filter(_ -> it.cluster().getSpec().backup().destination().asked())
+                .filter(
+                    old ->
+                        old.getType().equals(RaftClusterStatus.RESTORED)
+                            || it.cluster().getSpec().backup().destination().asked())
                 .filter(old -> BACKUPS.contains(old.getType())))
         .flatMap(conditions -> conditions)
         .toList();

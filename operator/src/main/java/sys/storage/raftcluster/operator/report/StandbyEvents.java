@@ -9,6 +9,8 @@ import sys.storage.raftcluster.operator.observe.StatusReader;
 /** The events of a cluster that has changed its role or discarded writes. */
 final class StandbyEvents {
 
+  static final String BECAME_STANDBY = "BecameStandby";
+
   private StandbyEvents() {}
 
   static Stream<ClusterEvent> of(RaftClusterStatus before, RaftClusterStatus after) {
@@ -23,7 +25,7 @@ final class StandbyEvents {
       case StandbyStatus.STANDBY ->
           Optional.of(
               ClusterEvent.normal(
-                  "BecameStandby", "the cluster is now a standby, and refuses writes"));
+                  BECAME_STANDBY, "the cluster is now a standby, and refuses writes"));
       case StandbyStatus.PRIMARY ->
           Conditions.find(after, SwitchoverConditions.PROMOTED)
               .map(

@@ -1,6 +1,7 @@
 package sys.storage.raftcluster.operator.report;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
@@ -23,7 +24,8 @@ final class SwitchoverConditions {
     Optional<NodeStatus> leader = StandbyTransition.leader(it.seen());
     String role = StandbyReport.of(it).state().role();
     if (StandbyReport.copies(role)) {
-      return Optional.of(Conditions.condition(it, PROMOTED, promoting(role)));
+      return Optional.of(
+          Conditions.condition(it, PROMOTED, waiting(leader).orElseGet(() -> promoting(role))));
     }
     if (leader.isEmpty()) {
       // Keep the previous condition with its old observedGeneration, because there is no leader to
@@ -35,6 +37,27 @@ final class SwitchoverConditions {
         .filter(status -> status.role().equals(StandbyStatus.PRIMARY))
         .flatMap(status -> status.promotion().map(done -> promoted(status.epoch(), done)))
         .map(verdict -> Conditions.condition(it, PROMOTED, verdict));
+  }
+
+  /** Quotes why a promotion gets no hand-over from the primary. */
+  private static Optional<Verdict> waiting(Optional<NodeStatus> leader) {
+    return leader
+        .flatMap(NodeStatus::standby)
+        .filter(status -> status.role().equals(StandbyStatus.PROMOTING))
+        .flatMap(StandbyStatus::copying)
+        .filter(
+            copying ->
+                List.of(StandbyStatus.Copying.DISCONNECTED, StandbyStatus.Copying.REFUSED)
+                    .contains(copying.state()))
+        .map(
+            copying ->
+                new Verdict(
+                    false,
+                    "Promoting",
+                    ("the cluster refuses writes, and waits for its primary to hand over: %s. If this"
+                            + " lasts, set spec.replicaOf again, correct the cause or add promotion:"
+                            + " forced, and then remove spec.replicaOf again")
+                        .formatted(copying.message())));
   }
 
   private static Verdict promoting(String role) {

@@ -26,6 +26,8 @@ public final class Labels {
    */
   static final String TLS = "storage.sys/tls";
 
+  static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+
   private Labels() {}
 
   /**
@@ -73,7 +75,7 @@ public final class Labels {
     var labels = new LinkedHashMap<String, String>();
     labels.put("app", "raft-kv");
     labels.put("app.kubernetes.io/name", "raft-node");
-    labels.put("app.kubernetes.io/managed-by", "raftcluster-operator");
+    labels.put(MANAGED_BY, "raftcluster-operator");
     labels.put(CLUSTER, cluster);
     return labels;
   }

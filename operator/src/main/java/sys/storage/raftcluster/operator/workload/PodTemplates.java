@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 
@@ -39,7 +40,7 @@ final class PodTemplates {
   private static final String DATA_DIRECTORY = "/data";
 
   /** The volume for the JVM's temporary files, through which JDK tools find the process. */
-  private static final String TEMPORARY = "tmp";
+  static final String TEMPORARY = "tmp";
 
   /**
    * The annotation that tells the cluster autoscaler that it may evict the pod despite the pod's
@@ -63,9 +64,6 @@ final class PodTemplates {
     if (tls) {
       labels.put(Labels.TLS, "true");
     }
-    var annotations = new LinkedHashMap<>(spec.annotations());
-    annotations.put(SCRATCH_VOLUMES, TEMPORARY);
-    annotations.putAll(spec.podAnnotations());
     var pod =
         new PodSpecBuilder()
             .withContainers(container(cluster, names))
@@ -76,10 +74,7 @@ final class PodTemplates {
             // Members never call the API server.
             .withAutomountServiceAccountToken(false)
             .withEnableServiceLinks(false)
-            .withSecurityContext(
-                spec.podSecurityContext().equals(new PodSecurityContext())
-                    ? podSecurity()
-                    : spec.podSecurityContext())
+            .withSecurityContext(podSecurity(spec))
             .withImagePullSecrets(spec.imagePullSecrets())
             .addNewVolume()
             .withName(TEMPORARY)
@@ -110,7 +105,7 @@ final class PodTemplates {
     return new PodTemplateSpecBuilder()
         .withNewMetadata()
         .withLabels(labels)
-        .withAnnotations(annotations)
+        .withAnnotations(annotations(spec))
         .endMetadata()
         .withSpec(tls ? TlsMount.addTo(whole, names) : whole)
         .build();
@@ -147,14 +142,21 @@ final class PodTemplates {
         .withTerminationMessagePath("/dev/termination-log")
         // The last log lines say why a member did not start. The operator puts them in a condition.
         .withTerminationMessagePolicy("FallbackToLogsOnError")
-        .withSecurityContext(
-            spec.securityContext().equals(new SecurityContext())
-                ? containerSecurity()
-                : spec.securityContext())
+        .withSecurityContext(containerSecurity(spec))
         .build();
   }
 
-  static PodSecurityContext podSecurity() {
+  static Map<String, String> annotations(RaftClusterSpec spec) {
+    var annotations = new LinkedHashMap<>(spec.annotations());
+    annotations.put(SCRATCH_VOLUMES, TEMPORARY);
+    annotations.putAll(spec.podAnnotations());
+    return annotations;
+  }
+
+  static PodSecurityContext podSecurity(RaftClusterSpec spec) {
+    if (!spec.podSecurityContext().equals(new PodSecurityContext())) {
+      return spec.podSecurityContext();
+    }
     return new PodSecurityContextBuilder()
         .withRunAsNonRoot(true)
         .withRunAsUser(NON_ROOT)
@@ -167,7 +169,10 @@ final class PodTemplates {
         .build();
   }
 
-  static SecurityContext containerSecurity() {
+  static SecurityContext containerSecurity(RaftClusterSpec spec) {
+    if (!spec.securityContext().equals(new SecurityContext())) {
+      return spec.securityContext();
+    }
     return new SecurityContextBuilder()
         .withAllowPrivilegeEscalation(false)
         .withReadOnlyRootFilesystem(true)

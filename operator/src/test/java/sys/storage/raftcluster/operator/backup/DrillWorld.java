@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +42,8 @@ import sys.storage.raftcluster.api.RaftBackupStatus;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.edits.CallBlows;
 import sys.storage.raftcluster.operator.edits.InProcessHttp;
+import sys.storage.raftcluster.operator.edits.RecordedGauges;
+import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /**
@@ -59,7 +61,9 @@ final class DrillWorld {
   private static final ResourceTypes TYPES = types();
 
   final List<ClusterEvent> events = new ArrayList<>();
-  final Map<String, Long> figures = new HashMap<>();
+  final RecordedGauges gauges = new RecordedGauges();
+  final Map<String, Long> figures = gauges.values;
+  private final Set<String> stamped = new HashSet<>();
   final CallBlows blows = new CallBlows();
   private final ResourceApi api = new ResourceApi(new ObjectStore(10), TYPES);
 
@@ -113,13 +117,25 @@ final class DrillWorld {
         "default",
         (ObjectNode) YAML.readTree(yaml),
         WRITE);
+    api.modify(
+        api.types().ofKind("storage.sys/v1", "RaftCluster").orElseThrow(),
+        "default",
+        name,
+        ResourceApi.Part.STATUS,
+        it -> {
+          it.putObject("status")
+              .put("clusterId", "1b2c3d4e-0000-0000-0000-000000000000")
+              .put("configurationIndex", 1);
+          return it;
+        },
+        WRITE);
   }
 
   /** A good backup that was whole just now. */
   void backup(String cluster, String name) {
     var backup = new RaftBackup();
     backup.setMetadata(new ObjectMetaBuilder().withName(name).withNamespace("default").build());
-    backup.setSpec(new RaftBackupSpec(cluster, DestinationSpec.NONE));
+    backup.setSpec(new RaftBackupSpec(cluster, DestinationSpec.NONE, false));
     RaftBackup created = client.resource(backup).create();
     created.setStatus(
         new RaftBackupStatus(
@@ -134,6 +150,7 @@ final class DrillWorld {
             "",
             now.toString(),
             now.toString(),
+            false,
             List.of()));
     client.resource(created).updateStatus();
   }
@@ -142,14 +159,15 @@ final class DrillWorld {
   void order(String cluster, String name) {
     var backup = new RaftBackup();
     backup.setMetadata(new ObjectMetaBuilder().withName(name).withNamespace("default").build());
-    backup.setSpec(new RaftBackupSpec(cluster, DestinationSpec.NONE));
+    backup.setSpec(new RaftBackupSpec(cluster, DestinationSpec.NONE, false));
     client.resource(backup).create();
   }
 
   /** An operator starts, looks at a RaftBackup once, and ends. */
   void backupPass(String name) {
     var unused =
-        new RaftBackupReconciler(operators, () -> now).reconcile(backup(name), context(""));
+        new RaftBackupReconciler(operators, (_, notice) -> events.add(notice), () -> now)
+            .reconcile(backup(name), context(""));
     removeDeletedPods();
   }
 
@@ -172,7 +190,8 @@ final class DrillWorld {
                 operators,
                 Set.of(),
                 (_, notice) -> events.add(notice),
-                (_, name, figure, value) -> figures.put(name + " " + figure, value),
+                new MemberReports(),
+                gauges,
                 () -> now)
             .reconcile(cluster(cluster), context(cluster));
     removeDeletedPods();
@@ -198,8 +217,16 @@ final class DrillWorld {
             });
   }
 
-  /** Removes deleted pods, as kubelets do. */
+  /** Removes deleted pods, as kubelets do, and gives new ones the test's time. */
   private void removeDeletedPods() {
+    for (ObjectNode pod :
+        api.list(api.type("pods"), Optional.of("default"), it -> !stamped.contains(Meta.uid(it)))
+            .documents()) {
+      stamped.add(Meta.uid(pod));
+      ObjectNode copy = pod.deepCopy();
+      Json.child(copy, "metadata").put("creationTimestamp", now.toString());
+      api.store().put(api.type("pods").key("default", Meta.name(pod)), copy);
+    }
     for (ObjectNode pod :
         api.list(api.type("pods"), Optional.of("default"), Meta::isDeleting).documents()) {
       api.delete(api.type("pods"), "default", Meta.name(pod), DeleteOptions.immediately());
@@ -230,7 +257,7 @@ final class DrillWorld {
             .withPhase("Succeeded")
             .withContainerStatuses(
                 new ContainerStatusBuilder()
-                    .withName("node")
+                    .withName("raft-node")
                     .withNewState()
                     .withNewTerminated()
                     .withExitCode(0)
@@ -250,7 +277,7 @@ final class DrillWorld {
             .withPhase("Running")
             .withContainerStatuses(
                 new ContainerStatusBuilder()
-                    .withName("node")
+                    .withName("raft-node")
                     .withRestartCount(times - 1)
                     .withNewState()
                     .withNewTerminated()

@@ -14,7 +14,7 @@ class PodProgressTest {
     return new PodBuilder()
         .withNewStatus()
         .withPhase(phase)
-        .withContainerStatuses(container.withImage("node:1").build())
+        .withContainerStatuses(container.withName("raft-node").withImage("node:1").build())
         .endStatus()
         .build();
   }
@@ -95,6 +95,7 @@ class PodProgressTest {
             .withMessage("{}")
             .endTerminated()
             .endState();
-    assertThat(PodProgress.of(pod("Succeeded", container))).isEqualTo(new PodProgress.Done("{}"));
+    assertThat(PodProgress.of(pod("Succeeded", container)))
+        .isEqualTo(new PodProgress.Done("{}", Optional.empty()));
   }
 }

@@ -145,13 +145,14 @@ class RestoreDrillsTest {
   @Test
   void aDrillThatTakesTooLongEnds() throws IOException {
     begin("first");
+    world.podFails(DEMO, 1, "the store is slow");
     world.later(Duration.ofMinutes(59));
     world.pass(DEMO);
     assertThat(tried()).isEqualTo("first");
     world.later(Duration.ofMinutes(2));
     world.pass(DEMO);
     assertThat(tried()).isEqualTo("none");
-    assertCondition("False", "DrillFailed", "the drill did not finish within an hour");
+    assertCondition("False", "DrillFailed", "the pod did not finish within an hour");
   }
 
   @Test

@@ -63,7 +63,7 @@ public final class CallBlows {
     };
   }
 
-  private static Answer refusal(int code, String reason, String message) {
+  static Answer refusal(int code, String reason, String message) {
     return new Answer(
         code,
         """

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.server.InProcessApi;
 import sys.storage.harness.kubernetes.server.InProcessApi.Answer;
@@ -34,13 +35,27 @@ public final class InProcessHttp implements HttpClient.Factory {
   private final InProcessApi api;
   private final CallBlows blows;
 
-  InProcessHttp(InProcessApi api, CallBlows blows) {
+  private final Gate gate;
+
+  /** Stands before the API server, as quotas, webhooks and roles do. */
+  @FunctionalInterface
+  interface Gate {
+    /** Returns why the request is forbidden, if it is. */
+    Optional<String> refusal(String method, String path, String body);
+  }
+
+  InProcessHttp(InProcessApi api, CallBlows blows, Gate gate) {
+    this.gate = gate;
     this.api = api;
     this.blows = blows;
   }
 
   /** Makes a client of an API server in this process. */
   public static KubernetesClient client(ResourceApi api, CallBlows blows) {
+    return client(api, blows, (_, _, _) -> Optional.empty());
+  }
+
+  static KubernetesClient client(ResourceApi api, CallBlows blows, Gate gate) {
     Config config =
         new ConfigBuilder(Config.empty())
             .withMasterUrl("http://in-process")
@@ -48,7 +63,7 @@ public final class InProcessHttp implements HttpClient.Factory {
             .withRequestRetryBackoffLimit(0)
             .build();
     return KubeClients.builder(config)
-        .withHttpClientFactory(new InProcessHttp(new InProcessApi(api), blows))
+        .withHttpClientFactory(new InProcessHttp(new InProcessApi(api), blows, gate))
         .build();
   }
 
@@ -112,6 +127,11 @@ public final class InProcessHttp implements HttpClient.Factory {
 
   private Answer answer(StandardHttpRequest request) throws IOException {
     String body = request.bodyString();
+    Optional<String> refusal =
+        gate.refusal(request.method(), request.uri().getPath(), body == null ? "" : body);
+    if (refusal.isPresent()) {
+      return CallBlows.refusal(403, "Forbidden", refusal.get());
+    }
     return api.answer(
         request.method(),
         request.uri(),

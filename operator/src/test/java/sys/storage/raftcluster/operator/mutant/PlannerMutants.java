@@ -19,7 +19,7 @@ final class PlannerMutants {
 
   private PlannerMutants() {}
 
-  private static Change in(String target, Edit... edits) {
+  static Change in(String target, Edit... edits) {
     return new Change("sys.storage.raftcluster.operator." + target, List.of(edits));
   }
 

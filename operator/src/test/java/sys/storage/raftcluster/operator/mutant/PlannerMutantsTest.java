@@ -39,6 +39,17 @@ class PlannerMutantsTest {
     kill(mutant, StandbySeed.class, new StandbySeed());
   }
 
+  static Stream<Mutant> backupMutants() {
+    return BackupMutants.all().stream();
+  }
+
+  @Tag("mutants")
+  @ParameterizedTest
+  @MethodSource("backupMutants")
+  void breaksTheBackupRuleThatItIsAbout(Mutant mutant) {
+    kill(mutant, BackupSeed.class, new BackupSeed());
+  }
+
   private static <T extends LongFunction<Map<String, String>>> void kill(
       Mutant mutant, Class<T> type, T intact) {
     LongFunction<Map<String, String>> world = MutantWorld.of(mutant, type, Replacements.class);

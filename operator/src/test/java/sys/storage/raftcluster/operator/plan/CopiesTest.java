@@ -5,6 +5,7 @@ import static sys.storage.raftcluster.operator.plan.Plans.holds;
 import static sys.storage.raftcluster.operator.plan.Scene.CLUSTER;
 import static sys.storage.raftcluster.operator.plan.SceneObjects.member;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,17 @@ class CopiesTest {
         .isInstanceOfSatisfying(
             Action.ForceNewCluster.class, it -> assertThat(it.newClusterId()).isEqualTo(NEW));
     holds(restored().forces("demo-1/" + new UUID(9, 9)), HoldReason.RECOVERY_REFUSED);
+  }
+
+  @Test
+  void aCopyOfAStandbyMustGiveUpTheOriginalsPrimaryFirst() {
+    assertThat(List.of(restored(), restored().forces(REQUEST)))
+        .allSatisfy(
+            scene ->
+                assertThat(new StandbyScene(scene).plan())
+                    .isInstanceOfSatisfying(
+                        Action.Hold.class,
+                        hold -> assertThat(hold.text()).contains("remove spec.replicaOf first")));
   }
 
   @Test

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.harness.model.Specs;
 import sys.storage.harness.model.StoredResource;
+import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.StandbyState;
 import sys.storage.raftcluster.operator.report.ClusterEvents;
@@ -139,6 +140,15 @@ class StandbyReportTest {
   void promotedIsFalseDuringThePromotion() {
     assertThat(condition("Promoted", new StandbyScene().role(PROMOTING).withoutReplicaOf()))
         .startsWith("False Promoting");
+  }
+
+  @Test
+  void aPromotionThatGetsNoHandOverSaysHowToContinue() {
+    StandbyScene scene =
+        new StandbyScene().copying(StandbyStatus.Copying.DISCONNECTED, 0).role(PROMOTING);
+    assertThat(condition("Promoted", scene.withoutReplicaOf()))
+        .startsWith("False Promoting")
+        .contains("waits for its primary to hand over", "promotion: forced");
   }
 
   @Test

@@ -2,10 +2,15 @@ package sys.storage.raftcluster.operator.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raftcluster.api.RaftBackup;
@@ -49,9 +54,94 @@ class BackupPodsTest {
             RaftBackup.class);
     var pods = new BackupPods(cluster, cluster.getSpec().backup().destination());
 
-    assertThat(List.of(pods.toMake(backup), pods.toTry(backup)))
+    assertThat(List.of(pods.toMake(backup).pod(), pods.toTry(backup).pod()))
         .extracting(BackupPodsTest::cpuRequest)
         .containsExactly(expected, expected);
+  }
+
+  private static WantedPod archive(String spec) {
+    RaftCluster cluster = cluster("demo", spec);
+    return new BackupPods(cluster, cluster.getSpec().backup().destination()).toArchive();
+  }
+
+  private static RaftCluster cluster(String name, String spec) {
+    return YAML.unmarshal(
+        """
+        apiVersion: storage.sys/v1
+        kind: RaftCluster
+        metadata: {name: %s, namespace: default, uid: uid-%s}
+        spec: {image: node, storageSize: 1Gi, backup: {destination: {s3: {bucket: "$(AWS_SECRET_ACCESS_KEY)", credentialsSecret: keys}}}, %s}
+        """
+            .formatted(name, name, spec),
+        RaftCluster.class);
+  }
+
+  private static Container container(String spec) {
+    return archive(spec).pod().getSpec().getContainers().getFirst();
+  }
+
+  @Test
+  void aReferenceInTheUsersTextIsEscaped() {
+    assertThat(container("").getArgs()).contains("--store=s3://$$(AWS_SECRET_ACCESS_KEY)/");
+  }
+
+  @Test
+  void theLimitsAreThoseOfTheMembersAtMost() {
+    assertThat(
+            container("resources: {limits: {cpu: 50m, memory: 384Mi}}").getResources().getLimits())
+        .isEqualTo(Map.of("cpu", new Quantity("50m"), "memory", new Quantity("384Mi")));
+  }
+
+  @Test
+  void aProxyIsPassedOnButTheOperatorsVariablesStay() {
+    assertThat(
+            container(
+                    "env: [{name: HTTPS_PROXY, value: p}, {name: RAFT_BACKUP_OWNER, value: x}, {name: RAFT_HEAP, value: 9g}]")
+                .getEnv()
+                .stream()
+                .map(it -> it.getName() + "=" + it.getValue()))
+        .contains(
+            "HTTPS_PROXY=p",
+            "RAFT_BACKUP_OWNER=uid-demo",
+            "RAFT_HEAP=192m",
+            "RAFT_S3_CA=/etc/raft-node/bucket/ca.crt")
+        .doesNotContain("RAFT_BACKUP_OWNER=x", "RAFT_HEAP=9g");
+  }
+
+  @Test
+  void thePodHasTheMembersSettingsButIsNotRepelledByThem() {
+    Pod pod =
+        archive(
+                """
+                podLabels: {team: a, tier: db}, podAnnotations: {inject: never},
+                  podSecurityContext: {runAsUser: 1000}, securityContext: {runAsGroup: 7},
+                  affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1}]},
+                  podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{labelSelector: {matchLabels: {tier: db}}}]}}""")
+            .pod();
+    assertThat(pod.getMetadata().getLabels()).containsKey("team").doesNotContainKey("tier");
+    assertThat(pod.getMetadata().getAnnotations())
+        .containsKeys("inject", "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes");
+    assertThat(pod.getSpec().getSecurityContext().getRunAsUser()).isEqualTo(1000);
+    assertThat(pod.getSpec().getContainers().getFirst().getSecurityContext().getRunAsGroup())
+        .isEqualTo(7);
+    assertThat(pod.getSpec().getAffinity().getNodeAffinity()).isNotNull();
+    assertThat(pod.getSpec().getAffinity().getPodAntiAffinity()).isNull();
+  }
+
+  @Test
+  void turningOnTlsReplacesThePod() {
+    assertThat(archive("").isMetBy(archive("").pod())).isTrue();
+    assertThat(archive("tls: {selfSigned: true}").isMetBy(archive("").pod())).isFalse();
+  }
+
+  @Test
+  void theMembersOfANeighbourAreNotOurReadReplicas() {
+    HasMetadata set =
+        new DesiredObjects(cluster("demo-read", ""), Optional.empty())
+            .build(ManagedObject.STATEFUL_SET, 3, 0);
+    assertThat(Ownership.isForeign(cluster("demo", ""), set)).isTrue();
+    set.getMetadata().setOwnerReferences(List.of());
+    assertThat(Ownership.isForeign(cluster("demo", ""), set)).as("orphaned").isTrue();
   }
 
   private static String cpuRequest(Pod pod) {

@@ -23,7 +23,7 @@ import sys.storage.harness.kubernetes.json.Meta;
  */
 final class PodEnvironment {
   private static final Pattern REFERENCE =
-      Pattern.compile("\\$(\\$)?\\(([-._a-zA-Z][-._a-zA-Z0-9]*)\\)");
+      Pattern.compile("\\$(?:(\\$)|\\(([-._a-zA-Z][-._a-zA-Z0-9]*)\\))");
 
   /**
    * Of this machine's environment a container sees only what programs need to run at all, and
@@ -187,10 +187,7 @@ final class PodEnvironment {
     };
   }
 
-  /**
-   * {@code $(NAME)} is the value of an earlier variable; {@code $$(NAME)} is itself with one dollar
-   * less.
-   */
+  /** {@code $(NAME)} is the value of an earlier variable; {@code $$} is one dollar. */
   static String expand(String text, Map<String, String> variables) {
     Matcher reference = REFERENCE.matcher(text);
     StringBuilder result = new StringBuilder();

@@ -24,7 +24,7 @@ final class ConditionsTest {
       List.of(
           "report",
           "plan",
-          "backup/LogArchivePodReconciler.java",
+          "backup",
           "observe/PodProblem.java",
           "observe/StatusReader.java",
           "act/ActionExecutor.java");
@@ -33,7 +33,17 @@ final class ConditionsTest {
 
   /** What Kubernetes calls its own. */
   private static final Set<String> NO_REASONS =
-      Set.of("True", "False", "Normal", "Warning", "StatefulSet", "NamespaceTerminating");
+      Set.of(
+          "True",
+          "False",
+          "Normal",
+          "Warning",
+          "StatefulSet",
+          "NamespaceTerminating",
+          "Always",
+          "DeleteOptions",
+          "PodScheduled",
+          "Succeeded");
 
   @Test
   void everyReasonIsDocumented() throws IOException {

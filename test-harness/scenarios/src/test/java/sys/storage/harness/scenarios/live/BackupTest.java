@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
-import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Consistency;
-import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 import sys.storage.raft.client.kv.KvReply;
@@ -35,16 +31,6 @@ import sys.storage.raftcluster.api.RaftBackupStatus;
 @Tag("slow")
 @Live
 class BackupTest {
-
-  private static final String CLAIM =
-      """
-      apiVersion: v1
-      kind: PersistentVolumeClaim
-      metadata: {name: %s, namespace: default}
-      spec:
-        accessModes: [ReadWriteOnce]
-        resources: {requests: {storage: 1Gi}}
-      """;
 
   private static final String BACKUP =
       """
@@ -82,7 +68,7 @@ class BackupTest {
   @Test
   void aNewClusterBeginsWithABackup(Laboratory laboratory, Clusters clusters) throws Exception {
     TestCluster test = clusters.create("saved", 3);
-    create(laboratory, clusters, CLAIM.formatted("backups"));
+    var _ = new BackupVolume(laboratory, clusters, "backups");
     try (FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(100);
       create(laboratory, clusters, BACKUP.formatted("first", "backups"));
@@ -103,6 +89,7 @@ class BackupTest {
     assertThat(restored.cluster().status().clusterId())
         .isNotEqualTo(test.cluster().status().clusterId());
     assertThat(restored.leader().revision()).isGreaterThan(made.revision());
+    restored.awaitThat("the restore is reported", () -> restored.reports("Restored", "Restored"));
   }
 
   /** On the embedded control plane alone, where a volume is a directory that a test can change. */
@@ -111,7 +98,7 @@ class BackupTest {
       throws IOException {
     assumeFalse(SharedLaboratory.isReal());
     TestCluster test = clusters.create("tried", 1);
-    create(laboratory, clusters, CLAIM.formatted("tried"));
+    var volume = new BackupVolume(laboratory, clusters, "tried");
     test.cluster()
         .patch(
             "{\"spec\":{\"backup\":{\"destination\":{\"persistentVolumeClaim\":{\"claimName\":\"tried\"}}}}}");
@@ -122,39 +109,16 @@ class BackupTest {
     test.awaitThat(
         "it was restored on trial", DRILL, () -> test.reports("BackupVerified", "Verified"));
 
-    flipBit(laboratory, "tried", status(laboratory, "good").name() + ".snapshot");
+    flipBit(volume.directory().resolve(status(laboratory, "good").name() + ".snapshot"));
     test.cluster().patch("{\"spec\":{\"backup\":{\"drill\":\"* * * * *\"}}}");
     test.awaitThat(
         "the damage is found", DRILL, () -> test.reports("BackupVerified", "BackupDamaged"));
   }
 
-  private static void flipBit(Laboratory laboratory, String claim, String file) throws IOException {
-    Path path = volume(laboratory, claim).resolve(file);
+  private static void flipBit(Path path) throws IOException {
     byte[] bytes = Files.readAllBytes(path);
     bytes[bytes.length / 2] ^= 1;
     Files.write(path, bytes);
-  }
-
-  /** The directory of a bound claim. */
-  private static Path volume(Laboratory laboratory, String claim) {
-    String volume =
-        laboratory
-            .kubernetes()
-            .persistentVolumeClaims()
-            .inNamespace("default")
-            .withName(claim)
-            .get()
-            .getSpec()
-            .getVolumeName();
-    return Path.of(
-        laboratory
-            .kubernetes()
-            .persistentVolumes()
-            .withName(volume)
-            .get()
-            .getSpec()
-            .getHostPath()
-            .getPath());
   }
 
   /** On the embedded control plane alone, where a test sees what has been archived. */
@@ -163,18 +127,16 @@ class BackupTest {
       throws Exception {
     assumeFalse(SharedLaboratory.isReal());
     TestCluster test = clusters.create("told", 3);
-    create(laboratory, clusters, CLAIM.formatted("told"));
+    var volume = new BackupVolume(laboratory, clusters, "told");
     test.cluster()
         .patch(
             "{\"spec\":{\"backup\":{\"archive\":true,\"destination\":{\"persistentVolumeClaim\":{\"claimName\":\"told\"}}}}}");
-    test.awaitThat(
-        "there is a backup to begin with",
-        () -> archived(volume(laboratory, "told"), ".json").findAny().isPresent());
+    test.awaitThat("there is a backup to begin with", () -> !volume.backups().isEmpty());
     put(test, "one");
-    awaitArchived(laboratory, test);
+    volume.awaitCopyOf(test);
     Instant between = Instant.now();
     put(test, "two");
-    awaitArchived(laboratory, test);
+    volume.awaitCopyOf(test);
     String folder = "told-" + test.cluster().status().clusterId().substring(0, 8);
     test.delete(); // Nothing but the volume is left.
 
@@ -200,36 +162,6 @@ class BackupTest {
     try (var client = new KvClient(KvClientOptions.of(test.apiAddresses()), test.tls())) {
       assertThat(client.put("k", value.getBytes(StandardCharsets.UTF_8)))
           .isInstanceOf(Outcome.Done.class);
-    }
-  }
-
-  /** Waits until all that is committed now is in the store. */
-  private static void awaitArchived(Laboratory laboratory, TestCluster test) {
-    long committed =
-        test.leader().node() instanceof Answer.Ok<NodeStatus>(NodeStatus status)
-            ? status.commitIndex()
-            : Long.MAX_VALUE;
-    test.awaitThat(
-        "entry %d is archived".formatted(committed),
-        () -> lastArchived(volume(laboratory, "told")) >= committed);
-  }
-
-  private static long lastArchived(Path volume) {
-    return archived(volume, ".log")
-        .mapToLong(name -> Long.parseLong(name.replaceAll(".*-|\\.log", "")))
-        .max()
-        .orElse(0);
-  }
-
-  private static Stream<String> archived(Path volume, String suffix) {
-    try (Stream<Path> files = Files.walk(volume)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(name -> name.endsWith(suffix))
-          .toList()
-          .stream();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

@@ -67,6 +67,7 @@ class RightsTest {
           Map.entry("create pods", BACKUPS),
           Map.entry("get raftbackups of storage.sys", BACKUPS),
           Map.entry("create raftbackups of storage.sys", BACKUPS),
+          Map.entry("patch raftbackups of storage.sys", BACKUPS),
           Map.entry("delete raftbackups of storage.sys", BACKUPS),
           Map.entry("patch raftbackups/status of storage.sys", BACKUPS),
           Map.entry("patch pods", "a pod whose label somebody has taken off gets it back"),

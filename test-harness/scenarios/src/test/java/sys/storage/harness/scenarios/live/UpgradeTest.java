@@ -2,6 +2,7 @@ package sys.storage.harness.scenarios.live;
 
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.harness.scenarios.laboratory.Programs;
+import sys.storage.harness.scenarios.load.StateReader;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.ReconfigStep;
 
@@ -64,11 +66,7 @@ class UpgradeTest {
       assertThat(alarms.reasons()).as("what the new operator has reported").isEmpty();
       assertThat(incarnations.most()).as("pods of one name, with the new operator").isEqualTo(1);
 
-      test.cluster().patch("{\"spec\":{\"image\":\"%s\"}}".formatted(Programs.NODE_IMAGE));
-      test.awaitThat(
-          "the members run this release",
-          ROLL_OUT,
-          () -> isRolledOut(test) && images(test).equals(Set.of(Programs.NODE_IMAGE)));
+      upgrade(test, 3);
       assertThat(incarnations.most()).as("pods of one name, with the new image").isEqualTo(2);
       test.awaitWrites(100);
       test.scale(5);
@@ -102,6 +100,83 @@ class UpgradeTest {
     test.assertNothingLost();
   }
 
+  @Test
+  void anArchiveAndAStandbyContinueAcrossTheUpgrade(Laboratory laboratory, Clusters clusters)
+      throws IOException {
+    assumeTrue(
+        Files.readString(earlier().resolve(DEFINITION)).contains("replicaOf"),
+        "the earlier release has no standbys");
+    Process formerOperator = formerOperator(laboratory, clusters);
+    var archive = new BackupVolume(laboratory, clusters, "archived");
+    TestCluster primary =
+        create(
+            "archived",
+            3,
+            "  backup: {archive: true, destination: %s}\n".formatted(archive.destination()),
+            laboratory,
+            clusters);
+    TestCluster standby =
+        create(
+            "following",
+            1,
+            "  replicaOf: {endpoints: [\"http://archived-0.archived-peers.default.svc:8080\"]}\n",
+            laboratory,
+            clusters);
+    try (FollowingLoad _ = primary.startLoad()) {
+      primary.awaitWrites(100);
+      archive.awaitCopyOf(primary);
+      standby.awaitThat("the standby follows", () -> standby.reports("Replicating", "Following"));
+      formerOperator.destroy();
+      formerOperator.onExit().join();
+      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      laboratory.startOperator();
+      upgrade(standby, 1);
+      upgrade(primary, 3);
+      primary.awaitThat(
+          "the new archiver works", ROLL_OUT, () -> primary.reports("LogArchived", "Archiving"));
+      primary.awaitWrites(100);
+    }
+    primary.assertNothingLost();
+    archive.awaitCopyOf(primary);
+    long revision = primary.leader().revision();
+
+    assertThat(archive.backups())
+        .as("the earlier release's backup, which the log continues without a gap")
+        .hasSize(1);
+    var restored = new TestCluster(laboratory, "replayed");
+    clusters.afterwards(restored::close);
+    String source =
+        "  restoreFrom: {revision: %d, name: archived-%s, destination: %s}\n"
+            .formatted(
+                revision,
+                primary.cluster().status().clusterId().substring(0, 8),
+                archive.destination());
+    restored
+        .cluster()
+        .create(laboratory.parse(Definition.of("replayed", 1, Definition.NO_TLS) + source));
+    restored.awaitReady(1);
+    assertThat(keys(restored)).isEqualTo(keys(primary));
+
+    standby.cluster().patch("{\"spec\":{\"replicaOf\":null}}");
+    standby.awaitThat("the standby has taken over", () -> standby.reports("Promoted", "Lossless"));
+    assertThat(keys(standby)).isEqualTo(keys(restored));
+  }
+
+  private static Object keys(TestCluster test) {
+    return StateReader.ofCluster(test.tls(), test.apiAddresses()).entries();
+  }
+
+  private static void upgrade(TestCluster test, int replicas) {
+    test.cluster().patch("{\"spec\":{\"image\":\"%s\"}}".formatted(Programs.NODE_IMAGE));
+    test.awaitThat(
+        "the members run this release",
+        ROLL_OUT,
+        () ->
+            test.atRest(replicas)
+                && templates(test).size() == 1
+                && images(test).equals(Set.of(Programs.NODE_IMAGE)));
+  }
+
   private static Path earlier() {
     return Path.of(System.getProperty(Programs.EARLIER_RELEASE));
   }
@@ -117,13 +192,18 @@ class UpgradeTest {
 
   /** Three members of the earlier release. */
   private static TestCluster create(String name, Laboratory laboratory, Clusters clusters) {
+    return create(name, 3, "", laboratory, clusters);
+  }
+
+  private static TestCluster create(
+      String name, int replicas, String moreSpec, Laboratory laboratory, Clusters clusters) {
     var test = new TestCluster(laboratory, name);
     clusters.afterwards(test::close);
     String yaml =
-        Definition.of(name, 3, Definition.NO_TLS)
+        Definition.of(name, replicas, Definition.NO_TLS)
             .replaceAll("image: \\S+", "image: " + Programs.EARLIER_IMAGE);
-    test.cluster().create(laboratory.parse(yaml));
-    test.awaitReady(3);
+    test.cluster().create(laboratory.parse(yaml + moreSpec));
+    test.awaitReady(replicas);
     return test;
   }
 
@@ -174,10 +254,6 @@ class UpgradeTest {
         .getMetadata()
         .getAnnotations()
         .containsKey("storage.sys/pod-template-wish");
-  }
-
-  private static boolean isRolledOut(TestCluster test) {
-    return test.atRest(3) && templates(test).size() == 1;
   }
 
   /** What the pods were made from. */

@@ -1,0 +1,84 @@
+package sys.storage.raftcluster.operator.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.observe.MemberReports;
+import sys.storage.raftcluster.operator.workload.BackupPods;
+
+/** Derives the condition {@code LogArchived} from what the archive pod has told the members. */
+final class ArchiveEvidence {
+
+  /** A healthy archive is less than ten seconds behind. */
+  static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
+
+  /** Members report the archive's progress from this feature level on. */
+  private static final int REPORTING_LEVEL = 10;
+
+  /** A container that cannot archive exits sooner than this. */
+  private static final Duration STEADY = Duration.ofMinutes(1);
+
+  private ArchiveEvidence() {}
+
+  /**
+   * Judges the archive.
+   *
+   * @param archiver the ID of the pod that the spec asks for
+   */
+  static Finding of(
+      RaftCluster cluster,
+      String archiver,
+      PodOutcome.Working pod,
+      MemberReports.Answers answers,
+      Instant now) {
+    String id = ScheduledBackups.clusterId(cluster);
+    List<NodeStatus> members =
+        answers.members().stream()
+            .filter(it -> it.clusterId().map(UUID::toString).equals(Optional.of(id)))
+            .toList();
+    // Only the member that the pod reads from has a fresh value.
+    Optional<NodeStatus.Archive> progress =
+        members.stream()
+            .flatMap(it -> it.archive().stream())
+            .filter(it -> it.archiver().equals(archiver))
+            .min(Comparator.comparingLong(NodeStatus.Archive::delayMillis));
+    Duration age = Duration.between(answers.askedAt(), now);
+    boolean steady = pod.runningSince().filter(it -> it.plus(STEADY).isBefore(now)).isPresent();
+    if (progress.filter(it -> isRecent(age.plusMillis(it.delayMillis()))).isPresent()
+        || (steady && isRecent(age) && members.stream().anyMatch(ArchiveEvidence::cannotReport))) {
+      return Finding.yes(
+          "Archiving",
+          "the log is being archived continuously to "
+              + cluster.getSpec().backup().destination().locationOf(""));
+    }
+    // The last error of a container that has run steadily since is not the cause.
+    if (!steady && pod.trouble().isPresent()) {
+      return Finding.no("ArchiveFails", pod.trouble().get());
+    }
+    if (!steady && progress.isEmpty()) {
+      return Finding.no("Starting", "the pod that archives the log is starting");
+    }
+    return Finding.no(
+        "ArchiveLags",
+        "%s; see kubectl logs -n %s %s"
+            .formatted(
+                progress
+                    .map(it -> "the archive may lack the writes after " + it.until())
+                    .orElse("no member that answers the operator knows of progress of the archive"),
+                cluster.getMetadata().getNamespace(),
+                BackupPods.archiveNameFor(cluster)));
+  }
+
+  private static boolean isRecent(Duration delay) {
+    return delay.compareTo(LONGEST_DELAY) <= 0;
+  }
+
+  private static boolean cannotReport(NodeStatus member) {
+    return member.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(0) < REPORTING_LEVEL;
+  }
+}

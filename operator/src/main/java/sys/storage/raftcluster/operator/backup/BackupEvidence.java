@@ -1,0 +1,92 @@
+package sys.storage.raftcluster.operator.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import sys.storage.raftcluster.api.RaftBackup;
+import sys.storage.raftcluster.api.RaftCluster;
+
+/** Derives the condition {@code BackedUp} from the RaftBackups of a cluster. */
+final class BackupEvidence {
+
+  /** How long after its due time a scheduled backup must have succeeded, as in the alert. */
+  private static final Duration OVERDUE_AFTER = Duration.ofHours(1);
+
+  /** A backup may have trouble for this long, for example while its volume is attached. */
+  private static final Duration STUCK_AFTER = Duration.ofMinutes(2);
+
+  private BackupEvidence() {}
+
+  static Finding of(
+      RaftCluster cluster, BackupHistory history, Optional<Schedule> schedule, Instant now) {
+    Optional<RaftBackup> good = history.good().stream().findFirst();
+    // A backup without a file names no cluster ID. It counts if it is newer than the newest good
+    // one, or else than the RaftCluster.
+    Instant since =
+        good.map(BackupHistory::timeOf)
+            .orElseGet(() -> Instant.parse(cluster.getMetadata().getCreationTimestamp()));
+    return history.all().stream()
+        .filter(it -> history.isOurs(it) || !BackupHistory.timeOf(it).isBefore(since))
+        .takeWhile(it -> !good.equals(Optional.of(it)))
+        .flatMap(it -> obstacle(it, history, now).stream())
+        .findFirst()
+        .or(() -> good.map(it -> byAge(cluster, it, schedule, now)))
+        .orElseGet(() -> Finding.no("NoBackup", "there is no backup yet"));
+  }
+
+  private static Optional<Finding> obstacle(RaftBackup backup, BackupHistory history, Instant now) {
+    return BackupWrites.find(backup.progress().conditions(), RaftBackupReconciler.COMPLETE)
+        .flatMap(
+            complete ->
+                reason(backup, complete.getReason(), history, now)
+                    .map(
+                        it ->
+                            Finding.no(
+                                it,
+                                backup.getMetadata().getName() + ": " + complete.getMessage())));
+  }
+
+  private static Optional<String> reason(
+      RaftBackup backup, String own, BackupHistory history, Instant now) {
+    return switch (backup.progress().phase()) {
+      case SUCCEEDED -> Optional.of("BackupUnconfirmed").filter(_ -> history.isOurs(backup));
+      case FAILED ->
+          Optional.of("BackupFailed").filter(_ -> !own.equals(BackupRecord.NOT_TAKEN_AGAIN));
+      case PENDING -> Optional.empty();
+      case RUNNING ->
+          switch (own) {
+            case RaftBackupReconciler.RUNNING -> Optional.empty();
+            case RaftBackupReconciler.TRYING_AGAIN ->
+                Optional.of("BackupStuck")
+                    .filter(_ -> BackupHistory.timeOf(backup).plus(STUCK_AFTER).isBefore(now));
+            default -> Optional.of(own);
+          };
+    };
+  }
+
+  private static Finding byAge(
+      RaftCluster cluster, RaftBackup newest, Optional<Schedule> schedule, Instant now) {
+    String text =
+        "%s has revision %d and completed at %s"
+            .formatted(
+                newest.getMetadata().getName(),
+                newest.progress().revision(),
+                newest.progress().completedAt());
+    return schedule
+        .flatMap(it -> it.next(BackupHistory.timeOf(newest)))
+        .filter(due -> isOverdue(due, now))
+        .map(
+            due ->
+                cluster.getSpec().replicas() == 0
+                    ? Finding.no(
+                        "Hibernated", "no backups are taken while spec.replicas is 0; " + text)
+                    : Finding.no(
+                        "BackupOverdue",
+                        "no backup has succeeded since one was due at %s; %s".formatted(due, text)))
+        .orElseGet(() -> Finding.yes("BackedUp", text));
+  }
+
+  private static boolean isOverdue(Instant due, Instant now) {
+    return due.plus(OVERDUE_AFTER).isBefore(now);
+  }
+}

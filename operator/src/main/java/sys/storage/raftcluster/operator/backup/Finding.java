@@ -1,0 +1,33 @@
+package sys.storage.raftcluster.operator.backup;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
+
+/** What a condition says. */
+record Finding(boolean holds, String reason, String text) {
+
+  static Finding yes(String reason, String text) {
+    return new Finding(true, reason, text);
+  }
+
+  static Finding no(String reason, String text) {
+    return new Finding(false, reason, text);
+  }
+
+  /** The condition, without its time. */
+  Condition as(String type) {
+    return new ConditionBuilder()
+        .withType(type)
+        .withStatus(holds ? "True" : "False")
+        .withReason(reason)
+        .withMessage(text)
+        .build();
+  }
+
+  /** An event with the same text, which is a warning unless the condition holds. */
+  ClusterEvent asEvent(String eventReason) {
+    return new ClusterEvent(
+        holds ? ClusterEvent.Severity.NORMAL : ClusterEvent.Severity.WARNING, eventReason, text);
+  }
+}

@@ -1,0 +1,101 @@
+package sys.storage.raftcluster.operator.backup;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.api.RestoreSpec;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.workload.BackupPods;
+import sys.storage.raftcluster.operator.workload.Ownership;
+
+/**
+ * Tells which state a restore has reached, in the condition {@code Restored} and in an event. The
+ * restore pod is deleted only after that.
+ */
+record RestoreReport(
+    PodLifecycle pods,
+    BackupWrites writes,
+    BiConsumer<HasMetadata, ClusterEvent> events,
+    InstantSource clock) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
+  private static final String UNCONFIRMED = "RestoreUnconfirmed";
+
+  /**
+   * Reads the result of the restore pod once the cluster exists. Idempotent.
+   *
+   * @return when to reconcile again; empty if there is nothing to wait for
+   */
+  Optional<Instant> work(RaftCluster cluster) {
+    if (!cluster.getSpec().restoreFrom().asked() || !ScheduledBackups.isBorn(cluster)) {
+      return Optional.empty(); // The birth triggers a pass.
+    }
+    Optional<Pod> pod = pods.own(cluster, BackupPods.nameFor(cluster));
+    if (pod.isEmpty()) {
+      return Optional.empty();
+    }
+    if (Ownership.isOf(cluster, pod.get()) && ClusterCondition.RESTORED.in(cluster).isEmpty()) {
+      Optional<Finding> finding =
+          switch (pods.judge(pod.get(), PodLimits.BACKUP)) {
+            case PodOutcome.Done(String words, Instant _) -> Optional.of(finding(cluster, words));
+            case PodOutcome.GivenUp it -> Optional.of(unknown(it.why()));
+            // The member may be ready before the kubelet reports the end of the container.
+            case PodOutcome.Working _, PodOutcome.Blocked _ -> Optional.empty();
+          };
+      if (finding.isEmpty()) {
+        return Optional.of(clock.instant().plus(LOOK_AGAIN));
+      }
+      events.accept(cluster, finding.get().asEvent(finding.get().reason()));
+      writes.report(cluster, ClusterCondition.RESTORED, finding.get());
+    }
+    pods.remove(cluster, BackupPods.nameFor(cluster));
+    return Optional.empty();
+  }
+
+  private static Finding finding(RaftCluster cluster, String words) {
+    JsonNode result;
+    try {
+      result = JSON.readTree(words);
+    } catch (JsonProcessingException e) {
+      return unknown("the restore pod reported no result: " + words);
+    }
+    if (!result.path("clusterId").asText().equals(ScheduledBackups.clusterId(cluster))) {
+      return unknown("the restore pod reported no result for this cluster ID: " + words);
+    }
+    RestoreSpec wanted = cluster.getSpec().restoreFrom();
+    String text =
+        "restored "
+            + field(result, "backup").orElse(wanted.describe())
+            + field(result, "revision").map(it -> " to revision " + it).orElse("")
+            + field(result, "time").map(it -> ", the state of " + it).orElse("");
+    return field(result, "warning")
+        .or(() -> doubt(wanted, result))
+        .map(warning -> Finding.no(UNCONFIRMED, text + "; " + warning))
+        .orElseGet(() -> Finding.yes("Restored", text));
+  }
+
+  /** An image of an earlier release stops at the end of the archive, and does not say so. */
+  private static Optional<String> doubt(RestoreSpec wanted, JsonNode result) {
+    return wanted.time().isEmpty() || result.hasNonNull("revision")
+        ? Optional.empty()
+        : Optional.of(
+            "the restore pod did not report whether the archive reaches " + wanted.time());
+  }
+
+  private static Optional<String> field(JsonNode result, String name) {
+    return Optional.of(result.path(name).asText("")).filter(it -> !it.isEmpty());
+  }
+
+  private static Finding unknown(String why) {
+    return Finding.no(UNCONFIRMED, "the state that the restore reached is unknown: " + why);
+  }
+}

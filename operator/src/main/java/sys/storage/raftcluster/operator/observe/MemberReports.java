@@ -1,0 +1,41 @@
+package sys.storage.raftcluster.operator.observe;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raftcluster.api.RaftCluster;
+
+/**
+ * What the members of each cluster last said about themselves. The main controller asks them every
+ * few seconds, and the backup controller reads the answers here. Thread-safe.
+ */
+public final class MemberReports {
+
+  /** Older answers prove nothing, and are probably those of a deleted cluster. */
+  private static final Duration KEPT = Duration.ofMinutes(10);
+
+  private final Map<String, Answers> known = new ConcurrentHashMap<>();
+
+  /**
+   * The answers of one round.
+   *
+   * @param askedAt when the round began
+   */
+  public record Answers(Instant askedAt, List<NodeStatus> members) {}
+
+  /** Records a round. */
+  public void saw(RaftCluster cluster, Answers answers) {
+    if (known.put(cluster.getMetadata().getUid(), answers) == null) {
+      known.values().removeIf(it -> it.askedAt.plus(KEPT).isBefore(answers.askedAt));
+    }
+  }
+
+  /** Returns the latest round; empty if this process has not asked the members yet. */
+  public Optional<Answers> latest(RaftCluster cluster) {
+    return Optional.ofNullable(known.get(cluster.getMetadata().getUid()));
+  }
+}

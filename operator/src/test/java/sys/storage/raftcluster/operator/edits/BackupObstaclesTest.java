@@ -1,0 +1,280 @@
+package sys.storage.raftcluster.operator.edits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.raftcluster.operator.edits.BackupStore.BACKUPS;
+import static sys.storage.raftcluster.operator.edits.BackupStore.PODS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import sys.storage.harness.kubernetes.json.Json;
+import sys.storage.harness.kubernetes.json.Meta;
+import sys.storage.raft.client.Member;
+import sys.storage.raftcluster.operator.backup.RestorePodRunner;
+import sys.storage.raftcluster.operator.report.ClusterEvent;
+
+/** One obstacle at a time, for a cluster whose backup conditions are all true. */
+class BackupObstaclesTest {
+
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final String NEXT = "demo-20200101-0100";
+
+  private final BackupWorld world = new BackupWorld().reset();
+
+  @BeforeEach
+  void allIsWell() {
+    world.order("first", false);
+    world.steps(4);
+    assertAllTrue();
+  }
+
+  private void assertAllTrue() {
+    assertThat(new BackupRules(world).untrue()).isEmpty();
+  }
+
+  private ObjectNode pod(String name) {
+    return world.store.find(PODS, name).orElseThrow();
+  }
+
+  private String complete(String backup) {
+    return BackupWorld.condition(world.store.find(BACKUPS, backup).orElseThrow(), "Complete");
+  }
+
+  private void nextBackupIsDue(int steps) {
+    world.step(HOUR);
+    world.steps(steps);
+  }
+
+  @Test
+  void aRefusedPodIsQuoted() {
+    world.obstacles.add(BackupObstacle.FULL_QUOTA);
+    world.store.remove(PODS, "demo-archive");
+    nextBackupIsDue(1);
+    assertThat(List.of(world.condition("LogArchived"), world.condition("BackedUp"), complete(NEXT)))
+        .allSatisfy(
+            it -> assertThat(it).startsWith("False PodsNotCreated").endsWith("exceeded quota: q"));
+    assertThat(world.figures.values).containsEntry("demo LOG_ARCHIVED", 0L);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CPU_QUOTA", "LIMIT_RANGE", "SIDECARS", "OLD_ROLES"})
+  void whatTheMembersLiveWithStopsNoPod(BackupObstacle obstacle) {
+    world.obstacles.add(obstacle);
+    world.store.remove(PODS, "demo-archive");
+    world.step(Duration.ofDays(1));
+    world.steps(3);
+    assertAllTrue();
+    assertThat(world.kubelet.drills).hasSize(2);
+  }
+
+  @Test
+  void aPartThatFailsStopsNoOther() {
+    world.obstacles.add(BackupObstacle.UNDELETABLE_PODS);
+    world.changeSecret("new");
+    nextBackupIsDue(2);
+    assertThat(world.condition("LogArchived"))
+        .startsWith("False OperatorFails")
+        .contains("the webhook keeps pods");
+    assertThat(world.condition("BackedUp")).startsWith("True BackedUp: " + NEXT);
+  }
+
+  @Test
+  void foreignPodsAreNamedAndLeftAlone() {
+    world.runForeignPod("demo-archive", "");
+    world.runForeignPod("demo-drill", "");
+    world.step(Duration.ofDays(1));
+    assertThat(List.of(world.condition("LogArchived"), world.condition("BackupVerified")))
+        .allMatch(it -> it.startsWith("False NameTaken"));
+    world.patch("backup: {archive: false, drill: never}");
+    world.steps(2);
+    assertThat(world.store.all(PODS)).containsAll(world.foreign.values());
+    assertThat(world.condition("LogArchived") + world.condition("BackupVerified")).isEmpty();
+  }
+
+  @Test
+  void aForeignPodWithTheDrillLabelBlocksNoDrill() {
+    world.step(Duration.ofMinutes(23 * 60 + 50));
+    world.runForeignPod("other", "storage.sys/drill: x");
+    world.step(Duration.ofMinutes(11));
+    world.steps(2);
+    assertThat(world.kubelet.drills).hasSize(2);
+  }
+
+  @Test
+  void theArchivePodFollowsTheSpec() {
+    world.changeSecret("new");
+    world.steps(3);
+    assertThat(BackupKubelet.variable(pod("demo-archive"), "AWS_ACCESS_KEY_ID")).isEqualTo("new");
+    assertAllTrue();
+  }
+
+  @Test
+  void aStoreThatHangsIsReportedAfterHalfAMinute() {
+    world.obstacles.add(BackupObstacle.HANGING_STORE);
+    world.step(Duration.ofSeconds(31));
+    assertThat(world.condition("LogArchived")).startsWith("False ArchiveLags");
+  }
+
+  @Test
+  void membersOfAnEarlierReleaseAreJudgedByTheContainer() {
+    world.featureLevel = 9;
+    world.steps(1);
+    assertThat(world.condition("LogArchived")).startsWith("False Starting");
+    world.step(Duration.ofMinutes(1));
+    assertAllTrue();
+  }
+
+  @Test
+  void aHealthyClusterCausesNoWrite() {
+    long before = world.store.api.store().revision();
+    world.steps(20);
+    assertThat(world.store.api.store().revision()).isEqualTo(before);
+  }
+
+  @Test
+  void aBackupThatCannotStartFailsAndNoneIsAddedMeanwhile() {
+    world.obstacles.add(BackupObstacle.MISSING_SECRET);
+    world.patch("backup: {schedule: '* * * * *'}");
+    for (int minute = 0; minute < 6; minute++) {
+      world.step(Duration.ofMinutes(1));
+    }
+    assertThat(world.store.all(BACKUPS)).hasSize(2);
+    assertThat(world.condition("BackedUp")).startsWith("False BackupStuck").contains("not found");
+    world.step(Duration.ofMinutes(7));
+    assertThat(world.condition("BackedUp"))
+        .startsWith("False BackupFailed")
+        .contains("did not start within 10 minutes");
+  }
+
+  @Test
+  void aNewClusterHasNoBackup() {
+    world.recreateCluster(false);
+    world.steps(3);
+    assertThat(List.of(world.condition("BackedUp"), world.condition("BackupVerified")))
+        .allMatch(it -> it.startsWith("False NoBackup"));
+  }
+
+  @Test
+  void anAdoptedClusterOwnsItsArchivePod() {
+    world.recreateCluster(true);
+    world.steps(3);
+    assertThat(Meta.isControlledBy(pod("demo-archive"), world.cluster())).isTrue();
+  }
+
+  @Test
+  void aRaftBackupWithoutItsStatusKeepsItsFile() {
+    world.steps(1);
+    JsonNode before = world.store.find(BACKUPS, "first").orElseThrow().path("status");
+    world.dropStatuses();
+    world.steps(3);
+    assertThat(world.store.find(BACKUPS, "first").orElseThrow().path("status")).isEqualTo(before);
+    assertThat(world.kubelet.backups).hasSize(1);
+    assertAllTrue();
+  }
+
+  @Test
+  void aRaftBackupThatVeleroRestoredWithoutARecordIsNotTakenAgain() {
+    world.store.create(
+        BACKUPS,
+        BackupStore.yaml(
+            "{metadata: {name: old, labels: {velero.io/restore-name: r}}, spec: {cluster: demo}}"));
+    world.steps(3);
+    assertThat(complete("old")).startsWith("False NotTakenAgain");
+    assertAllTrue();
+  }
+
+  @Test
+  void aDrillOfAnEarlierReleaseStillCounts() {
+    world.store.edit(
+        BackupStore.CLUSTERS,
+        "demo",
+        it -> {
+          ObjectNode annotations = Json.child(Json.child(it, "metadata"), "annotations");
+          annotations.put(
+              "storage.sys/last-drill",
+              annotations.path("storage.sys/last-drill").asText().replaceAll("( first) .*", "$1"));
+        });
+    world.steps(1);
+    assertAllTrue();
+  }
+
+  @Test
+  void theSixthAttemptMaySucceed() {
+    world.obstacles.add(BackupObstacle.SILENT_MEMBERS);
+    world.order("late", false);
+    world.steps(6);
+    world.removeObstacles();
+    world.steps(1);
+    assertThat(complete("late")).startsWith("True");
+  }
+
+  @Test
+  void aHibernatedClusterIsNotBackedUpUntilItWakes() {
+    world.patch("replicas: 0");
+    nextBackupIsDue(2);
+    assertThat(world.store.all(BACKUPS)).hasSize(1);
+    assertThat(world.store.all(PODS)).isEmpty();
+    world.patch("replicas: 3");
+    world.steps(3);
+    assertThat(complete(NEXT)).startsWith("True");
+  }
+
+  @Test
+  void anUnconfirmedBackupIsMarked() {
+    world.obstacles.add(BackupObstacle.NO_QUORUM);
+    world.order("last", true);
+    world.steps(2);
+    assertThat(
+            world.store.find(BACKUPS, "last").orElseThrow().at("/status/unconfirmed").asBoolean())
+        .isTrue();
+    assertThat(world.condition("BackedUp")).startsWith("False BackupUnconfirmed");
+  }
+
+  @Test
+  void retentionLearnsWhatToKeepAndTellsWhatItCouldNotDelete() {
+    nextBackupIsDue(2);
+    nextBackupIsDue(1);
+    ObjectNode pod = pod("raft-backup-demo-20200101-0200");
+    String expired = world.folder() + "/" + NEXT;
+    assertThat(BackupKubelet.variable(pod, "RAFT_BACKUP_KEEP"))
+        .isEqualTo(world.folder() + "/first");
+    assertThat(BackupKubelet.variable(pod, "RAFT_BACKUP_CHECK")).isEqualTo(expired);
+    world.kubelet.moreResult =
+        ", \"deleted\": [\"%s\"], \"problems\": [\"x is locked\"]".formatted(expired);
+    world.steps(1);
+    assertThat(world.store.find(BACKUPS, NEXT)).isEmpty();
+    assertThat(complete("demo-20200101-0200")).startsWith("True").endsWith("x is locked");
+    assertThat(world.events).extracting(ClusterEvent::reason).contains("RetentionIncomplete");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        ", \"backup\": \"b\", \"revision\": 9, \"time\": \"T\" | True Restored: restored b to revision 9, the state of T",
+        ", \"revision\": 9, \"warning\": \"it ends early\" | False RestoreUnconfirmed: restored RaftBackup first to revision 9; it ends early",
+        ", \"release\": \"earlier\" | False RestoreUnconfirmed: restored RaftBackup first; the restore pod did not report"
+      })
+  void aRestoreSaysWhatItHasReached(String result, String expected) {
+    world.patch("restoreFrom: {backup: first, time: '2020-01-01T00:00:00Z'}");
+    var member = new Member("demo-0", world.clusterId()).id();
+    var runner = new RestorePodRunner(world.client, world::now);
+    runner.work(world.typedCluster(), member, world.clusterId(), 1);
+    world.stamp();
+    world.steps(1);
+    world.kubelet.exit(
+        pod("demo-restore"), 0, "{\"clusterId\": \"%s\"%s}".formatted(world.clusterId(), result));
+    // The main controller saw the member a moment earlier, when it was still blank.
+    runner.work(world.typedCluster(), member, world.clusterId(), 2);
+    world.steps(2);
+    assertThat(world.condition("Restored")).startsWith(expected);
+    assertThat(world.events).filteredOn(it -> it.reason().startsWith("Restore")).hasSize(1);
+    assertThat(world.store.find(PODS, "demo-restore")).isEmpty();
+  }
+}
