@@ -167,7 +167,7 @@ test-planner: ## test the operator's decisions against a model of Raft and Kuber
 
 EDITS_SEED ?= $(shell od -An -N4 -tu4 /dev/urandom | tr -d ' ')
 .PHONY: test-edits
-test-edits: ## test the operator while other writers edit and delete its objects, its calls fail, and it is installed, removed and upgraded between deletions: SEQUENCES=n, EDITS_SEED=x to repeat
+test-edits: ## test the operator while other writers edit and delete its objects, its calls fail, backups meet obstacles, and it is installed, removed and upgraded between deletions: SEQUENCES=n, EDITS_SEED=x to repeat
 	@status=0; seed=$(EDITS_SEED); echo "test-edits: EDITS_SEED=$$seed"; $(MAVEN) test-edits test -pl operator -am -Dtest='EditsTest,TlsSwitchTest,LifecycleTest' -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dedits.sequences=$(SEQUENCES) -Dedits.seed=$$seed || status=$$?; \
 	 grep '^edits: ' target/test-edits.log || status=1; exit $$status
@@ -219,24 +219,30 @@ kubernetes-on-raft: build ## run a Kubernetes control plane that stores its obje
 test-clients: build ## run the test suites of etcd clients against etcd and against RaftCluster: ETCD_BIN=FILE with etcdctl in the same directory, CLIENTS='patroni jetcd' to select clients
 	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' bin/test-clients $(CLIENTS)
 
+.PHONY: test-robustness
+test-robustness: RUNS = 2
+test-robustness: build ## validate members under faults and scaling with the traffic and the model of etcd's robustness tests; needs Go: RUNS=n, SEED=x to repeat the faults
+	@bin/test-robustness --runs '$(RUNS)' $(if $(SEED),--seed '$(SEED)')
+
 .PHONY: lint-clients
-lint-clients: ## check style and types of the Python, Go and JavaScript files of make test-clients
+lint-clients: ## check style and types of the Python, Go and JavaScript files of make test-clients and make test-robustness
 	@python3 -m venv target/lint-clients
 	@target/lint-clients/bin/python -m pip -q --disable-pip-version-check install ruff==0.14.0 mypy==1.18.2
 	@target/lint-clients/bin/python -m ruff check --no-cache test-harness/clients
 	@target/lint-clients/bin/python -m mypy --strict --cache-dir=target/lint-clients/cache test-harness/clients
-	@differences=$$(gofmt -d test-harness/clients/go) && [ -z "$$differences" ] || { echo "$$differences" >&2; exit 1; }
+	@differences=$$(gofmt -d test-harness/clients) && [ -z "$$differences" ] || { echo "$$differences" >&2; exit 1; }
+	@cd test-harness/clients/robustness && go vet .
 	@node --check test-harness/clients/etcd3-tour.cjs
 
 .PHONY: test-etcd
 test-etcd: SEQUENCES = 1000
 test-etcd: build ## send the same commands and random requests to etcd and to a RaftCluster, and compare the responses: ETCD_BIN=FILE with etcdctl in the same directory, SEQUENCES=n, ETCD_SEED=x to repeat
 	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
-	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
+	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),1) || status=$$?; \
 	 grep -a '^etcd: ' target/test-etcd.log || status=1; exit $$status
 
-FROM ?= 28b8301
+FROM ?= 8df3dd63
 .PHONY: test-upgrade
 # The earlier release is built outside this clone, because 28b8301 cannot be built in a path that
 # contains a space.

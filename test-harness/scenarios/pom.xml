@@ -17,6 +17,7 @@
     <dependency><groupId>sys.storage</groupId><artifactId>local-kubernetes</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>patience</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>simulation</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>

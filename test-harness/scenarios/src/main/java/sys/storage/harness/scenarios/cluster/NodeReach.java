@@ -12,6 +12,7 @@ import sys.storage.raftcluster.operator.workload.TlsMount;
 public interface NodeReach extends AutoCloseable {
 
   int API_PORT = 8080;
+  int ETCD_PORT = 2379;
   int ADMIN_PORT = 9090;
 
   /**

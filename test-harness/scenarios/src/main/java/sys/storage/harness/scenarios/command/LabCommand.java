@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       StatusCommand.class,
       BugCommand.class,
       SoakCommand.class,
+      RobustnessCommand.class,
       BenchCommand.class,
       PartitionCommand.class,
       HealCommand.class,
@@ -32,7 +33,8 @@ import picocli.CommandLine.Command;
       "Exit codes:",
       "  0    success",
       "  1    the demo lost data or one of its steps failed; a bug was not reproduced; a history"
-          + " is not linearizable; the soak test or a benchmark step failed",
+          + " is not linearizable; the soak test, the robustness test or a benchmark step"
+          + " failed",
       "  2    invalid usage; a history cannot be read, or its check is inconclusive",
       "  3    a prerequisite is missing or did not start",
       "  130  Ctrl-C (143 for SIGTERM); everything that was started is stopped"

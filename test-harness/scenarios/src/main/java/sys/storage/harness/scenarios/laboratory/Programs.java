@@ -23,6 +23,12 @@ public record Programs(Path projectRoot) {
   /** The member image of the earlier release, if one is configured. */
   public static final String EARLIER_IMAGE = "local/raft-node:earlier";
 
+  /** The image of a control of the robustness test: its first member drops one watch event. */
+  public static final String EVENT_DROPPING_IMAGE = "local/raft-node:drops-an-event";
+
+  private static final String EVENT_DROPPING_MAIN =
+      "sys.storage.harness.scenarios.robustness.EventDroppingMember";
+
   private static final String CONTROL_PLANE_MAIN = "sys.storage.harness.kubernetes.Main";
 
   /**
@@ -44,11 +50,13 @@ public record Programs(Path projectRoot) {
                 "--data",
                 data.toString(),
                 "--image",
-                image(NODE_IMAGE, projectRoot)));
+                image(NODE_IMAGE, node()),
+                "--image",
+                image(EVENT_DROPPING_IMAGE, eventDroppingNode())));
     String earlier = System.getProperty(EARLIER_RELEASE, "");
     if (!earlier.isEmpty()) {
       words.add("--image");
-      words.add(image(EARLIER_IMAGE, Path.of(earlier)));
+      words.add(image(EARLIER_IMAGE, node(Path.of(earlier))));
     }
     return words;
   }
@@ -86,10 +94,23 @@ public record Programs(Path projectRoot) {
         "--bind-address={ip}"); // Pods share this machine.
   }
 
-  private static String image(String name, Path checkout) {
-    return name
-        + "="
-        + node(checkout).stream().map(Programs::quoted).collect(Collectors.joining(" "));
+  /** The entry point is part of the test harness, so {@code bin/raft-node} cannot start it. */
+  private List<String> eventDroppingNode() {
+    return List.of(
+        "/usr/bin/env",
+        "-u",
+        "JDK_JAVA_OPTIONS", // A pod's value names a file that exists only in the real image.
+        Path.of(javaHome(), "bin", "java").toString(),
+        "@" + projectRoot.resolve("raft-node/server/src/main/image/jvm.options"),
+        "-Djdk.net.hosts.file={hosts}",
+        "-cp",
+        classPath(),
+        EVENT_DROPPING_MAIN,
+        "--bind-address={ip}");
+  }
+
+  private static String image(String name, List<String> command) {
+    return name + "=" + command.stream().map(Programs::quoted).collect(Collectors.joining(" "));
   }
 
   private static String quoted(String word) {

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
+import sys.storage.harness.scenarios.cluster.NodeReach;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.Condition;
 import sys.storage.raft.client.kv.KvClientOptions;
@@ -37,7 +38,7 @@ import sys.storage.raft.node.etcd.GrpcTls;
 final class EtcdAccess implements KvAccess {
 
   /** The etcd API port of a pod. A member in a pod has the same address for all its ports. */
-  static final int PORT = 2379;
+  static final int PORT = NodeReach.ETCD_PORT;
 
   /** The offset to add to a revision of the other protocols to get the revision of the etcd API. */
   static final long AHEAD = 1;

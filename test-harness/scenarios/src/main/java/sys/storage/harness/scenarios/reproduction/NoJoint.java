@@ -62,6 +62,12 @@ final class NoJoint implements Schedule {
 
   @Override
   public Optional<Evidence> play(Script script, boolean unsafe) {
+    long term = split(script, unsafe);
+    return unsafe ? Optional.of(conflict(script, term)) : control(script);
+  }
+
+  /** Injects the faults, up to the partition. Returns the term in which member 2 leads. */
+  static long split(Script script, boolean unsafe) {
     Scene scene = script.scene();
     Schedule.lead(script, LEADER, 2);
     long term = script.see(2).term();
@@ -97,7 +103,7 @@ final class NoJoint implements Schedule {
           "%s has received an entry after index %d".formatted(scene.name(member), last));
     }
     Schedule.cut(script, CUT, HERE, THERE);
-    return unsafe ? Optional.of(conflict(script, term)) : control(script);
+    return term;
   }
 
   private static Optional<String> learnersKnown(Scene scene) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * The fault plan, which is derived from a seed. The kinds of fault are drawn like cards from a
@@ -18,10 +19,18 @@ final class Deck {
   private static final int MOST_REST_MILLIS = 2_500;
 
   private final Random random;
+  private final List<List<FaultKind>> suits;
   private final ArrayDeque<FaultKind> left = new ArrayDeque<>();
 
+  /** Creates a deck of all kinds of fault. */
   Deck(long seed) {
+    this(seed, Stream.of(FaultKind.values()).map(List::of).toList());
+  }
+
+  /** Creates a deck that takes one kind from each suit whenever it is shuffled. */
+  Deck(long seed, List<List<FaultKind>> suits) {
     this.random = new Random(seed);
+    this.suits = suits;
   }
 
   /**
@@ -36,9 +45,11 @@ final class Deck {
   /** The next fault. The same seed gives the same cards. */
   Card draw() {
     if (left.isEmpty()) {
-      List<FaultKind> all = new ArrayList<>(List.of(FaultKind.values()));
-      Collections.shuffle(all, random);
-      left.addAll(all);
+      var shuffled = new ArrayList<>(suits);
+      Collections.shuffle(shuffled, random);
+      for (List<FaultKind> suit : shuffled) {
+        left.add(suit.size() == 1 ? suit.getFirst() : suit.get(random.nextInt(suit.size())));
+      }
     }
     return new Card(
         left.removeFirst(),

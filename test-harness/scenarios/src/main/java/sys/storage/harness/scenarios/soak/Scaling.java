@@ -1,6 +1,7 @@
 package sys.storage.harness.scenarios.soak;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
@@ -52,10 +53,25 @@ final class Scaling {
     }
   }
 
-  /** Makes one change, and returns the resulting number of members. */
+  /**
+   * Scales to five members and back to three, and completes both changes.
+   *
+   * @throws sys.storage.harness.scenarios.cluster.StepFailed if a change does not complete
+   */
+  void outAndIn() {
+    for (int from : List.of(FEW, MANY)) {
+      Await.pause(random.nextInt(500, 3_000));
+      change(from, false);
+    }
+  }
+
   private int change(int from) {
+    return change(from, random.nextInt(ONE_IN) == 0);
+  }
+
+  /** Makes one change, and returns the resulting number of members. */
+  private int change(int from, boolean backAgain) {
     int to = from == FEW ? MANY : FEW;
-    boolean backAgain = random.nextInt(ONE_IN) == 0;
     lock.lock();
     try {
       Note note =

@@ -2,6 +2,7 @@ package sys.storage.harness.scenarios.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,19 @@ class DeckTest {
       assertThat(kinds.subList(0, KINDS)).containsExactlyInAnyOrder(FaultKind.values());
       assertThat(kinds.subList(KINDS, 2 * KINDS)).containsExactlyInAnyOrder(FaultKind.values());
     }
+  }
+
+  @Test
+  void eachRoundOfADeckWithSuitsHasOneKindOfEachSuit() {
+    List<List<FaultKind>> suits = ScalingUnderFaults.SUITS;
+    var deck = new Deck(7, suits);
+    var drawn = EnumSet.noneOf(FaultKind.class);
+    for (int round = 0; round < 50; round++) {
+      List<FaultKind> kinds = suits.stream().map(_ -> deck.draw().kind()).toList();
+      assertThat(suits).allSatisfy(suit -> assertThat(kinds).containsAnyElementsOf(suit));
+      drawn.addAll(kinds);
+    }
+    assertThat(drawn).hasSameElementsAs(suits.stream().flatMap(List::stream).toList());
   }
 
   private static List<Deck.Card> cards(long seed, int count) {

@@ -1,0 +1,20 @@
+# The clusters of the robustness test. Story.java fills in the words between @ signs.
+apiVersion: storage.sys/v1
+kind: RaftCluster
+metadata:
+  name: "@NAME@"
+spec:
+  replicas: 3
+  image: "@IMAGE@"
+  storageSize: 1Gi
+  snapshotInterval: "@SNAPSHOTS@"
+  electionTimeoutMs: 500
+  safetyMode: "@MODE@"
+  acknowledgeUnsafe: true
+  env:
+    - name: RAFT_FAULT_INJECTION
+      value: "true"
+  reconfig:
+    rateLimit: 60/min
+    maxParallel: 2
+    cooldownSeconds: 1
