@@ -12,6 +12,7 @@ import org.eclipse.jetty.websocket.api.Session;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.node.jetty.FragmentWriter;
+import sys.storage.raft.node.jetty.SessionWire;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
@@ -182,7 +183,7 @@ final class StreamReplyWriter {
 
   private void write(List<Answer> batch, Callback written) {
     if (batch.getFirst() instanceof Large(Payload frame)) {
-      FragmentWriter.send(session::sendPartialBinary, frame, account, written);
+      FragmentWriter.send(new SessionWire(session), frame, account, written);
     } else {
       List<StreamReply> replies = batch.stream().map(answer -> ((Small) answer).reply()).toList();
       session.sendBinary(StreamCodec.encodeReplies(replies), written);

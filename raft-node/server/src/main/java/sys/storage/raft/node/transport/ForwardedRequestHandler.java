@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.websocket.api.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.jetty.SessionWire;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.ThreadLanes;
@@ -65,7 +66,7 @@ final class ForwardedRequestHandler {
 
     private Connection(Session session) {
       session.setIdleTimeout(IDLE);
-      this.outbox = new Outbox(session::sendPartialBinary, account, session::disconnect);
+      this.outbox = new Outbox(new SessionWire(session), account, session::disconnect);
     }
 
     /**

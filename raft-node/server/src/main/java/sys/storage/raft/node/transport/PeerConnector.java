@@ -17,6 +17,7 @@ import org.eclipse.jetty.websocket.client.WebSocketClient;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpClients;
+import sys.storage.raft.node.jetty.SessionWire;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**
@@ -212,12 +213,14 @@ final class PeerConnector implements AutoCloseable {
 
     private final URI address;
     private final Session session;
+    private final SessionWire wire;
     private final PongListener pongs;
     private long lastPingNanos = System.nanoTime();
 
     private Connection(URI address, Session session, PongListener pongs) {
       this.address = address;
       this.session = session;
+      this.wire = new SessionWire(session);
       this.pongs = pongs;
     }
 
@@ -242,7 +245,7 @@ final class PeerConnector implements AutoCloseable {
         lastPingNanos = now;
         session.sendPing(ByteBuffer.allocate(0), Callback.NOOP);
       }
-      session.sendPartialBinary(part, last, written);
+      wire.write(part, last, written);
     }
 
     /** Blocks until the frame is written. */

@@ -171,6 +171,17 @@ class ArchitectureTest {
           .because("budgets that nothing adds up can exceed the heap (docs/storage.md)");
 
   @ArchTest
+  static final ArchRule fragmentsAreSentThroughSessionWire =
+      noClasses()
+          .that()
+          .resideInAPackage(NODE)
+          .should()
+          .accessTargetWhere(
+              DescribedPredicate.describe(
+                  "sendPartialBinary", access -> access.getName().equals("sendPartialBinary")))
+          .because("Jetty's method is not ready for the next message when its callback runs");
+
+  @ArchTest
   static final ArchRule theDiskIsTheFileSystemAlone =
       classes()
           .that()
