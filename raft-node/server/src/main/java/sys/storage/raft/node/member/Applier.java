@@ -122,13 +122,19 @@ final class Applier implements Work {
   }
 
   /**
-   * False for a snapshot, for many entries, and for a command that may touch many keys. A thread
-   * that helps with such work could not answer other members meanwhile, and would cause an
-   * election.
+   * False for a snapshot, for many entries, for a command that may touch many keys, and while other
+   * threads wait for the state. A thread that helps with such work could not answer other members
+   * meanwhile, and would cause an election.
    */
   @Override
   public boolean isShort() {
-    return waiting.sum(Task::length) <= SHORT_ENTRIES;
+    return waiting.sum(Task::length) <= SHORT_ENTRIES && !state.isContended();
+  }
+
+  @Override
+  public boolean takeIfShort() {
+    taken = waiting.takeAllIf(this::isShort);
+    return !taken.isEmpty();
   }
 
   private static int length(Effects.ToApply toApply) {

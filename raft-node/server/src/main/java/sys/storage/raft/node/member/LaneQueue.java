@@ -2,6 +2,7 @@ package sys.storage.raft.node.member;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 
 /**
@@ -34,9 +35,18 @@ final class LaneQueue<T> {
     return all;
   }
 
+  /** No item can be added between the test and the removal. */
+  synchronized List<T> takeAllIf(BooleanSupplier condition) {
+    return condition.getAsBoolean() ? takeAll() : List.of();
+  }
+
   /** Sums the weights of the queued items. */
   synchronized int sum(ToIntFunction<T> weight) {
-    return items.stream().mapToInt(weight).sum();
+    int sum = 0;
+    for (T item : items) {
+      sum += weight.applyAsInt(item);
+    }
+    return sum;
   }
 
   synchronized int size() {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * A lane with its own thread, which sleeps while there is no work.
@@ -166,7 +167,7 @@ final class ThreadLane implements Lane {
     while (woken && mayLend(rounds) && held.compareAndSet(false, true)) {
       long rest = 0;
       while (rest <= 0 && mayLend(rounds)) {
-        rest = round();
+        rest = round(Work::takeIfShort);
         rounds++;
       }
       boolean tooLate = asleepUntilNanos - System.nanoTime() > rest;
@@ -189,11 +190,11 @@ final class ThreadLane implements Lane {
    *
    * @return nanoseconds until there is more to do
    */
-  private long round() {
+  private long round(Predicate<Work> take) {
     Work mine = work.orElseThrow();
     woken = false;
     try {
-      if (mine.restNanos() <= 0 && mine.take()) {
+      if (mine.restNanos() <= 0 && take.test(mine)) {
         mine.carryOut();
       }
       return mine.restNanos();
@@ -231,7 +232,7 @@ final class ThreadLane implements Lane {
       AFTERWARDS.set(Optional.empty());
     }
     while (true) {
-      long rest = round();
+      long rest = round(Work::take);
       if (rest > 0 && !woken) {
         if (ending) {
           return;

@@ -37,4 +37,9 @@ public interface Work {
   default boolean isShort() {
     return true;
   }
+
+  /** Like {@link #take}, but takes nothing if long work has arrived since {@link #isShort}. */
+  default boolean takeIfShort() {
+    return isShort() && take();
+  }
 }

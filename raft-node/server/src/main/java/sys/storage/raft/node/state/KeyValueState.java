@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,7 +50,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   /** The highest {@link #featureLevel} that this release supports. */
   public static final int HIGHEST_FEATURE_LEVEL = LEVELS.size();
 
-  private final ReadWriteLock lock = new ReentrantReadWriteLock();
+  private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final LongReads longReads = new LongReads();
   private final RevisionSignal signal = new RevisionSignal();
   private final HistoryPins pins;
@@ -70,6 +69,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   private volatile int featureLevel;
   private volatile long memoryBytes;
   private volatile int leaseCount;
+  private volatile Leases leases;
   private volatile PermissionChecker rights = PermissionChecker.OF_ALL;
 
   private volatile Lineage lineage = Lineage.NONE;
@@ -92,6 +92,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     this.data = new StoredData(options);
     this.executor = new EntryExecutor(data, storage);
     this.keyspace = data.keyspace();
+    this.leases = keyspace.leases();
     publish();
   }
 
@@ -141,7 +142,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     revision = keyspace.revision();
     featureLevel = data.sessions().level();
     memoryBytes = keyspace.memoryBytes() - keyspace.compactor().surplusBytes();
-    leaseCount = keyspace.leases().count();
+    leases = keyspace.leases();
+    leaseCount = leases.count();
     rights = keyspace.rights();
   }
 
@@ -263,6 +265,11 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     } finally {
       lock.readLock().unlock();
     }
+  }
+
+  @Override
+  public boolean isContended() {
+    return lock.hasQueuedThreads();
   }
 
   @Override
@@ -443,9 +450,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return read(() -> keyspace.leases().granted());
   }
 
-  /** Returns the granted TTL of a lease in seconds, or empty if the lease does not exist. */
+  /**
+   * Returns the granted TTL of a lease in seconds, or empty if the lease does not exist. Never
+   * blocks, because Raft's event loop completes a renewal, and must not wait for a long command.
+   */
   public OptionalLong secondsOfLease(long id) {
-    return read(() -> keyspace.leases().secondsOf(id));
+    return leases.secondsOf(id);
   }
 
   /** Returns the next {@code limit} keys that are attached to a lease, in key order. */

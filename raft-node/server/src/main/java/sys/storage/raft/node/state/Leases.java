@@ -11,13 +11,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import sys.storage.raft.node.state.command.Key;
 
 /**
  * The granted leases, and the keys that are attached to them. Only the leader knows the remaining
  * time of a lease.
  *
- * <p>Any number of threads may read concurrently, provided that no thread writes.
+ * <p>Any number of threads may read concurrently, provided that no thread writes. {@link
+ * #secondsOf} may also be called during a write.
  */
 final class Leases implements AutoCloseable {
 
@@ -27,7 +29,7 @@ final class Leases implements AutoCloseable {
   private static final int NO_NUMBER = 0;
 
   /** The granted TTL in seconds, by lease id. */
-  private final SortedMap<Long, Long> granted = new TreeMap<>();
+  private final SortedMap<Long, Long> granted = new ConcurrentSkipListMap<>();
 
   /** The attached keys, each prefixed with its lease id. Created when the first key is attached. */
   private Optional<KeyIndex> keys = Optional.empty();

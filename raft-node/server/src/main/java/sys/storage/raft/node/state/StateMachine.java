@@ -39,6 +39,11 @@ public interface StateMachine {
   /** The index of the last applied entry; initially 0. */
   long appliedIndex();
 
+  /** Whether {@link #apply} may have to wait behind threads that are not running. Never blocks. */
+  default boolean isContended() {
+    return false;
+  }
+
   /** The newest revision; initially 0. Never blocks. */
   long revision();
 

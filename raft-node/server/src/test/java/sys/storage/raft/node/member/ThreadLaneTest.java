@@ -1,6 +1,7 @@
 package sys.storage.raft.node.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -46,8 +48,8 @@ class ThreadLaneTest {
       };
 
   /** Gives each item to a consumer, one at a time. */
-  private static final class Items implements Work {
-    private final LaneQueue<Integer> queue;
+  private static class Items implements Work {
+    final LaneQueue<Integer> queue;
     private final Consumer<Integer> consumer;
     private List<Integer> taken = List.of();
 
@@ -129,6 +131,41 @@ class ThreadLaneTest {
       queue.add(-1);
       assertThat(doers.take().getName()).isEqualTo("tested");
     }
+  }
+
+  @Test
+  void longWorkThatArrivesJustAfterAHelperHasCheckedIsLeftToTheLanesThread()
+      throws InterruptedException {
+    Thread helper = Thread.currentThread();
+    var doers = new LinkedBlockingQueue<Thread>();
+    var added = new AtomicBoolean();
+    ThreadLane lane = lane(true);
+    var items =
+        new Items(
+            lane,
+            item -> {
+              if (item < 0) {
+                doers.add(Thread.currentThread());
+              }
+            }) {
+          @Override
+          public long restNanos() {
+            if (Thread.currentThread() == helper && !added.getAndSet(true)) {
+              queue.add(-1);
+            }
+            return super.restNanos();
+          }
+        };
+    lane.begin(items);
+
+    await("a round of the helper")
+        .until(
+            () -> {
+              items.queue.add(1);
+              return added.get();
+            });
+
+    assertThat(doers.take().getName()).isEqualTo("tested");
   }
 
   /** Otherwise a leader would look at its log for each of the answers that came together. */

@@ -81,7 +81,7 @@ public final class NodeProcess implements AutoCloseable {
             "--peer-port=" + ports.peer(),
             "--admin-port=" + ports.admin(),
             "--etcd-port=" + ports.etcd(),
-            "--log-level=warn");
+            "--log-level=info");
     var builder =
         new ProcessBuilder(Stream.concat(command, flags.stream()).toList())
             .redirectErrorStream(true);
