@@ -225,6 +225,54 @@ public record NodeStatus(
         archive);
   }
 
+  /** Creates the status of a member whose data is not a copy. */
+  public NodeStatus(
+      Member member,
+      String state,
+      Optional<UUID> clusterId,
+      String role,
+      long term,
+      Optional<Member> leader,
+      ConfigurationView configuration,
+      long operatorEpoch,
+      long commitIndex,
+      long appliedIndex,
+      long durableIndex,
+      long lastIndex,
+      long lastTerm,
+      long snapshotIndex,
+      long revision,
+      List<Peer> peers,
+      String mode,
+      List<String> violations,
+      Optional<FeatureLevel> featureLevel,
+      Optional<String> full,
+      Optional<Tls> tls) {
+    this(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        Optional.empty());
+  }
+
   /** Creates the status of a member whose release predates feature levels. */
   public NodeStatus(
       Member member,
