@@ -106,8 +106,8 @@ deploy-unsafe-early: ## create an unsafe cluster: new members vote at once
 deploy-unsafe-nojoint: ## create an unsafe cluster: no joint consensus
 	@bin/deploy examples/raftcluster-unsafe-nojoint.yaml
 
-delete: ## delete the clusters defined in examples/
-	kubectl delete -f examples/ --ignore-not-found
+delete: ## delete the clusters that make deploy has created
+	@bin/deploy delete
 
 ##@ Develop
 .PHONY: build test lint conformance bench-checker test-api clean

@@ -112,6 +112,21 @@ class DeployTest {
             "the cluster does not have the image local/raft-operator:latest: make docker-build");
   }
 
+  @Test
+  void onlyAClusterThatTheScriptHasCreatedIsDeleted() throws Exception {
+    String label = "storage.sys/created-by=make-deploy";
+    String kubectl = "case $1 in get) echo %s ;; *) echo \"kubectl $*\" ;; esac";
+
+    tool("kubectl", kubectl.formatted(""));
+    assertThat(deploy("cluster.yaml")).startsWith("0 ").contains(label);
+
+    tool("kubectl", kubectl.formatted("raftcluster.storage.sys/production"));
+    assertThat(deploy("cluster.yaml")).startsWith("0 ").doesNotContain(label);
+    assertThat(deploy("delete"))
+        .startsWith("0 kubectl delete raftclusters -l " + label + "\n")
+        .contains("keeping production");
+  }
+
   private static Path program(String name) {
     return List.of("/bin", "/usr/bin").stream()
         .map(directory -> Path.of(directory, name))
