@@ -161,11 +161,11 @@ test-checker: ## compare the checker with a brute-force search on small random h
 SEQUENCES ?= 100000
 .PHONY: test-planner
 test-planner: ## test the operator's decisions against a model of Raft and Kubernetes, under every kind of fault: SEQUENCES=n, PLANNER_SEED=x to repeat
-	@status=0; seed=$(or $(PLANNER_SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); echo "test-planner: PLANNER_SEED=$$seed"; $(MAVEN) test-planner test -pl operator -am -Dtest=PlannerModelTest -Dsurefire.failIfNoSpecifiedTests=false \
+	@status=0; seed=$(or $(PLANNER_SEED),$(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); echo "test-planner: PLANNER_SEED=$$seed"; $(MAVEN) test-planner test -pl operator -am -Dtest=PlannerModelTest -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Djqwik.tries.default=$(SEQUENCES) -Dplanner.seed=$$seed || status=$$?; \
 	 grep -A 40 '^planner: ' target/test-planner.log | grep '^planner: \|^  [a-z].*[0-9]$$' || status=1; exit $$status
 
-EDITS_SEED ?= $(shell od -An -N4 -tu4 /dev/urandom | tr -d ' ')
+EDITS_SEED ?= $(or $(SEED),$(shell od -An -N4 -tu4 /dev/urandom | tr -d ' '))
 .PHONY: test-edits
 test-edits: ## test the operator while other writers edit and delete its objects, its calls fail, backups meet obstacles, and it is installed, removed and upgraded between deletions: SEQUENCES=n, EDITS_SEED=x to repeat
 	@status=0; seed=$(EDITS_SEED); echo "test-edits: EDITS_SEED=$$seed"; $(MAVEN) test-edits test -pl operator -am -Dtest='EditsTest,TlsSwitchTest,LifecycleTest' -Dsurefire.failIfNoSpecifiedTests=false \
@@ -239,7 +239,7 @@ test-etcd: SEQUENCES = 1000
 test-etcd: build ## send the same commands and random requests to etcd and to a RaftCluster, and compare the responses: ETCD_BIN=FILE with etcdctl in the same directory, SEQUENCES=n, ETCD_SEED=x to repeat
 	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
 	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),1) || status=$$?; \
+	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1) || status=$$?; \
 	 grep -a '^etcd: ' target/test-etcd.log || status=1; exit $$status
 
 FROM ?= 8df3dd63
@@ -278,7 +278,7 @@ ROUNDS ?= 200
 .PHONY: torture
 torture: build ## kill -9 one, two or all three members at once under load: ROUNDS=n, TORTURE_SEED=x
 	@status=0; $(MAVEN) torture test -pl test-harness/scenarios -am -Dtest=TortureTest -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dexcluded.groups=real -Dtorture.rounds=$(ROUNDS) $(if $(TORTURE_SEED),-Dtorture.seed=$(TORTURE_SEED)) || status=$$?; \
+	  -Dexcluded.groups=real -Dtorture.rounds=$(ROUNDS) -Dtorture.seed=$(or $(TORTURE_SEED),$(SEED),1) || status=$$?; \
 	 grep '^kill -9: ' target/torture.log || status=1; exit $$status
 
 DURATION ?= 5m
