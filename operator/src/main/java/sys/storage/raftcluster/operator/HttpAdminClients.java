@@ -9,9 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
@@ -29,8 +34,12 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
    */
   private static final Duration IDLE = Duration.ofMinutes(5);
 
+  /** Pods get new addresses over time. Above this count, all addresses are checked again. */
+  private static final int MOST_IDENTIFIED = 10_000;
+
   private final HttpClient http = builder().build();
   private final Map<Authorization, Client> clients = new HashMap<>();
+  private final Set<String> identified = ConcurrentHashMap.newKeySet();
   private final int port;
 
   public HttpAdminClients() {
@@ -66,12 +75,40 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
       Optional<HttpClient> tls,
       int port,
       MemberTlsSettings access,
-      AdminSecrets secrets)
+      AdminSecrets secrets,
+      Set<String> identified)
       implements AdminClients {
+
+    private boolean isCertified(String address) {
+      return tls.isPresent() && access.hosts().containsKey(address);
+    }
+
+    @Override
+    public Optional<String> whyNoMemberAt(String address) {
+      if (isCertified(address) || identified.contains(address)) {
+        return Optional.empty();
+      }
+      Optional<String> reason =
+          switch (with(AdminSecrets.NONE).at(address).status(false)) {
+            case Answer.Ok<NodeStatus> _ -> Optional.empty();
+            case Answer.Refused<NodeStatus>(Problem problem) ->
+                problem.type().equals(Problem.UNAUTHORIZED)
+                    ? Optional.empty()
+                    : Optional.of(problem.detail());
+            case Answer.Unreachable<NodeStatus>(String why) -> Optional.of(why);
+          };
+      if (reason.isEmpty()) {
+        if (identified.size() >= MOST_IDENTIFIED) {
+          identified.clear();
+        }
+        identified.add(address);
+      }
+      return reason;
+    }
 
     @Override
     public AdminApi at(String address) {
-      boolean certified = tls.isPresent() && access.hosts().containsKey(address);
+      boolean certified = isCertified(address);
       String host = address.contains(":") ? "[" + address + "]" : address;
       return new AdminClient(
           certified ? tls.get() : plain,
@@ -82,7 +119,7 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
 
     @Override
     public AdminClients with(AdminSecrets others) {
-      return new Cluster(plain, tls, port, access, others);
+      return new Cluster(plain, tls, port, access, others, identified);
     }
   }
 
@@ -97,8 +134,13 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
   }
 
   @Override
+  public Optional<String> whyNoMemberAt(String address) {
+    return over(MemberTlsSettings.PLAIN).whyNoMemberAt(address);
+  }
+
+  @Override
   public AdminClients over(MemberTlsSettings access) {
-    return new Cluster(http, client(access), port, access, AdminSecrets.NONE);
+    return new Cluster(http, client(access), port, access, AdminSecrets.NONE, identified);
   }
 
   private Optional<HttpClient> client(MemberTlsSettings access) {

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -18,18 +19,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Member;
+import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.Configuration;
+import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 import sys.storage.raftcluster.operator.tls.Pki;
@@ -63,6 +69,44 @@ class HttpAdminClientsTest {
         });
     made.start();
     return made.getAddress().getPort();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "401 | {\"type\":\"unauthorized\",\"title\":\"t\",\"status\":401,\"detail\":\"d\"} | true",
+        "401 | please sign in | false",
+        "200 | <html>a proxy</html> | false",
+        "404 | {\"type\":\"about:blank\",\"title\":\"t\",\"status\":404,\"detail\":\"d\"} | false"
+      })
+  void anAddressIsCheckedWithoutTheSecret(int status, String body, boolean member)
+      throws IOException {
+    var sawSecret = new CopyOnWriteArrayList<Boolean>();
+    HttpServer made = HttpServer.create(address(), 0);
+    server = Optional.of(made);
+    made.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            sawSecret.add(exchange.getRequestHeaders().containsKey(AdminSecrets.HEADER));
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+          }
+        });
+    made.start();
+
+    try (var nodes = new HttpAdminClients(made.getAddress().getPort())) {
+      AdminClients withSecret = nodes.with(AdminSecrets.of("s".repeat(32)));
+      Optional<String> reason =
+          await("an answer")
+              .until(
+                  () -> withSecret.whyNoMemberAt(LOOPBACK),
+                  it -> !it.orElse("").contains("TimeoutException"));
+
+      assertThat(reason.isEmpty()).isEqualTo(member);
+      assertThat(sawSecret).containsOnly(false);
+    }
   }
 
   /** A member that asks its callers for a certificate. */

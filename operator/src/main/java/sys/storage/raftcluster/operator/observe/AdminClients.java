@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.observe;
 
+import java.util.Optional;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminSecrets;
 
@@ -13,6 +14,16 @@ public interface AdminClients {
    * @param address the IP address of the member's pod
    */
   AdminApi at(String address);
+
+  /**
+   * Checks that a member answers at an address, without sending a secret. For an operator outside
+   * Kubernetes, a pod address may lead to a proxy or a VPN.
+   *
+   * @return the reason not to call the address, or empty if a member has answered there
+   */
+  default Optional<String> whyNoMemberAt(String address) {
+    return Optional.empty();
+  }
 
   /** Returns clients for the same members that use TLS where the given settings require it. */
   default AdminClients over(MemberTlsSettings access) {

@@ -97,7 +97,13 @@ public final class NodeObserver {
       return new LookupResult.Unreachable<>(
           pod.problem().map(PodProblem::text).orElse("its pod has no address yet"));
     }
-    return seen(pod, nodes.at(pod.address().get()).status(false));
+    String address = pod.address().get();
+    return seen(
+        pod,
+        nodes
+            .whyNoMemberAt(address)
+            .<Answer<NodeStatus>>map(Answer.Unreachable::new)
+            .orElseGet(() -> nodes.at(address).status(false)));
   }
 
   private static LookupResult<NodeStatus> seen(ObservedPod pod, Answer<NodeStatus> answer) {
