@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import sys.storage.harness.scenarios.cluster.Await;
 import sys.storage.harness.scenarios.cluster.Cluster;
+import sys.storage.harness.scenarios.cluster.NodeReach;
+import sys.storage.harness.scenarios.cluster.VerifiedReach;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 
 /** The RaftClusters that a benchmark creates for itself. Thread-safe. */
@@ -17,6 +19,7 @@ final class OwnClusters {
 
   private final Laboratory laboratory;
   private final Path resource;
+  private final NodeReach reach = new VerifiedReach();
   private final List<Cluster> created = new ArrayList<>();
 
   OwnClusters(Laboratory laboratory, Path resource) {
@@ -41,7 +44,7 @@ final class OwnClusters {
     cluster.create(manifest.toString());
     // If the name was taken, the call above has failed, and that cluster is never deleted.
     created.add(cluster);
-    return new Site(cluster, laboratory.processes());
+    return new Site(cluster, reach, laboratory.processes());
   }
 
   /** Returns when the clusters, their pods and their claims are gone. */

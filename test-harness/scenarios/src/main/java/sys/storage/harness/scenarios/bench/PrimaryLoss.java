@@ -175,7 +175,12 @@ final class PrimaryLoss {
 
   private String fetchDiverged() throws IOException, InterruptedException {
     Pod leader = Leader.of(former.site().members()).view().pod();
-    URI uri = Site.address(leader, NodeReach.ADMIN_PORT).orElseThrow().resolve("/admin/diverged");
+    URI uri =
+        former
+            .site()
+            .address(leader, NodeReach.ADMIN_PORT)
+            .orElseThrow()
+            .resolve("/admin/diverged");
     HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(ANSWER_WITHIN);
     former.site().cluster().adminSecrets().values().stream()
         .findFirst()

@@ -41,7 +41,7 @@ record Region(Site site, DelayingProxy link, Duration roundTrip) implements Auto
 
   private static Optional<InetSocketAddress> readyMember(Site site) {
     try {
-      List<URI> ready = Site.apiAddresses(Site.ready(site.cluster().pods()));
+      List<URI> ready = site.apiAddresses(Site.ready(site.cluster().pods()));
       return ready.isEmpty()
           ? Optional.empty()
           : Optional.of(

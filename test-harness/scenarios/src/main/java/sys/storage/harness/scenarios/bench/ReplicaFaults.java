@@ -89,7 +89,7 @@ final class ReplicaFaults {
     try (var history = new HistoryRecorder(file);
         Load load = Load.start(LOAD, history, members.tls(), members.apiAddresses());
         var readers =
-            new ReplicaReaders(LOAD, history, members.tls(), Site.apiAddresses(replicas))) {
+            new ReplicaReaders(LOAD, history, members.tls(), site.apiAddresses(replicas))) {
       Await.pause(CALM_MILLIS);
       inject(history, "the leader is killed", () -> killLeader(load));
       inject(history, "a replica is cut off", () -> cutOff(replicas.getFirst()));
@@ -152,7 +152,7 @@ final class ReplicaFaults {
     site.cluster().deletePodNow(replica.getMetadata().getName());
     String uid = replica.getMetadata().getUid();
     readers.endpoints(
-        Site.apiAddresses(
+        site.apiAddresses(
             site.awaitReplicas(Replicas.COUNT, pod -> !pod.getMetadata().getUid().equals(uid))));
   }
 

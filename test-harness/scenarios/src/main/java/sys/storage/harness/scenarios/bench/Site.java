@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import sys.storage.harness.scenarios.cluster.Await;
 import sys.storage.harness.scenarios.cluster.Cluster;
-import sys.storage.harness.scenarios.cluster.DirectReach;
 import sys.storage.harness.scenarios.cluster.MemberView;
 import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.cluster.NodeReach;
@@ -22,26 +21,25 @@ import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 
 /** A cluster of three voters whose pod addresses are directly reachable from this machine. */
-record Site(Cluster cluster, Members members) implements AutoCloseable {
+record Site(Cluster cluster, Members members, NodeReach reach) implements AutoCloseable {
 
   static final int VOTERS = 3;
 
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
-  private static final NodeReach REACH = new DirectReach();
 
-  Site(Cluster cluster, PodProcesses processes) {
-    this(cluster, new Members(cluster, REACH, processes, ANSWER_WITHIN));
+  Site(Cluster cluster, NodeReach reach, PodProcesses processes) {
+    this(cluster, new Members(cluster, reach, processes, ANSWER_WITHIN), reach);
   }
 
   String name() {
     return cluster.name();
   }
 
-  static Optional<URI> address(Pod pod, int port) {
-    return REACH.reach(pod, port);
+  Optional<URI> address(Pod pod, int port) {
+    return reach.reach(pod, port);
   }
 
-  static List<URI> apiAddresses(List<Pod> pods) {
+  List<URI> apiAddresses(List<Pod> pods) {
     return pods.stream().flatMap(pod -> address(pod, NodeReach.API_PORT).stream()).toList();
   }
 
@@ -66,6 +64,9 @@ record Site(Cluster cluster, Members members) implements AutoCloseable {
         "all voters of %s ready".formatted(name()),
         Bench.READY_WITHIN,
         () -> {
+          if (members.apiAddresses().size() < VOTERS) {
+            return false;
+          }
           List<MemberView> voters = members.observe();
           return voters.stream().filter(voter -> voter.ready() && voter.term() > 0).count()
                   == VOTERS

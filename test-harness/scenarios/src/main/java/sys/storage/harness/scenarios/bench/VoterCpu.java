@@ -47,7 +47,7 @@ final class VoterCpu implements AutoCloseable {
   }
 
   private double exported(Pod pod) throws IOException, InterruptedException {
-    URI metrics = Site.address(pod, NodeReach.API_PORT).orElseThrow().resolve("/metrics");
+    URI metrics = site.address(pod, NodeReach.API_PORT).orElseThrow().resolve("/metrics");
     return http.send(
             HttpRequest.newBuilder(metrics).timeout(ANSWER_WITHIN).build(), BodyHandlers.ofString())
         .body()

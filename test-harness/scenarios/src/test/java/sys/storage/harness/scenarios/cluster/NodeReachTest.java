@@ -2,6 +2,7 @@ package sys.storage.harness.scenarios.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -10,16 +11,19 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raftcluster.operator.workload.Labels;
 
-class EitherReachTest {
+class NodeReachTest {
 
   private static final URI TUNNEL = URI.create("http://127.0.0.1:1");
 
+  private static final IntFunction<NodeReach> EITHER = port -> new EitherReach(new Tunnel(), port);
   private static final Pod POD =
       new PodBuilder()
           .withNewMetadata()
@@ -30,6 +34,10 @@ class EitherReachTest {
           .endSpec()
           .withNewStatus()
           .withPodIP(InetAddress.getLoopbackAddress().getHostAddress())
+          .addNewCondition()
+          .withType("Ready")
+          .withStatus("True")
+          .endCondition()
           .endStatus()
           .build();
 
@@ -46,9 +54,11 @@ class EitherReachTest {
 
   @Test
   void aMemberThatAnswersAtThePodAddressIsReachedDirectly() throws IOException {
-    assertThat(reachOfServerThatAnswers(200, "{\"member\":{\"name\":\"demo-0\"}}"))
-        .isNotEqualTo(TUNNEL)
-        .hasHost(POD.getStatus().getPodIP());
+    for (IntFunction<NodeReach> reach : List.of(EITHER, VerifiedReach::new)) {
+      assertThat(reachOfServerThatAnswers(reach, 200, "{\"member\":{\"name\":\"demo-0\"}}"))
+          .isNotEqualTo(TUNNEL)
+          .hasHost(POD.getStatus().getPodIP());
+    }
   }
 
   /** On a laptop, a proxy or a VPN may accept connections to the pod addresses of kind. */
@@ -62,10 +72,20 @@ class EitherReachTest {
         "200 | {\"member\":{\"name\":\"other-0\"}}"
       })
   void anotherServerAtThePodAddressIsNotUsed(int status, String body) throws IOException {
-    assertThat(reachOfServerThatAnswers(status, body)).isEqualTo(TUNNEL);
+    assertThat(reachOfServerThatAnswers(EITHER, status, body)).isEqualTo(TUNNEL);
+    assertThatThrownBy(() -> reachOfServerThatAnswers(VerifiedReach::new, status, body))
+        .hasMessageContaining("demo-0 is ready, but does not answer");
   }
 
-  private static URI reachOfServerThatAnswers(int status, String body) throws IOException {
+  @Test
+  void aBenchmarkGetsNoAddressBeforeAPodIsReady() {
+    Pod starting = new PodBuilder(POD).editStatus().withConditions(List.of()).endStatus().build();
+
+    assertThat(new VerifiedReach(TUNNEL.getPort()).reach(starting, NodeReach.API_PORT)).isEmpty();
+  }
+
+  private static URI reachOfServerThatAnswers(
+      IntFunction<NodeReach> ofPort, int status, String body) throws IOException {
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
@@ -77,7 +97,7 @@ class EitherReachTest {
         });
     server.start();
     int port = server.getAddress().getPort();
-    try (var reach = new EitherReach(new Tunnel(), port)) {
+    try (NodeReach reach = ofPort.apply(port)) {
       return reach.reach(POD, port).orElseThrow();
     } finally {
       server.stop(0);
