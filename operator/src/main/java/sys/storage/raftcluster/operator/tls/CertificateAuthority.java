@@ -31,6 +31,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
@@ -121,7 +122,7 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
           false,
           new GeneralNames(
               names.stream()
-                  .map(name -> new GeneralName(GeneralName.dNSName, name))
+                  .map(CertificateAuthority::alternativeName)
                   .toArray(GeneralName[]::new)));
       return new MemberKeyMaterial(
           List.of(sign(builder, key)), keys.getPrivate(), List.of(certificate));
@@ -129,6 +130,11 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
       throw new IllegalStateException(
           "the certificate of %s cannot be signed".formatted(cluster), e);
     }
+  }
+
+  private static GeneralName alternativeName(String host) {
+    return new GeneralName(
+        IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
   }
 
   Map<String, String> texts() {

@@ -48,7 +48,7 @@ public record MemberKeyMaterial(
   /**
    * Creates an authority and signs a certificate, for members that no operator manages.
    *
-   * @param names the members' host names
+   * @param names the members' host names or IP addresses
    */
   public static MemberKeyMaterial selfSigned(String cluster, List<String> names, Instant now) {
     return CertificateAuthority.draw(cluster, now).sign(cluster, names, now);

@@ -13,6 +13,7 @@ import sys.storage.harness.scenarios.cluster.Members;
 import sys.storage.harness.scenarios.cluster.StepFailed;
 import sys.storage.harness.scenarios.compare.NewClusters;
 import sys.storage.harness.scenarios.compare.Rivals;
+import sys.storage.harness.scenarios.compare.StorePairs;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.harness.scenarios.laboratory.LaboratoryException;
 import sys.storage.harness.scenarios.terminal.Ink;
@@ -31,6 +32,7 @@ public final class Bench {
   private final BenchOptions options;
   private final Optional<NewClusters> newClusters;
   private final Optional<Rivals> rivals;
+  private final Optional<StorePairs> pairs;
   private final OwnClusters ownClusters;
 
   /**
@@ -47,6 +49,10 @@ public final class Bench {
     this.projectRoot = projectRoot;
     this.ownClusters = new OwnClusters(laboratory, options.resource());
     Path stores = laboratory.home().directory().resolve("compare");
+    this.pairs =
+        options.parts().contains(Part.WORKLOADS)
+            ? Optional.of(new StorePairs(projectRoot, stores))
+            : Optional.empty();
     this.newClusters =
         options.parts().contains(Part.ORDINARY)
             ? Optional.of(new NewClusters(projectRoot, stores))
@@ -69,6 +75,10 @@ public final class Bench {
             + ": three members and their clients on %d processors"
                 .formatted(environment.processors()));
     var results = new Results(options.directory(), environment, options.quick());
+    if (pairs.isPresent()) {
+      begin(Part.WORKLOADS);
+      new Workloads(pairs.get(), terminal, results, options).run();
+    }
     if (newClusters.isPresent()) {
       begin(Part.ORDINARY);
       new Ordinary(newClusters.get(), terminal, results).run(options);
@@ -78,7 +88,7 @@ public final class Bench {
       new Comparison(rivals.get(), terminal, results).run(options);
     }
     List<Part> parts = new ArrayList<>(options.parts());
-    parts.removeAll(List.of(Part.COMPARE, Part.ORDINARY));
+    parts.removeAll(List.of(Part.WORKLOADS, Part.COMPARE, Part.ORDINARY));
     if (!parts.isEmpty()) {
       laboratory.start(_ -> {});
     }
@@ -123,7 +133,7 @@ public final class Bench {
               new Snapshots(laboratory, cluster, members, terminal, results).run(options);
           case BACKUP -> new Backups(laboratory, members, terminal, results).run(options);
           case SCALE -> new Scale(cluster, members, terminal, results, options).run();
-          case ORDINARY, COMPARE, REPLICAS, STANDBY ->
+          case WORKLOADS, ORDINARY, COMPARE, REPLICAS, STANDBY ->
               throw new IllegalArgumentException(part + " does not use this cluster");
         }
       }
@@ -132,6 +142,7 @@ public final class Bench {
 
   /** Stops everything that the benchmarks have started. Thread-safe. */
   public void stop() {
+    pairs.ifPresent(StorePairs::close);
     newClusters.ifPresent(NewClusters::close);
     rivals.ifPresent(Rivals::close);
     try {

@@ -30,6 +30,7 @@ public record BenchOptions(
 
   /** A benchmark that can be run on its own. */
   public enum Part {
+    WORKLOADS,
     ORDINARY,
     STEADY_STATE,
     FAILOVER,

@@ -20,6 +20,7 @@ import sys.storage.harness.scenarios.bench.BenchOptions;
 import sys.storage.harness.scenarios.bench.BenchOptions.Part;
 import sys.storage.harness.scenarios.cluster.StepFailed;
 import sys.storage.harness.scenarios.compare.Rivals;
+import sys.storage.harness.scenarios.compare.StorePairs;
 import sys.storage.harness.scenarios.laboratory.Laboratory;
 import sys.storage.harness.scenarios.terminal.Terminal;
 
@@ -41,6 +42,9 @@ import sys.storage.harness.scenarios.terminal.Terminal;
       "'replicas' and 'standby' run once, whatever --runs says. With --cluster=current, this"
           + " machine must reach the pod addresses. For 'standby', the pods must also reach this"
           + " machine.",
+      "'workloads' compares the CPU time per operation with etcd's, under six workloads of etcd's"
+          + " benchmark program, also with TLS and users. It then adds idle clients, leases and keys."
+          + " It needs etcd (or ETCD_BIN), and Go (or ETCD_BENCHMARK_BIN).",
       "'ordinary' compares with etcd on new clusters under light load, which is what users see"
           + " first. 'compare' compares peak write and read throughput with etcd. Both need etcd"
           + " (or ETCD_BIN); 'compare' also needs h2load.",
@@ -59,8 +63,8 @@ final class BenchCommand implements Callable<Integer> {
       arity = "0..*",
       description =
           "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except scale, backup,"
-              + " replicas and standby. By default, ordinary and compare run only if their programs are installed and"
-              + " --quick is not set.")
+              + " replicas and standby. By default, workloads, ordinary and compare run only if"
+              + " their programs are installed and --quick is not set.")
   private List<Part> parts = List.of();
 
   @Option(
@@ -193,7 +197,12 @@ final class BenchCommand implements Callable<Integer> {
     if (!quick && !compares) {
       terminal.line("skipping ordinary and compare: etcd or h2load is not installed");
     }
+    boolean workloads = !quick && StorePairs.areAvailable(Place.root());
+    if (!quick && !workloads) {
+      terminal.line("skipping workloads: etcd or its benchmark program is missing");
+    }
     return Stream.of(Part.values())
+        .filter(part -> workloads || part != Part.WORKLOADS)
         .filter(part -> part != Part.SCALE && part != Part.BACKUP)
         .filter(part -> part != Part.REPLICAS && part != Part.STANDBY)
         .filter(part -> compares || (part != Part.ORDINARY && part != Part.COMPARE))

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,9 @@ import sys.storage.harness.scenarios.laboratory.BackgroundProcess;
 import sys.storage.harness.scenarios.laboratory.FreePorts;
 import sys.storage.harness.scenarios.laboratory.LabHome;
 import sys.storage.harness.scenarios.laboratory.Launcher;
+import sys.storage.harness.scenarios.laboratory.LoopbackCertificate;
 import sys.storage.harness.scenarios.laboratory.Waiting;
+import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 
@@ -41,13 +44,16 @@ final class EtcdStore implements HttpStore {
   private final Path program;
   private final LabHome home;
   private final Launcher launcher;
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Optional<LoopbackCertificate> certificate;
+  private final HttpClient http;
   private final Metrics metrics = new Metrics();
   private final List<Member> members = new ArrayList<>();
   private Optional<Member> leader = Optional.empty();
   private String version = "";
 
-  EtcdStore(Path program, LabHome home) {
+  EtcdStore(Path program, LabHome home, Optional<LoopbackCertificate> certificate) {
+    this.certificate = certificate;
+    this.http = LoopbackCertificate.httpClient(certificate);
     this.program = program;
     this.home = home;
     this.launcher = new Launcher(home);
@@ -57,8 +63,7 @@ final class EtcdStore implements HttpStore {
   public void start() throws IOException {
     home.create();
     List<Integer> ports = IntStream.range(0, 2 * MEMBERS).mapToObj(_ -> FreePorts.next()).toList();
-    List<String> peers =
-        ports.subList(MEMBERS, 2 * MEMBERS).stream().map(EtcdStore::address).toList();
+    List<String> peers = ports.subList(MEMBERS, 2 * MEMBERS).stream().map(this::address).toList();
     String cluster =
         IntStream.range(0, MEMBERS)
             .mapToObj(number -> name(number) + "=" + peers.get(number))
@@ -72,18 +77,31 @@ final class EtcdStore implements HttpStore {
   }
 
   private Member start(int number, String client, String peer, String cluster) {
-    List<String> command =
-        List.of(
-            program.toString(),
-            "--name=" + name(number),
-            "--data-dir=" + home.directory().resolve(name(number)),
-            "--log-level=error",
-            "--listen-client-urls=" + client,
-            "--advertise-client-urls=" + client,
-            "--listen-peer-urls=" + peer,
-            "--initial-advertise-peer-urls=" + peer,
-            "--initial-cluster=" + cluster);
+    var command = new ArrayList<String>();
+    Collections.addAll(
+        command,
+        program.toString(),
+        "--name=" + name(number),
+        "--data-dir=" + home.directory().resolve(name(number)),
+        "--log-level=error",
+        "--listen-client-urls=" + client,
+        "--advertise-client-urls=" + client,
+        "--listen-peer-urls=" + peer,
+        "--initial-advertise-peer-urls=" + peer,
+        "--initial-cluster=" + cluster);
+    certificate.ifPresent(it -> command.addAll(tlsFlags(it.directory())));
     return new Member(launcher.start(name(number), command, Map.of()), URI.create(client));
+  }
+
+  /** As in a RaftCluster, members present certificates to each other, and clients need none. */
+  private static List<String> tlsFlags(Path files) {
+    return List.of(
+        "--cert-file=" + files.resolve(TlsFiles.CERTIFICATE),
+        "--key-file=" + files.resolve(TlsFiles.KEY),
+        "--peer-cert-file=" + files.resolve(TlsFiles.CERTIFICATE),
+        "--peer-key-file=" + files.resolve(TlsFiles.KEY),
+        "--peer-trusted-ca-file=" + files.resolve(TlsFiles.AUTHORITY),
+        "--peer-client-cert-auth");
   }
 
   /** Returns whether the member knows a leader. Records the member if it is the leader itself. */
@@ -188,8 +206,8 @@ final class EtcdStore implements HttpStore {
     return "etcd-" + number;
   }
 
-  private static String address(int port) {
-    return "http://127.0.0.1:" + port;
+  private String address(int port) {
+    return (certificate.isPresent() ? "https" : "http") + "://127.0.0.1:" + port;
   }
 
   private static String base64(String text) {

@@ -39,7 +39,9 @@ public final class NewClusters implements AutoCloseable {
   public List<Figure> useOurs(Duration steady, Duration length)
       throws IOException, InterruptedException {
     return use(
-        () -> new RaftStore(node, new LabHome(directory.resolve("new-raftcluster"))),
+        () ->
+            new RaftStore(
+                node, new LabHome(directory.resolve("new-raftcluster")), Optional.empty()),
         steady,
         length);
   }
@@ -48,7 +50,9 @@ public final class NewClusters implements AutoCloseable {
   public List<Figure> useEtcd(Duration steady, Duration length)
       throws IOException, InterruptedException {
     return use(
-        () -> new EtcdStore(etcd, new LabHome(directory.resolve("new-etcd"))), steady, length);
+        () -> new EtcdStore(etcd, new LabHome(directory.resolve("new-etcd")), Optional.empty()),
+        steady,
+        length);
   }
 
   private synchronized <T extends Store> T begin(T store) {

@@ -2,10 +2,10 @@ package sys.storage.harness.scenarios.compare;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +15,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import sys.storage.harness.scenarios.laboratory.LoopbackCertificate;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
 
@@ -39,11 +40,7 @@ final class OrdinaryUse implements AutoCloseable {
     this.members = members;
     this.channels =
         members.addresses().stream()
-            .map(
-                address ->
-                    NettyChannelBuilder.forAddress(address.getHost(), address.getPort())
-                        .usePlaintext()
-                        .build())
+            .map(address -> LoopbackCertificate.channel(address, Optional.empty()))
             .toList();
   }
 
@@ -113,7 +110,10 @@ final class OrdinaryUse implements AutoCloseable {
     add(name + ", p99", "ms", micros.getValueAtPercentile(99) / 1e3);
   }
 
-  /** Sends writes on a fixed schedule. A late write does not shift the schedule of later ones. */
+  /**
+   * Sends writes on a fixed schedule. Each is timed from when it was due, so a stall counts against
+   * all writes that it delays.
+   */
   private Histogram write(Duration length) {
     var micros = new Histogram(3);
     long begin = System.nanoTime();
@@ -123,9 +123,9 @@ final class OrdinaryUse implements AutoCloseable {
       for (long rest = due - System.nanoTime(); rest > 0; rest = due - System.nanoTime()) {
         LockSupport.parkNanos(rest);
       }
-      long sent = System.nanoTime();
+
       put(channels.get(number % channels.size()), number);
-      micros.recordValue((System.nanoTime() - sent) / 1_000);
+      micros.recordValue((System.nanoTime() - due) / 1_000);
     }
     return micros;
   }

@@ -7,8 +7,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import sys.storage.harness.scenarios.laboratory.LabHome;
 import sys.storage.harness.scenarios.laboratory.LocalMembers;
+import sys.storage.harness.scenarios.laboratory.LoopbackCertificate;
 
 /** A cluster of this project. */
 final class RaftStore implements HttpStore {
@@ -22,8 +24,8 @@ final class RaftStore implements HttpStore {
    *
    * @param node the program that starts a member
    */
-  RaftStore(Path node, LabHome home) {
-    this.members = new LocalMembers(List.of(node.toString()), home);
+  RaftStore(Path node, LabHome home, Optional<LoopbackCertificate> certificate) {
+    this.members = new LocalMembers(List.of(node.toString()), home, certificate);
   }
 
   @Override

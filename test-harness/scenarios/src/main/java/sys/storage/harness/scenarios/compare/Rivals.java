@@ -40,8 +40,10 @@ public final class Rivals implements AutoCloseable {
     Files.createDirectories(directory);
     this.ours =
         new RaftStore(
-            projectRoot.resolve("bin/raft-node"), new LabHome(directory.resolve("raftcluster")));
-    this.etcd = new EtcdStore(program, new LabHome(directory.resolve("etcd")));
+            projectRoot.resolve("bin/raft-node"),
+            new LabHome(directory.resolve("raftcluster")),
+            Optional.empty());
+    this.etcd = new EtcdStore(program, new LabHome(directory.resolve("etcd")), Optional.empty());
     this.ratis =
         Optional.ofNullable(System.getenv("RATIS_CLASS_PATH"))
             .map(classPath -> new RatisStore(classPath, new LabHome(directory.resolve("ratis"))));
@@ -62,7 +64,7 @@ public final class Rivals implements AutoCloseable {
                         + " ETCD_BIN to its program"));
   }
 
-  private static Optional<Path> program(String variable, String name) {
+  static Optional<Path> program(String variable, String name) {
     String named = System.getenv().getOrDefault(variable, "");
     Stream<Path> places =
         named.isEmpty()

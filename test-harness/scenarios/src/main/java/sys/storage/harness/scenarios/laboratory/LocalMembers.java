@@ -7,10 +7,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminClient;
@@ -37,7 +38,8 @@ public final class LocalMembers implements AutoCloseable {
   private final List<String> command;
   private final LabHome home;
   private final Launcher launcher;
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Optional<LoopbackCertificate> certificate;
+  private final HttpClient http;
   private final List<Node> nodes = new ArrayList<>();
 
   /**
@@ -47,6 +49,14 @@ public final class LocalMembers implements AutoCloseable {
    * @param home the directory for data and logs, which {@link #close} removes
    */
   public LocalMembers(List<String> command, LabHome home) {
+    this(command, home, Optional.empty());
+  }
+
+  /** Prepares a cluster that uses TLS on all ports if a certificate is given. */
+  public LocalMembers(
+      List<String> command, LabHome home, Optional<LoopbackCertificate> certificate) {
+    this.certificate = certificate;
+    this.http = LoopbackCertificate.httpClient(certificate);
     this.command = List.copyOf(command);
     this.home = home;
     this.launcher = new Launcher(home);
@@ -82,22 +92,24 @@ public final class LocalMembers implements AutoCloseable {
 
   private Node node(int number, Ports ports, Map<String, String> environment) {
     String address = address(number);
-    Stream<String> flags =
-        Stream.of(
-            "--name=" + number,
-            "--peer-host=127.0.0.{name}",
-            "--bind-address=" + address,
-            "--data-dir=" + home.directory().resolve("data-" + number),
-            "--client-port=" + ports.api(),
-            "--etcd-port=" + ports.etcd(),
-            "--peer-port=" + ports.peers(),
-            "--admin-port=" + ports.admin());
+    var words = new ArrayList<>(command);
+    Collections.addAll(
+        words,
+        "--name=" + number,
+        "--peer-host=127.0.0.{name}",
+        "--bind-address=" + address,
+        "--data-dir=" + home.directory().resolve("data-" + number),
+        "--client-port=" + ports.api(),
+        "--etcd-port=" + ports.etcd(),
+        "--peer-port=" + ports.peers(),
+        "--admin-port=" + ports.admin());
+    certificate.ifPresent(it -> words.add("--tls-dir=" + it.directory()));
+    String host = (certificate.isPresent() ? "https://" : "http://") + address + ":";
     return new Node(
-        launcher.start(name(number), Stream.concat(command.stream(), flags).toList(), environment),
-        URI.create("http://%s:%d".formatted(address, ports.api())),
-        URI.create("http://%s:%d".formatted(address, ports.etcd())),
-        new AdminClient(
-            http, URI.create("http://%s:%d".formatted(address, ports.admin())), TIMEOUT));
+        launcher.start(name(number), words, environment),
+        URI.create(host + ports.api()),
+        URI.create(host + ports.etcd()),
+        new AdminClient(http, URI.create(host + ports.admin()), TIMEOUT));
   }
 
   private static NodeStatus awaitStatus(Node node) {

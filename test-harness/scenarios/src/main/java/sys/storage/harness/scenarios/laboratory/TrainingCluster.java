@@ -3,9 +3,7 @@ package sys.storage.harness.scenarios.laboratory;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +20,6 @@ import sys.storage.raft.client.kv.Outcome;
 import sys.storage.raft.client.tls.Authorities;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.TlsMode;
-import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 
 /** A cluster that runs a typical workload for a few seconds, so that one JVM can record it. */
 final class TrainingCluster implements AutoCloseable {
@@ -59,21 +56,10 @@ final class TrainingCluster implements AutoCloseable {
    */
   BackgroundProcess start(Map<String, String> environment) throws IOException {
     var founder = new HashMap<>(environment);
-    founder.put("RAFT_TLS_DIR", writeFiles().toString());
+    founder.put(
+        "RAFT_TLS_DIR", LoopbackCertificate.write(files, TlsMode.BOTH).directory().toString());
     nodes = members.start(founder);
     return nodes.getFirst().process();
-  }
-
-  private Path writeFiles() throws IOException {
-    Files.createDirectory(files);
-    var texts =
-        new HashMap<>(
-            MemberKeyMaterial.selfSigned("training", List.of(FOUNDER), Instant.now()).texts());
-    texts.put(TlsFiles.MODE, TlsMode.BOTH.wireName());
-    for (var text : texts.entrySet()) {
-      Files.writeString(files.resolve(text.getKey()), text.getValue());
-    }
-    return files;
   }
 
   /** Writes and reads with several clients, then transfers leadership and repeats the load. */

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.scenarios.laboratory.LabHome;
@@ -32,7 +33,8 @@ class EtcdStoreTest {
   }
 
   private ByteString message(Access access) {
-    try (var etcd = new EtcdStore(Path.of("etcd"), new LabHome(directory.resolve("etcd")))) {
+    try (var etcd =
+        new EtcdStore(Path.of("etcd"), new LabHome(directory.resolve("etcd")), Optional.empty())) {
       ByteBuffer message = ByteBuffer.wrap(etcd.body(access));
       assertThat(message.get()).as("compressed").isZero();
       assertThat(message.getInt()).as("length").isEqualTo(message.remaining());
