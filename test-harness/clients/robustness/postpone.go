@@ -11,23 +11,23 @@ import (
 
 // postponeFailedWrites moves the start of failed writes to the earliest time that the log allows.
 //
-// etcd's validation bounds a failed write by the log only if the write has a unique value. Any
-// other failed write may take effect at any time after its call. If a paused member executes it
-// seconds later, the search tries each time in between, which can take many minutes.
+// etcd's validation uses the log only to bound the end of a failed write. If a paused member
+// executes several such writes seconds after their calls, the search tries each order and each time
+// in between, which can take many minutes.
 //
 // A later start only takes choices away from the search. It cannot make an illegal history legal.
 func postponeFailedWrites(histories []report.ClientReport, persisted []model.EtcdRequest) {
 	notBefore, notAfter := commitTimes(histories, persisted)
 	positions := map[string][]int{}
 	for position, request := range persisted {
-		if name, named := nameWithoutValue(request); named {
+		if name, named := nameOf(request); named {
 			positions[name] = append(positions[name], position)
 		}
 	}
 	for _, history := range histories {
 		for i := range history.KeyValue {
 			operation := &history.KeyValue[i]
-			name, named := nameWithoutValue(operation.Input.(model.EtcdRequest))
+			name, named := nameOf(operation.Input.(model.EtcdRequest))
 			if !named || operation.Output.(model.MaybeEtcdResponse).Error == "" {
 				continue
 			}
@@ -42,15 +42,18 @@ func postponeFailedWrites(histories []report.ClientReport, persisted []model.Etc
 }
 
 // commitTimes bounds the time at which each position of the log took effect: after the calls of the
-// acknowledged puts before it, and before the responses to those after it.
+// puts before it, and before the acknowledgements of the puts after it. The lower bounds rise
+// strictly, so that the search tries the order of the log first.
 func commitTimes(histories []report.ClientReport, persisted []model.EtcdRequest) (notBefore, notAfter []int64) {
 	type span struct{ call, response int64 }
-	acknowledged := map[model.PutOptions]span{}
+	sent := map[model.PutOptions]span{}
 	for _, history := range histories {
 		for _, operation := range history.KeyValue {
 			put, found := uniquePut(operation.Input.(model.EtcdRequest))
 			if found && operation.Output.(model.MaybeEtcdResponse).Error == "" {
-				acknowledged[put] = span{operation.Call, operation.Return}
+				sent[put] = span{operation.Call, operation.Return}
+			} else if found {
+				sent[put] = span{operation.Call, math.MaxInt64}
 			}
 		}
 	}
@@ -59,11 +62,11 @@ func commitTimes(histories []report.ClientReport, persisted []model.EtcdRequest)
 	for position, request := range persisted {
 		spans[position] = span{0, math.MaxInt64}
 		if put, found := uniquePut(request); found {
-			if known, found := acknowledged[put]; found {
+			if known, found := sent[put]; found {
 				spans[position] = known
 			}
 		}
-		notBefore[position+1] = max(notBefore[position], spans[position].call)
+		notBefore[position+1] = max(notBefore[position], spans[position].call) + 1
 	}
 	notAfter[len(persisted)] = math.MaxInt64
 	for position := len(persisted) - 1; position >= 0; position-- {
@@ -76,7 +79,7 @@ func commitTimes(histories []report.ClientReport, persisted []model.EtcdRequest)
 // except in the transaction that announces a compaction of Kubernetes, which has a key of its own.
 func uniquePut(request model.EtcdRequest) (model.PutOptions, bool) {
 	if request.Type == model.Txn {
-		for _, operation := range request.Txn.OperationsOnSuccess {
+		for _, operation := range request.Txn.AllOperations() {
 			if operation.Type == model.PutOperation && operation.Put.Key != "compact_rev_key" {
 				return operation.Put, true
 			}
@@ -85,8 +88,11 @@ func uniquePut(request model.EtcdRequest) (model.PutOptions, bool) {
 	return model.PutOptions{}, false
 }
 
-// nameWithoutValue names a write that puts no value. Several requests can have the same name.
-func nameWithoutValue(request model.EtcdRequest) (string, bool) {
+// nameOf names a write. Several requests that put no value can have the same name.
+func nameOf(request model.EtcdRequest) (string, bool) {
+	if put, found := uniquePut(request); found {
+		return fmt.Sprint("put ", put), true
+	}
 	switch request.Type {
 	case model.LeaseGrant:
 		return fmt.Sprint("grant ", request.LeaseGrant.LeaseID), true

@@ -26,8 +26,9 @@ func TestAFailedWriteStartsAfterThePutsThatPrecedeItInTheLog(t *testing.T) {
 		{Input: revoke(1), Output: failed, Call: 26, Return: 27}, // Too late for the first entry.
 		{Input: revoke(2), Output: failed, Call: 1, Return: 2},   // Not in the log.
 		{Input: revoke(3), Output: answered, Call: 1, Return: 2},
+		{Input: put("late"), Output: failed, Call: 1, Return: 2},
 	}
-	log := []model.EtcdRequest{put("a"), revoke(1), put("b"), revoke(1), revoke(3), put("c")}
+	log := []model.EtcdRequest{put("a"), revoke(1), put("b"), revoke(1), revoke(3), put("late"), put("c")}
 
 	postponeFailedWrites([]report.ClientReport{{KeyValue: operations}}, log)
 
@@ -36,5 +37,5 @@ func TestAFailedWriteStartsAfterThePutsThatPrecedeItInTheLog(t *testing.T) {
 		require.Greater(t, operation.Return, operation.Call)
 		calls = append(calls, operation.Call)
 	}
-	require.Equal(t, []int64{10, 20, 30, 10, 26, 30, 1}, calls)
+	require.Equal(t, []int64{10, 20, 30, 11, 26, 31, 1, 23}, calls)
 }
