@@ -80,7 +80,7 @@ class EtcdRestorationTest {
                 "snapshot",
                 "restore",
                 file.toString(),
-                "--data-dir=" + directory.resolve("etcd"),
+                "--data-dir=" + directory.resolve("etcd-default"),
                 "--bump-revision=1000000000",
                 "--mark-compacted")
             .redirectErrorStream(true)
