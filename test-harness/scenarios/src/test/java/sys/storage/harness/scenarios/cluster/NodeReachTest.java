@@ -23,7 +23,6 @@ class NodeReachTest {
 
   private static final URI TUNNEL = URI.create("http://127.0.0.1:1");
 
-  private static final IntFunction<NodeReach> EITHER = port -> new EitherReach(new Tunnel(), port);
   private static final Pod POD =
       new PodBuilder()
           .withNewMetadata()
@@ -54,7 +53,8 @@ class NodeReachTest {
 
   @Test
   void aMemberThatAnswersAtThePodAddressIsReachedDirectly() throws IOException {
-    for (IntFunction<NodeReach> reach : List.of(EITHER, VerifiedReach::new)) {
+    for (IntFunction<NodeReach> reach :
+        List.<IntFunction<NodeReach>>of(NodeReachTest::either, VerifiedReach::new)) {
       assertThat(reachOfServerThatAnswers(reach, 200, "{\"member\":{\"name\":\"demo-0\"}}"))
           .isNotEqualTo(TUNNEL)
           .hasHost(POD.getStatus().getPodIP());
@@ -72,7 +72,7 @@ class NodeReachTest {
         "200 | {\"member\":{\"name\":\"other-0\"}}"
       })
   void anotherServerAtThePodAddressIsNotUsed(int status, String body) throws IOException {
-    assertThat(reachOfServerThatAnswers(EITHER, status, body)).isEqualTo(TUNNEL);
+    assertThat(reachOfServerThatAnswers(NodeReachTest::either, status, body)).isEqualTo(TUNNEL);
     assertThatThrownBy(() -> reachOfServerThatAnswers(VerifiedReach::new, status, body))
         .hasMessageContaining("demo-0 is ready, but does not answer");
   }
@@ -82,6 +82,10 @@ class NodeReachTest {
     Pod starting = new PodBuilder(POD).editStatus().withConditions(List.of()).endStatus().build();
 
     assertThat(new VerifiedReach(TUNNEL.getPort()).reach(starting, NodeReach.API_PORT)).isEmpty();
+  }
+
+  private static NodeReach either(int port) {
+    return new EitherReach(new Tunnel(), port);
   }
 
   private static URI reachOfServerThatAnswers(
