@@ -81,6 +81,6 @@ public final class LoadedStore {
 
   /** Runs a workload, and returns the members' CPU time per operation in microseconds. */
   public double measure(Workload workload) throws IOException, InterruptedException {
-    return benchmark.measure(workload, members, login);
+    return benchmark.measure(login.isEmpty() ? workload : workload.withUsers(), members, login);
   }
 }
