@@ -71,12 +71,12 @@ record BackupRules(BackupWorld world) {
         world.condition(type));
   }
 
-  private Stream<BackupKubelet.CompletedRun> ours(List<BackupKubelet.CompletedRun> deeds) {
-    return deeds.stream().filter(it -> it.confirmed() && it.folder().equals(world.folder()));
+  private Stream<BackupKubelet.CompletedRun> ours(List<BackupKubelet.CompletedRun> runs) {
+    return runs.stream().filter(it -> it.confirmed() && it.folder().equals(world.folder()));
   }
 
-  private boolean isRecent(List<BackupKubelet.CompletedRun> deeds, Duration oldest) {
-    return ours(deeds).anyMatch(it -> !it.at().plus(oldest).isBefore(world.now()));
+  private boolean isRecent(List<BackupKubelet.CompletedRun> runs, Duration oldest) {
+    return ours(runs).anyMatch(it -> !it.at().plus(oldest).isBefore(world.now()));
   }
 
   /** Whether the pod of a backup was just refused, and no backup has succeeded since its order. */

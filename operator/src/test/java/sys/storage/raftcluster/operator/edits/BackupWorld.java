@@ -179,7 +179,7 @@ final class BackupWorld {
     stamp();
   }
 
-  /** Puts somebody else's pod in the place of any pod of this name. */
+  /** Replaces any pod of this name with a pod that the operator does not own. */
   void runForeignPod(String name, String labels) {
     store.remove(PODS, name);
     store.create(

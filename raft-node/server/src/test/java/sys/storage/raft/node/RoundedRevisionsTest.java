@@ -23,7 +23,7 @@ class RoundedRevisionsTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** As after a restore by a release that skipped to the time in microseconds. */
+  /** Earlier releases skipped to the time in microseconds after a restore. */
   private static final long LONG = 1_798_328_500_066_060L;
 
   private static String asLua(long revision) {

@@ -32,7 +32,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     this.keys = keys;
   }
 
-  /** As in etcd, the response has the header of the moment when the candidate joined the queue. */
+  /** The response has the header of the moment when the candidate joined the queue, as in etcd. */
   @Override
   public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> out) {
     CoordinationCalls.answerAfter(

@@ -9,7 +9,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 
-/** Checks who answers at the address of a pod, with one request that carries no secret. */
+/** Checks that a member answers at a pod's address, with one request that carries no secret. */
 final class MemberProbe {
 
   private static final int CONNECT_TIMEOUT_MILLIS = 500;

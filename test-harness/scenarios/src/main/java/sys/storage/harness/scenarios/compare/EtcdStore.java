@@ -93,7 +93,7 @@ final class EtcdStore implements HttpStore {
     return new Member(launcher.start(name(number), command, Map.of()), URI.create(client));
   }
 
-  /** As in a RaftCluster, members present certificates to each other, and clients need none. */
+  /** Members present certificates to each other, and clients need none, as in a RaftCluster. */
   private static List<String> tlsFlags(Path files) {
     return List.of(
         "--cert-file=" + files.resolve(TlsFiles.CERTIFICATE),

@@ -39,7 +39,7 @@ record SplitCluster(boolean unsafe) implements Story {
     return unsafe ? "unsafe-no-joint" : "safe";
   }
 
-  /** As in bug 2, no snapshot may bring a member the entries that the faults keep from it. */
+  /** Snapshots must not bring a member the entries that the faults of bug 2 keep from it. */
   @Override
   public String snapshotInterval() {
     return "1h";

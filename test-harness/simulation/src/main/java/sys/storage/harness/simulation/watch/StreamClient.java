@@ -54,7 +54,7 @@ final class StreamClient implements WatchResponseSink {
   /** Whether the member is sending new events, rather than starting a watch. */
   private boolean following;
 
-  /** As in a member, the stream runs only after a request or a change of its keys. */
+  /** The stream runs only after a request or a change of its keys, as in a member. */
   private boolean woken;
 
   /**
