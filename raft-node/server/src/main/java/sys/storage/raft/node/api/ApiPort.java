@@ -76,7 +76,8 @@ public final class ApiPort implements AutoCloseable {
 
     var users = new RequestAuth(state, passwords);
     var fastPath =
-        new FastPathKvHandler(node, state, account.pool(Share.REQUESTS), drain, metrics, store);
+        new FastPathKvHandler(
+            node, state, account.pool(Share.REQUESTS), drain, metrics, store, users);
     // The executor exists only once the port is open, so it is looked up for each task.
     var forwarding = new StreamRouter.Forwarding(store, task -> fastPath.answers().execute(task));
     port =

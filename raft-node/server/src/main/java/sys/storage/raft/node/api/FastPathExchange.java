@@ -28,8 +28,11 @@ import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.state.StateReadResult;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.OperationResult;
@@ -63,6 +66,7 @@ final class FastPathExchange {
   private final Response response;
   private final Callback callback;
   private final SimpleKvRequest plain;
+  private final Caller caller;
   private final Reservation taken;
 
   FastPathExchange(
@@ -71,7 +75,9 @@ final class FastPathExchange {
       Response response,
       Callback callback,
       SimpleKvRequest plain,
+      Caller caller,
       Reservation taken) {
+    this.caller = caller;
     this.route = route;
     this.request = request;
     this.response = response;
@@ -133,9 +139,16 @@ final class FastPathExchange {
   }
 
   private void write(RaftMember member, Operation operation) {
-    var command = new Command(Optional.empty(), List.of(), List.of(operation));
+    if (!route.users().permits(caller, PermissionChecker.Use.WRITE, plain.key())) {
+      fallBack();
+      return;
+    }
+    byte[] command =
+        CommandCodec.encode(new Command(Optional.empty(), List.of(), List.of(operation)));
+    byte[] named =
+        caller.equals(Caller.ANONYMOUS) ? command : CommandWithCaller.encode(caller, command);
     then(
-        route.store().execute(CommandCodec.encode(command), WhenBehind.ANSWER, route.answers()),
+        route.store().execute(named, WhenBehind.ANSWER, route.answers()),
         written -> (member.answersOne() ? DIRECT : route.answers()).execute(written),
         this::answer);
   }
@@ -144,7 +157,8 @@ final class FastPathExchange {
     switch (result) {
       case CommandResult.Executed(long index, byte[] reply) -> {
         if (!(OutcomeCodec.decode(reply) instanceof Outcome.Done done)) {
-          throw new IllegalStateException("a command without conditions was not executed");
+          fallBack(); // The permissions have changed, so the command had no effect.
+          return;
         }
         boolean existed =
             done.results().getFirst() instanceof OperationResult.DeleteDone(boolean there) && there;
@@ -177,10 +191,10 @@ final class FastPathExchange {
 
   private void answer(StateReadResult.Found<Optional<KeyValue>> read) {
     int bytes = read.value().map(KeyValue::bytes).orElse(0);
-    // Test again whether authentication is enabled, because the fast path does not check
-    // permissions, and a follower may have applied the entry that enables authentication after it
-    // accepted this request.
-    if (route.state().rights().areChecked() || bytes > MAX_VALUE_BYTES || !taken.tryTake(bytes)) {
+    // Permissions are checked last, because a follower may have applied a change of them meanwhile.
+    if (!route.users().permits(caller, PermissionChecker.Use.READ, plain.key())
+        || bytes > MAX_VALUE_BYTES
+        || !taken.tryTake(bytes)) {
       fallBack();
       return;
     }

@@ -15,6 +15,7 @@ import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 
@@ -39,6 +40,7 @@ final class FastPathKvHandler extends FastPathHandler {
   private final ShutdownDrain drain;
   private final NodeMetrics metrics;
   private final Store store;
+  private final RequestAuth users;
 
   FastPathKvHandler(
       RaftNode node,
@@ -46,7 +48,9 @@ final class FastPathKvHandler extends FastPathHandler {
       MemoryPool memory,
       ShutdownDrain drain,
       NodeMetrics metrics,
-      Store store) {
+      Store store,
+      RequestAuth users) {
+    this.users = users;
     this.node = node;
     this.state = state;
     this.memory = memory;
@@ -57,6 +61,10 @@ final class FastPathKvHandler extends FastPathHandler {
 
   Store store() {
     return store;
+  }
+
+  RequestAuth users() {
+    return users;
   }
 
   KeyValueState state() {
@@ -80,7 +88,7 @@ final class FastPathKvHandler extends FastPathHandler {
   @Override
   protected boolean take(Request request, Response response, Callback callback) {
     Optional<RaftMember> member = node.member();
-    if (drain.hasBegun() || member.isEmpty() || state.rights().areChecked()) {
+    if (drain.hasBegun() || member.isEmpty()) {
       return false;
     }
     if (RequestLog.isOn()) {
@@ -88,6 +96,10 @@ final class FastPathKvHandler extends FastPathHandler {
     }
     Optional<SimpleKvRequest> plain = SimpleKvRequest.of(request);
     if (plain.isEmpty()) {
+      return false;
+    }
+    Optional<Caller> caller = users.knownCaller(request);
+    if (caller.isEmpty()) {
       return false;
     }
     CoreStatus status = member.get().status();
@@ -113,6 +125,7 @@ final class FastPathKvHandler extends FastPathHandler {
             response,
             callback,
             plain.get(),
+            caller.get(),
             taken)
         .begin(member.get(), whole ? Optional.of(body) : Optional.empty());
     return true;

@@ -1,23 +1,19 @@
 package sys.storage.raft.node.api;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
-import com.google.common.hash.HashCode;
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.ClientCertificates;
@@ -54,22 +50,15 @@ final class RequestAuth {
   private final Passwords passwords;
   private final Tokens tokens;
 
-  /** Caches verified passwords, because checking a password is slow. */
-  private final Cache<HashCode, Caller> known =
-      CacheBuilder.newBuilder()
-          .maximumSize(10_000)
-          .expireAfterAccess(Duration.ofMinutes(5))
-          .build();
-
-  private final HashFunction hash;
+  @FunctionalInterface
+  private interface PasswordCheck {
+    Caller check(Accounts accounts, String name, String password) throws EtcdFailure;
+  }
 
   RequestAuth(KeyValueState state, Passwords passwords) {
     this.state = state;
     this.tokens = new Tokens(() -> state.secret().keyPrefix());
     this.passwords = passwords;
-    byte[] key = new byte[32];
-    new SecureRandom().nextBytes(key);
-    hash = Hashing.hmacSha256(key);
   }
 
   /** Requires a user for every path that does not have {@link Trait#WITHOUT_USER}. */
@@ -154,6 +143,49 @@ final class RequestAuth {
    */
   Caller caller(Optional<String> authorization, Supplier<Optional<X509Certificate>> certificate)
       throws EtcdFailure {
+    return caller(authorization, certificate, passwords::check);
+  }
+
+  /**
+   * Identifies the caller without blocking. Returns empty if the credentials are missing or
+   * invalid, or if their password has not been checked yet.
+   */
+  Optional<Caller> knownCaller(Request request) {
+    if (!state.rights().areChecked()) {
+      return Optional.of(Caller.ANONYMOUS);
+    }
+    HttpFields headers = request.getHeaders();
+    try {
+      Caller caller =
+          caller(
+              Optional.ofNullable(headers.get(HttpHeader.AUTHORIZATION)),
+              () ->
+                  headers.contains(KvHeaders.FORWARDED)
+                      ? Optional.empty()
+                      : ClientCertificates.of(request),
+              (_, _, _) -> Caller.ANONYMOUS);
+      state.rights().requireUser(caller);
+      return Optional.of(caller);
+    } catch (EtcdFailure _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether the permissions that are in force now let a caller use a key. */
+  boolean permits(Caller caller, PermissionChecker.Use use, Key key) {
+    try {
+      state.rights().require(use, caller, bytes(key), ByteString.EMPTY);
+      return true;
+    } catch (EtcdFailure _) {
+      return false;
+    }
+  }
+
+  private Caller caller(
+      Optional<String> authorization,
+      Supplier<Optional<X509Certificate>> certificate,
+      PasswordCheck ifUnknown)
+      throws EtcdFailure {
     Accounts accounts = state.rights().accounts();
     if (!accounts.enabled()) {
       return Caller.ANONYMOUS;
@@ -174,28 +206,24 @@ final class RequestAuth {
     if (!shown.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
       throw new EtcdFailure(Reason.AUTH_FAILED);
     }
-    return byPassword(accounts, shown);
+    return byPassword(accounts, shown, ifUnknown);
   }
 
-  private Caller byPassword(Accounts accounts, String shown) throws EtcdFailure {
-    HashCode hashed = hash.hashString(shown, StandardCharsets.UTF_8);
-    Caller before = known.getIfPresent(hashed);
-    if (before != null && before.equals(accounts.caller(before.user()))) {
-      return before;
-    }
-    Caller caller;
+  private Caller byPassword(Accounts accounts, String shown, PasswordCheck ifUnknown)
+      throws EtcdFailure {
     try {
       String login =
           new String(
               Base64.getDecoder().decode(shown.substring(BASIC.length()).strip()),
               StandardCharsets.UTF_8);
       int colon = login.indexOf(':');
-      caller = passwords.check(accounts, login.substring(0, colon), login.substring(colon + 1));
+      String name = login.substring(0, colon);
+      String password = login.substring(colon + 1);
+      Optional<Caller> known = passwords.recall(accounts, name, password);
+      return known.isPresent() ? known.get() : ifUnknown.check(accounts, name, password);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new EtcdFailure(Reason.AUTH_FAILED);
     }
-    known.put(hashed, caller);
-    return caller;
   }
 
   /**
