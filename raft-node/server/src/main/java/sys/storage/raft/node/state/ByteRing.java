@@ -2,7 +2,10 @@ package sys.storage.raft.node.state;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
+import com.google.common.primitives.Longs;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +20,8 @@ final class ByteRing implements AutoCloseable {
 
   private static final int CHUNK_BYTES = 256 << 10;
   private static final int CHUNKS_PER_SPARE = 8;
+  private static final ValueLayout.OfLong BIG_ENDIAN_LONG =
+      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
   private final List<OffHeapChunk> chunks = new ArrayList<>();
 
@@ -66,6 +71,17 @@ final class ByteRing implements AutoCloseable {
       MemorySegment.copy(chunk(at), JAVA_BYTE, offset, target, done, part);
       done += part;
     }
+  }
+
+  /** Reads an unsigned big-endian number of up to eight bytes. */
+  long number(long position, int length) {
+    int offset = (int) (position % CHUNK_BYTES);
+    if (offset + Long.BYTES <= CHUNK_BYTES) {
+      return chunk(position).get(BIG_ENDIAN_LONG, offset) >>> (Byte.SIZE * (Long.BYTES - length));
+    }
+    byte[] bytes = new byte[Long.BYTES];
+    read(position, bytes, length);
+    return Longs.fromByteArray(bytes) >>> (Byte.SIZE * (Long.BYTES - length));
   }
 
   void overwrite(long position, byte[] bytes) {

@@ -2,6 +2,7 @@ package sys.storage.raft.node.state;
 
 import java.util.ArrayList;
 import java.util.Optional;
+import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
 /** Reads the history of a keyspace as events, in batches of limited size. */
@@ -30,8 +31,9 @@ final class ChangeReader {
       long end = history.startOf(revision + 1);
       long position = history.mayTouch(revision, range) ? start + (first ? from.offset() : 0) : end;
       for (; position < end && bytes <= maxBytes && looked < History.SLICE_CHANGES; looked++) {
-        if (range.contains(history.keyAt(position))) {
-          events.add(event(keyspace, history.at(position), withBefore));
+        Key key = history.keyAt(position);
+        if (range.contains(key)) {
+          events.add(event(keyspace, key, position, withBefore));
           bytes += events.getLast().bytes();
         }
         position = history.after(position);
@@ -50,15 +52,15 @@ final class ChangeReader {
     return new ChangesResult.Events(events, Math.max(from.revision(), keyspace.revision() + 1));
   }
 
-  private static ChangeEvent event(Keyspace keyspace, HistoryRecord change, boolean withBefore) {
-    Optional<KeyValue> before = withBefore ? change.before() : Optional.empty();
-    if (change.deletion()) {
-      return new ChangeEvent.Deleted(change.key(), change.revision(), before);
+  private static ChangeEvent event(Keyspace keyspace, Key key, long position, boolean withBefore) {
+    History history = keyspace.history();
+    Optional<KeyValue> before = withBefore ? history.at(position).before() : Optional.empty();
+    if (history.isDeletion(position)) {
+      return new ChangeEvent.Deleted(key, history.revisionAt(position), before);
     }
+    long next = history.nextOf(position);
     Optional<KeyValue> written =
-        change.next() == HistoryRecord.NONE
-            ? keyspace.get(change.key())
-            : keyspace.history().at(change.next()).before();
+        next == HistoryRecord.NONE ? keyspace.get(key) : history.at(next).before();
     return new ChangeEvent.Written(written.orElseThrow(), before);
   }
 }

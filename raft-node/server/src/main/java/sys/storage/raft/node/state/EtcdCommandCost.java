@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import java.nio.ByteBuffer;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import sys.storage.raft.etcd.api.Compare;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
@@ -50,9 +52,11 @@ public final class EtcdCommandCost {
       case RangeRequest range ->
           reads.add(new Read(range.getKey(), range.getRangeEnd(), EtcdRangeReader.revision(range)));
       case TxnRequest txn -> {
-        txn.getCompareList().stream()
-            .filter(compare -> !compare.getRangeEnd().isEmpty())
-            .forEach(compare -> add(compare.getKey(), compare.getRangeEnd()));
+        for (Compare compare : txn.getCompareList()) {
+          if (!compare.getRangeEnd().isEmpty()) {
+            add(compare.getKey(), compare.getRangeEnd());
+          }
+        }
         txn.getSuccessList().forEach(this::add);
         txn.getFailureList().forEach(this::add);
       }
@@ -75,7 +79,7 @@ public final class EtcdCommandCost {
 
   /** Whether the command reads at most a few single keys. */
   private boolean readsLittle() {
-    return reads.size() <= FEW_KEYS && reads.stream().allMatch(read -> read.end().isEmpty());
+    return reads.size() <= FEW_KEYS && Iterables.all(reads, read -> read.end().isEmpty());
   }
 
   /**

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
@@ -11,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RequestOp;
@@ -58,7 +59,7 @@ public final class EtcdTxnReader implements AutoCloseable {
    * Whether both branches consist of ranges. As in etcd, a nested transaction counts as a write.
    */
   public static boolean onlyReads(TxnRequest txn) {
-    return operations(txn).allMatch(RequestOp::hasRequestRange);
+    return allMatch(txn, RequestOp::hasRequestRange);
   }
 
   /**
@@ -66,20 +67,20 @@ public final class EtcdTxnReader implements AutoCloseable {
    * linearizable, because its client has not asked for less.
    */
   public static boolean isSerializable(TxnRequest txn) {
-    return operations(txn).findAny().isPresent()
-        && operations(txn).allMatch(it -> it.getRequestRange().getSerializable());
+    return txn.getSuccessCount() + txn.getFailureCount() > 0
+        && allMatch(txn, it -> it.getRequestRange().getSerializable());
   }
 
   /** Returns the key of a transaction's first range, or no bytes if it has no range. */
   public static ByteString firstKey(TxnRequest txn) {
-    return operations(txn)
-        .findFirst()
-        .map(it -> it.getRequestRange().getKey())
-        .orElse(ByteString.EMPTY);
+    List<RequestOp> branch =
+        txn.getSuccessCount() > 0 ? txn.getSuccessList() : txn.getFailureList();
+    return branch.isEmpty() ? ByteString.EMPTY : branch.getFirst().getRequestRange().getKey();
   }
 
-  private static Stream<RequestOp> operations(TxnRequest txn) {
-    return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream());
+  private static boolean allMatch(TxnRequest txn, Predicate<RequestOp> condition) {
+    return Iterables.all(txn.getSuccessList(), condition::test)
+        && Iterables.all(txn.getFailureList(), condition::test);
   }
 
   /**
@@ -117,8 +118,8 @@ public final class EtcdTxnReader implements AutoCloseable {
 
   private static boolean isFewLookups(TxnRequest txn) {
     return txn.getCompareCount() + txn.getSuccessCount() + txn.getFailureCount() <= FEW_LOOKUPS
-        && txn.getCompareList().stream().allMatch(compare -> compare.getRangeEnd().isEmpty())
-        && operations(txn).allMatch(it -> EtcdRangeReader.isOneLookup(it.getRequestRange()));
+        && Iterables.all(txn.getCompareList(), compare -> compare.getRangeEnd().isEmpty())
+        && allMatch(txn, it -> EtcdRangeReader.isOneLookup(it.getRequestRange()));
   }
 
   private List<Read> reads(TxnRequest txn, boolean succeeded) throws EtcdFailure {

@@ -164,11 +164,17 @@ final class History implements AutoCloseable {
 
   /** Returns the key of the change at a position, without copying the value. */
   Key keyAt(long position) {
-    byte[] length = new byte[Short.BYTES];
-    ring.read(position + HistoryRecord.KEY_LENGTH_AT, length, length.length);
-    byte[] key = new byte[ByteBuffer.wrap(length).getShort()];
+    byte[] key = new byte[(int) ring.number(position + HistoryRecord.KEY_LENGTH_AT, Short.BYTES)];
     ring.read(position + HistoryRecord.FIXED_BYTES, key, key.length);
     return Key.of(key);
+  }
+
+  long nextOf(long position) {
+    return number(position + HistoryRecord.NEXT_AT);
+  }
+
+  boolean isDeletion(long position) {
+    return (ring.number(position + HistoryRecord.FLAGS_AT, 1) & HistoryRecord.DELETION) != 0;
   }
 
   long previousOf(long position) {
@@ -220,15 +226,11 @@ final class History implements AutoCloseable {
   }
 
   private int sizeAt(long position) {
-    byte[] size = new byte[HistoryRecord.SIZE_BYTES];
-    ring.read(position, size, size.length);
-    return ByteBuffer.wrap(size).getInt();
+    return (int) ring.number(position, HistoryRecord.SIZE_BYTES);
   }
 
   private long number(long position) {
-    byte[] bytes = new byte[Long.BYTES];
-    ring.read(position, bytes, bytes.length);
-    return ByteBuffer.wrap(bytes).getLong();
+    return ring.number(position, Long.BYTES);
   }
 
   private void rememberPosition(long position) {

@@ -166,9 +166,8 @@ final class HistoryCompactor {
   }
 
   private void dropMarkOfDeletion(long position) {
-    HistoryRecord change = history.at(position);
-    if (change.deletion() && change.next() == HistoryRecord.NONE) {
-      records.remove(change.key());
+    if (history.isDeletion(position) && history.nextOf(position) == HistoryRecord.NONE) {
+      records.remove(history.keyAt(position));
     }
   }
 

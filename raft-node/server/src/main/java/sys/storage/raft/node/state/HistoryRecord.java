@@ -32,10 +32,11 @@ record HistoryRecord(
   static final int NEXT_AT = 12;
   static final int PREVIOUS_AT = 20;
 
+  static final int FLAGS_AT = 28;
   static final int KEY_LENGTH_AT = 29;
   static final int FIXED_BYTES = 31;
   private static final int VERSION_BYTES = 32;
-  private static final int DELETION = 1;
+  static final int DELETION = 1;
   private static final int REPLACED = 2;
 
   byte[] encode() {

@@ -31,6 +31,18 @@ public record KeyRange(Optional<Key> from, Optional<Key> to) {
     return new KeyRange(Optional.of(prefix), Optional.empty());
   }
 
+  /** Returns the key of a range that has room for only one key. */
+  Optional<Key> onlyKey() {
+    if (from.isEmpty() || to.isEmpty()) {
+      return Optional.empty();
+    }
+    byte[] start = from.get().bytes();
+    byte[] end = to.get().bytes();
+    boolean adjacent =
+        end.length == start.length + 1 && end[start.length] == 0 && to.get().startsWith(start);
+    return adjacent ? from : Optional.empty();
+  }
+
   public boolean contains(Key key) {
     return startsUpTo(key) && endsBehind(key);
   }

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.state;
 
 import com.google.common.collect.Iterators;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +83,14 @@ final class KeyRecordStore implements AutoCloseable {
 
   KeyRecord.Head readHead(Entry entry) {
     return KeyRecord.Head.decode(blocks.beginning(entry.block(), KeyRecord.Head.BYTES));
+  }
+
+  /** Returns the entry of one key, if the key has one. A lookup is much cheaper than a scan. */
+  Iterator<Entry> only(Key key) {
+    OptionalInt block = find(key);
+    return block.isPresent()
+        ? Iterators.singletonIterator(new Entry(key, block.getAsInt()))
+        : Collections.emptyIterator();
   }
 
   /** Iterates over all entries in key order. The iterator is valid until the next change. */

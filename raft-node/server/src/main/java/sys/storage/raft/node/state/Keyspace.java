@@ -333,6 +333,10 @@ final class Keyspace implements AutoCloseable {
     if (after.isPresent() && range.from().map(p -> p.compareTo(after.get()) <= 0).orElse(true)) {
       return records.from(after.get(), false);
     }
+    Optional<Key> only = range.onlyKey();
+    if (only.isPresent()) {
+      return records.only(only.get());
+    }
     return range.from().map(first -> records.from(first, true)).orElseGet(records::all);
   }
 

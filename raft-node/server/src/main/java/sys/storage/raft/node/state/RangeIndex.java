@@ -2,6 +2,8 @@ package sys.storage.raft.node.state;
 
 import com.google.common.collect.Comparators;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +12,8 @@ import sys.storage.raft.node.state.command.Key;
 /**
  * Finds the key ranges that contain a key, in time logarithmic in the number of ranges. This is an
  * interval tree: a treap that is ordered by the start of each range, and in which each node knows
- * the greatest end below it. Not thread-safe.
+ * the greatest end below it. Most ranges have only one key. Those are kept in a hash map, which is
+ * several times faster. Not thread-safe.
  *
  * @param <T> the value that belongs to a range
  */
@@ -20,6 +23,9 @@ public final class RangeIndex<T> {
       Comparators.emptiesFirst(Comparator.<Key>naturalOrder());
   private static final Comparator<Optional<Key>> ENDS =
       Comparators.emptiesLast(Comparator.<Key>naturalOrder());
+
+  /** The nodes of one key form a list, which is linked through {@code left} and {@code right}. */
+  private final Map<Key, Node<T>> singleKeys = new HashMap<>();
 
   private @Nullable Node<T> root;
   private long added;
@@ -67,13 +73,41 @@ public final class RangeIndex<T> {
   /** Adds a range, and returns the node with which the range can be removed. */
   public Node<T> add(KeyRange range, T value) {
     var node = new Node<>(range, value, added++);
-    Halves<T> halves = split(root, node);
-    root = join(join(halves.lower(), node), halves.higher());
+    Optional<Key> key = range.onlyKey();
+    if (key.isPresent()) {
+      link(key.get(), node);
+    } else {
+      Halves<T> halves = split(root, node);
+      root = join(join(halves.lower(), node), halves.higher());
+    }
     return node;
   }
 
+  /** Removes a node, which must be in the index. */
   public void remove(Node<T> node) {
-    root = without(root, node);
+    node.range
+        .onlyKey()
+        .ifPresentOrElse(key -> unlink(key, node), () -> root = without(root, node));
+  }
+
+  private void link(Key key, Node<T> node) {
+    node.right = singleKeys.put(key, node);
+    if (node.right != null) {
+      node.right.left = node;
+    }
+  }
+
+  private void unlink(Key key, Node<T> node) {
+    if (node.right != null) {
+      node.right.left = node.left;
+    }
+    if (node.left != null) {
+      node.left.right = node.right;
+    } else if (node.right != null) {
+      singleKeys.put(key, node.right);
+    } else {
+      singleKeys.remove(key);
+    }
   }
 
   private @Nullable Node<T> without(@Nullable Node<T> tree, Node<T> node) {
@@ -111,7 +145,21 @@ public final class RangeIndex<T> {
 
   /** Visits the value of each range that has a key from {@code first} to {@code last}. */
   public void forEachOverlapping(Key first, Key last, Consumer<T> visit) {
+    if (first.equals(last)) {
+      forEachLinked(singleKeys.get(first), visit);
+    } else {
+      // Only a revision with hundreds of changes is looked up as a span.
+      singleKeys.values().stream()
+          .filter(head -> head.range.overlaps(first, last))
+          .forEach(head -> forEachLinked(head, visit));
+    }
     forEachOverlapping(root, first, last, visit);
+  }
+
+  private void forEachLinked(@Nullable Node<T> head, Consumer<T> visit) {
+    for (Node<T> node = head; node != null; node = node.right) {
+      visit.accept(node.value);
+    }
   }
 
   private void forEachOverlapping(@Nullable Node<T> tree, Key first, Key last, Consumer<T> visit) {

@@ -54,7 +54,8 @@ class RangeIndexTest {
   @Test
   void takesManyRangesInAscendingOrder() {
     var index = new RangeIndex<Integer>();
-    IntStream.range(0, 90_000).forEach(number -> index.add(KeyRange.of(key(number)), number));
+    IntStream.range(0, 90_000)
+        .forEach(number -> index.add(KeyRange.withPrefix(key(number)), number));
     var found = new ArrayList<Integer>();
 
     index.forEachOverlapping(key(89_999), key(89_999), found::add);
