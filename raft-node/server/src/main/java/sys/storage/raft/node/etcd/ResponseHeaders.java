@@ -37,15 +37,18 @@ final class ResponseHeaders {
    * @param etcdRevision the revision in etcd's numbering, where an empty store has revision 1
    */
   static ResponseHeader of(RaftMember member, long etcdRevision) {
-    return withoutRevision(member).toBuilder().setRevision(etcdRevision).build();
+    return builder(member).setRevision(etcdRevision).build();
   }
 
   static ResponseHeader withoutRevision(RaftMember member) {
+    return builder(member).build();
+  }
+
+  private static ResponseHeader.Builder builder(RaftMember member) {
     return ResponseHeader.newBuilder()
         .setClusterId(id(member.clusterId()))
         .setMemberId(id(member.self()))
-        .setRaftTerm(member.status().term())
-        .build();
+        .setRaftTerm(member.status().term());
   }
 
   /**

@@ -101,6 +101,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
           }
         });
     out.setOnCancelHandler(this::end);
+    call.batchResponses();
     out.disableAutoRequest();
     out.request(WINDOW);
   }
@@ -204,6 +205,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       lastProgressNanos = System.nanoTime();
       watches.tellProgress();
     }
+    call.flush();
   }
 
   private RuntimeException endReason() {
@@ -264,6 +266,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   @Override
   public void awaitReady() throws InterruptedException {
     clientRead.drainPermits();
+    call.flush();
     if (out.isReady()
         || (clientRead.tryAcquire(BRIEF_MILLIS, TimeUnit.MILLISECONDS) && out.isReady())) {
       return;

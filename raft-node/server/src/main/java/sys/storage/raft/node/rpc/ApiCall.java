@@ -95,6 +95,12 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   /** Sends an encoded response. The caller still has to close the payload. */
   public abstract void send(Payload response);
 
+  /** Lets responses wait for {@link #flush}, so that several of them share a system call. */
+  public void batchResponses() {}
+
+  /** Sends the responses that wait because of {@link #batchResponses}. */
+  public void flush() {}
+
   /** Ends the response. Runs on the event loop. */
   protected abstract void finish(Status status, Metadata trailers);
 

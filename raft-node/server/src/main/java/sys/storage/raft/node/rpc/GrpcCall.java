@@ -35,6 +35,7 @@ final class GrpcCall extends ApiCall {
   private final ResponseSender sender;
   private final GrpcMessageReader reader;
   private boolean begun;
+  private volatile boolean batching;
 
   // Only the event loop uses the following fields.
   private Optional<Admission> admission = Optional.empty();
@@ -199,14 +200,27 @@ final class GrpcCall extends ApiCall {
       sender.add(ByteSource.of(response.withPrefix(prefix)));
     }
     // A single response is sent together with its trailers.
-    if (isStream()) {
+    if (isStream() && !batching) {
       sender.flush();
     }
   }
 
   @Override
+  public void batchResponses() {
+    batching = true;
+  }
+
+  @Override
+  public void flush() {
+    sender.flush();
+  }
+
+  @Override
   protected void finish(Status status, Metadata trailers) {
     stopReading();
+    if (!stream.channel().isActive()) {
+      return;
+    }
     synchronized (sender) {
       sender.addLast(
           new DefaultHttp2HeadersFrame(GrpcHeaders.trailers(status, trailers, !begun), true),

@@ -120,7 +120,7 @@ public final class ResponseSender {
 
   private void sendLater() {
     synchronized (this) {
-      if (scheduled) {
+      if (scheduled || queue.isEmpty()) {
         return;
       }
       scheduled = true;

@@ -2,7 +2,6 @@ package sys.storage.raft.node.watch;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +50,9 @@ public final class WatchMultiplexer implements AutoCloseable {
   private final Map<Long, Registration> watchers = new LinkedHashMap<>();
   private final RangeIndex<Watcher> byRange = new RangeIndex<>();
   private long nextId;
+
+  /** Includes what any watch of this stream has wanted. */
+  private Selection ofAll = Selection.ALL.withoutPrevious();
 
   /** The next revision to deliver to the watches that have caught up. */
   private long next;
@@ -171,6 +173,9 @@ public final class WatchMultiplexer implements AutoCloseable {
               + account.pool(Share.CONNECTIONS).refusal().getMessage());
       return;
     }
+    if (request.getPrevKv()) {
+      ofAll = Selection.ALL;
+    }
     watchers.put(
         id, new Registration(watcher, byRange.add(range, watcher), subscription.add(range)));
     client.send(response(id, newest).setCreated(true).build());
@@ -264,10 +269,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     Pin kept = subscription.pin();
     long from = next;
     Batch batch =
-        read(
-            watchers.size() == 1 ? all().getFirst().selection(Long.MAX_VALUE) : Selection.ALL,
-            from,
-            kept);
+        read(watchers.size() == 1 ? all().getFirst().selection(Long.MAX_VALUE) : ofAll, from, kept);
     next = batch.next();
     // A watch is behind if its events do not fit into the batch, the client's buffer or the
     // history.
@@ -305,29 +307,37 @@ public final class WatchMultiplexer implements AutoCloseable {
 
   /** Returns the watches that did not get their events, because the client's buffer was full. */
   private List<Watcher> sendWhileReady(Batch batch) {
-    var concerned = new LinkedHashSet<Watcher>();
+    var concerned = new LinkedHashMap<Watcher, List<ChangeEvent>>();
     for (ChangeEvent change : batch.changes()) {
-      byRange.forEachOverlapping(change.key(), change.key(), concerned::add);
+      // A watch with several changes filters the batch itself. A list for each watch could fill the
+      // heap.
+      List<ChangeEvent> alone = List.of(change);
+      byRange.forEachOverlapping(
+          change.key(),
+          change.key(),
+          watcher -> concerned.merge(watcher, alone, (_, _) -> batch.changes()));
     }
     var behind = new ArrayList<Watcher>();
     boolean ready = true;
-    for (Watcher watcher : concerned) {
+    for (Map.Entry<Watcher, List<ChangeEvent>> one : concerned.entrySet()) {
       if (ready) {
-        send(watcher, batch);
+        send(one.getKey(), new Batch(Kind.SMALL, one.getValue(), batch.next()));
         ready = client.isReady();
       } else {
-        behind.add(watcher);
+        behind.add(one.getKey());
       }
     }
     return behind;
   }
 
   private void send(Watcher watcher, Batch batch) {
-    List<ChangeEvent> changes = batch.changes().stream().filter(watcher::wants).toList();
-    if (!changes.isEmpty()) {
-      WatchResponse.Builder response = response(watcher.id(), batch.next() - 1);
-      changes.forEach(
-          change -> response.addEvents(watcher.selection(change.revision()).event(change)));
+    WatchResponse.Builder response = response(watcher.id(), batch.next() - 1);
+    for (ChangeEvent change : batch.changes()) {
+      if (watcher.wants(change)) {
+        response.addEvents(watcher.selection(change.revision()).event(change));
+      }
+    }
+    if (response.getEventsCount() > 0) {
       client.send(response.build());
     }
     watcher.seenUpTo(batch.next() - 1);

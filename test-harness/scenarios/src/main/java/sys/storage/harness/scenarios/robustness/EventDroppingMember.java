@@ -2,13 +2,12 @@ package sys.storage.harness.scenarios.robustness;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import sys.storage.harness.mutation.Edit;
 import sys.storage.harness.mutation.Mutant;
 import sys.storage.harness.mutation.MutantWorld;
+import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.Main;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.watch.WatchMultiplexer;
 
 /**
@@ -26,7 +25,7 @@ public final class EventDroppingMember implements Consumer<String[]> {
           Mutant.killedBy("watch"),
           new Mutant.Change(
               WatchMultiplexer.class.getName(),
-              List.of(new Edit.CallReplaced("send", "toList", "withoutDropped"))));
+              List.of(new Edit.CallReplaced("send", "addEvents", "addUnlessDropped"))));
 
   /** Takes the arguments of {@code raft-node}. */
   public static void main(String[] arguments) {
@@ -52,10 +51,11 @@ public final class EventDroppingMember implements Consumer<String[]> {
     Main.main(arguments);
   }
 
-  /** Replaces the call that collects the changes for a response. */
-  public static List<ChangeEvent> withoutDropped(Stream<ChangeEvent> changes) {
-    return changes
-        .filter(it -> it.revision() + EtcdRangeReader.FIRST_REVISION != DROPPED_REVISION)
-        .toList();
+  /** Replaces the call that adds an event to a response. */
+  public static WatchResponse.Builder addUnlessDropped(
+      WatchResponse.Builder response, Event event) {
+    return event.getKv().getModRevision() == DROPPED_REVISION
+        ? response
+        : response.addEvents(event);
   }
 }
