@@ -10,8 +10,10 @@ import io.grpc.stub.StreamObserver;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import sys.storage.raft.etcd.api.ClusterGrpc;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.Compare;
@@ -38,11 +40,14 @@ import sys.storage.raft.etcd.api.WatchResponse;
 /** The etcd requests of the training run, in about the proportions of real use. */
 final class EtcdTraffic {
 
-  private static final int ROUNDS = 200;
+  private static final int ROUNDS = 120;
+  private static final int CLIENTS = 16;
+  private static final int ROUNDS_PER_CLIENT = 20;
   private static final int RENEWALS = 10;
   private static final long LIMIT_SECONDS = 30;
   private static final ByteString KEY = ByteString.copyFromUtf8("training/etcd");
   private static final ByteString VALUE = ByteString.copyFromUtf8("value".repeat(20));
+  private static final ByteString OBJECT = ByteString.copyFromUtf8("value".repeat(300));
 
   private final ManagedChannel member;
 
@@ -51,7 +56,7 @@ final class EtcdTraffic {
   }
 
   /**
-   * Sends the requests, one at a time.
+   * Sends the requests, first one at a time and then from many clients.
    *
    * @param address the address of the member's etcd API
    * @throws LaboratoryException if a request fails
@@ -99,7 +104,41 @@ final class EtcdTraffic {
     events.enough.join();
     watch.onCompleted();
     kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(KEY).build());
+    sendConcurrently(lease);
     sendRareRequests(lease, next);
+  }
+
+  /** Without batches in its profiles, the JVM would compile the request path a second time. */
+  private void sendConcurrently(long lease) {
+    try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
+      IntStream.range(0, CLIENTS)
+          .mapToObj(client -> CompletableFuture.runAsync(() -> sendAs(client, lease), clients))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+  }
+
+  private void sendAs(int client, long lease) {
+    var kv = KVGrpc.newBlockingStub(member).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
+    StreamObserver<WatchRequest> watches =
+        WatchGrpc.newStub(member).watch(new Answers<>(_ -> 1, 1));
+    for (int round = 0; round < ROUNDS_PER_CLIENT; round++) {
+      ByteString key = KEY.concat(ByteString.copyFromUtf8("/" + (client + round)));
+      watches.onNext(
+          WatchRequest.newBuilder()
+              .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
+              .build());
+      RangeRequest read = RangeRequest.newBuilder().setKey(key).build();
+      kv.range(read);
+      PutRequest put =
+          PutRequest.newBuilder().setKey(key).setValue(round % 2 == 0 ? VALUE : OBJECT).build();
+      long revision = kv.put(put).getHeader().getRevision();
+      kv.txn(
+          TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(read)).build());
+      kv.txn(overwrite(put, revision));
+      renew(lease, 1);
+    }
+    watches.onError(Status.CANCELLED.asException());
   }
 
   /** Loads the classes of calls that Kubernetes, Patroni and etcdctl make now and then. */
@@ -131,15 +170,19 @@ final class EtcdTraffic {
             .withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS)
             .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(4 * LIMIT_SECONDS).build())
             .getID();
-    var renewed = new Answers<LeaseKeepAliveResponse>(_ -> 1, RENEWALS);
+    renew(id, RENEWALS);
+    return id;
+  }
+
+  private void renew(long id, int times) {
+    var renewed = new Answers<LeaseKeepAliveResponse>(_ -> 1, times);
     StreamObserver<LeaseKeepAliveRequest> renewals =
         LeaseGrpc.newStub(member).leaseKeepAlive(renewed);
-    for (int i = 0; i < RENEWALS; i++) {
+    for (int i = 0; i < times; i++) {
       renewals.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
     }
     renewed.enough.join();
     renewals.onCompleted();
-    return id;
   }
 
   private static TxnRequest overwrite(PutRequest put, long revision) {
