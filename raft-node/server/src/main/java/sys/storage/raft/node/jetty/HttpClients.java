@@ -1,12 +1,17 @@
 package sys.storage.raft.node.jetty;
 
 import java.net.InetSocketAddress;
+import java.nio.channels.SelectableChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.io.ClientConnector;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.util.SocketAddressResolver;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -39,7 +44,14 @@ public final class HttpClients {
   private static HttpClient client(String name, SslContextFactory.Client tls) {
     var threads = new QueuedThreadPool(THREADS, 1, IDLE_THREAD_MILLIS);
     threads.setName(name);
-    var connector = new ClientConnector();
+    var connector =
+        new ClientConnector() {
+          @Override
+          protected EndPoint newEndPoint(
+              SelectableChannel channel, ManagedSelector selector, SelectionKey key) {
+            return new InlineFrameEndPoint((SocketChannel) channel, selector, key, getScheduler());
+          }
+        };
     connector.setSelectors(1);
     connector.setExecutor(threads);
     connector.setSslContextFactory(tls);

@@ -10,7 +10,9 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
+import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
 import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -22,6 +24,7 @@ import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2StreamChannelOption;
+import io.netty.handler.codec.http2.UniformStreamByteDistributor;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.util.AsciiString;
 import io.netty.util.AttributeKey;
@@ -84,7 +87,7 @@ public final class Http2Streams {
     connection
         .pipeline()
         .addLast(
-            Http2FrameCodecBuilder.forServer()
+            new CodecBuilder()
                 .initialSettings(settings)
                 .gracefulShutdownTimeoutMillis(GRACEFUL_CLOSE_MILLIS)
                 // Cancelling thousands of watches at once is normal for an etcd client.
@@ -96,6 +99,22 @@ public final class Http2Streams {
             new ConnectionErrors());
     var unused =
         connection.writeAndFlush(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
+  }
+
+  /**
+   * Gives all streams an equal share. Netty's default keeps a tree of priorities, which gRPC does
+   * not use.
+   */
+  private static final class CodecBuilder extends Http2FrameCodecBuilder {
+    private CodecBuilder() {
+      var connection = new DefaultHttp2Connection(true);
+      connection
+          .remote()
+          .flowController(
+              new DefaultHttp2RemoteFlowController(
+                  connection, new UniformStreamByteDistributor(connection)));
+      connection(connection);
+    }
   }
 
   /** Drops what concerns no stream. The codec has already answered pings and protocol errors. */
@@ -144,6 +163,8 @@ public final class Http2Streams {
     }
 
     private void open(ChannelHandlerContext stream, Http2HeadersFrame head) {
+      // A stream does not inherit the allocator of its connection.
+      stream.channel().config().setAllocator(stream.channel().parent().alloc());
       Reservation charge = port.account().newReservation(Share.CONNECTIONS);
       var unused = stream.channel().closeFuture().addListener(_ -> charge.close());
       boolean charged = charge.tryCharge(STREAM_BYTES + GrpcHeaders.bytesOf(head.headers()), 1);

@@ -18,23 +18,23 @@ import sys.storage.raft.node.transport.LeaderLink;
  */
 final class ReadBarrier {
 
-  /**
-   * The timeout for a follower's round. Even a busy leader answers within this time. Without a
-   * timeout, a follower that is cut off from the leader could wait forever to reach the read index.
-   */
-  private static final long ROUND_MILLIS = 1_000;
-
   /** After a round times out, reads are forwarded to the leader for this long. */
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final RaftNode node;
   private final LeaderLink leader;
+  private final TimeoutSweeper roundLimit;
   private final ReadIndexBatcher<ReadResult> linearizable =
       new ReadIndexBatcher<>(() -> ask(false));
   private final ReadIndexBatcher<ReadResult> lease = new ReadIndexBatcher<>(() -> ask(true));
   private volatile long lateNanos = System.nanoTime() - REST_NANOS;
 
-  ReadBarrier(RaftNode node, LeaderLink leader) {
+  /**
+   * @param roundLimit times out a follower's round. A follower that is cut off from the leader
+   *     could otherwise wait forever to reach the read index
+   */
+  ReadBarrier(RaftNode node, LeaderLink leader, TimeoutSweeper roundLimit) {
+    this.roundLimit = roundLimit;
     this.node = node;
     this.leader = leader;
   }
@@ -63,16 +63,15 @@ final class ReadBarrier {
 
   private CompletableFuture<ReadResult> ask(boolean byLease) {
     RaftMember member = node.member().orElseThrow();
-    return leader
-        .position(member, byLease)
-        .thenCompose(position -> executed(member, position))
-        .orTimeout(ROUND_MILLIS, TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (_, failure) -> {
-              if (failure instanceof TimeoutException) {
-                lateNanos = System.nanoTime();
-              }
-            });
+    CompletableFuture<ReadResult> round =
+        leader.position(member, byLease).thenCompose(position -> executed(member, position));
+    roundLimit.watch(round);
+    return round.whenComplete(
+        (_, failure) -> {
+          if (failure instanceof TimeoutException) {
+            lateNanos = System.nanoTime();
+          }
+        });
   }
 
   private static CompletableFuture<ReadResult> executed(RaftMember member, ReadResult position) {

@@ -56,7 +56,7 @@ public final class Store implements AutoCloseable {
     this.leader = leader;
     this.limit = new TimeoutSweeper(TIMEOUT_MILLIS, () -> executesLong() || leaderExecutesLong());
     this.catchUp = new TimeoutSweeper(TIMEOUT_MILLIS, () -> hasAdvanced() || executesLong());
-    this.reads = new ReadBarrier(node, leader);
+    this.reads = new ReadBarrier(node, leader, lag);
   }
 
   private boolean executesLong() {
