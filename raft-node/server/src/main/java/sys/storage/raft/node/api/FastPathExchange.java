@@ -173,7 +173,7 @@ final class FastPathExchange {
     CompletableFuture<ReadResult> readable =
         plain.local()
             ? CompletableFuture.completedFuture(new ReadResult.Ready(0))
-            : route.store().readable(false);
+            : route.store().readable(false, route.answers());
     then(
         readable,
         route.answers(),
