@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static sys.storage.harness.scenarios.robustness.EventDroppingMember.DROPPED_REVISION;
 
-import java.util.Optional;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.etcd.api.Event;
+import sys.storage.raft.etcd.api.KeyValue;
+import sys.storage.raft.etcd.api.WatchResponse;
 
 class EventDroppingMemberTest {
 
@@ -22,15 +20,13 @@ class EventDroppingMemberTest {
 
   @Test
   void onlyOneRevisionIsDropped() {
-    long dropped = DROPPED_REVISION - EtcdRangeReader.FIRST_REVISION;
-    Stream<ChangeEvent> changes =
-        LongStream.rangeClosed(dropped - 1, dropped + 1)
-            .mapToObj(
-                revision ->
-                    new ChangeEvent.Deleted(Key.of(new byte[1]), revision, Optional.empty()));
+    var response = WatchResponse.newBuilder();
+    LongStream.rangeClosed(DROPPED_REVISION - 1, DROPPED_REVISION + 1)
+        .mapToObj(it -> Event.newBuilder().setKv(KeyValue.newBuilder().setModRevision(it)).build())
+        .forEach(event -> EventDroppingMember.addUnlessDropped(response, event));
 
-    assertThat(EventDroppingMember.withoutDropped(changes))
-        .map(ChangeEvent::revision)
-        .containsExactly(dropped - 1, dropped + 1);
+    assertThat(response.getEventsList())
+        .map(event -> event.getKv().getModRevision())
+        .containsExactly(DROPPED_REVISION - 1, DROPPED_REVISION + 1);
   }
 }
