@@ -32,6 +32,7 @@ import sys.storage.raft.node.etcd.EtcdPort;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
+import sys.storage.raft.node.lease.MemberLeases;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberDependencies;
 import sys.storage.raft.node.member.MemberOptions;
@@ -45,6 +46,7 @@ import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standby.StandbyLink;
 import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.MemoryMetrics;
 import sys.storage.raft.node.telemetry.NodeMetrics;
@@ -65,6 +67,7 @@ final class NodeProcess implements AutoCloseable {
   private final Optional<NodeTls> tls;
   private final RaftNode node;
   private final KeyValueState state;
+  private final Store store;
   private final PeerTransport transport;
   private final Optional<MemberFaultInjector> faults;
   private final NodeHttpClient calls;
@@ -82,6 +85,7 @@ final class NodeProcess implements AutoCloseable {
       Optional<NodeTls> tls,
       RaftNode node,
       KeyValueState state,
+      Store store,
       PeerTransport transport,
       Optional<MemberFaultInjector> faults,
       NodeHttpClient calls,
@@ -97,6 +101,7 @@ final class NodeProcess implements AutoCloseable {
     this.tls = tls;
     this.node = node;
     this.state = state;
+    this.store = store;
     this.transport = transport;
     this.faults = faults;
     this.calls = calls;
@@ -232,10 +237,13 @@ final class NodeProcess implements AutoCloseable {
     levels.start();
     var warning = UnsafeModeWarningLogger.start(options.safetyMode());
     String bind = settings.bindAddress;
+    // The ports share this object, so that the process verifies only one password at a time.
+    var passwords = new Passwords();
     var drain = new ShutdownDrain();
     var apiPort =
         new ApiPort(
             standby.cluster(),
+            passwords,
             addresses,
             calls,
             tls,
@@ -258,6 +266,7 @@ final class NodeProcess implements AutoCloseable {
         tls,
         node,
         state,
+        store,
         transport,
         faults,
         calls,
@@ -286,7 +295,7 @@ final class NodeProcess implements AutoCloseable {
             bind,
             settings.adminPort),
         apiPort,
-        openEtcdPort(node, state, addresses, apiPort, tls, metrics, account, settings),
+        openEtcdPort(node, state, addresses, store, passwords, tls, metrics, account, settings),
         drain);
   }
 
@@ -304,7 +313,8 @@ final class NodeProcess implements AutoCloseable {
       RaftNode node,
       KeyValueState state,
       PeerAddresses addresses,
-      ApiPort apiPort,
+      Store store,
+      Passwords passwords,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
       MemoryAccount account,
@@ -316,11 +326,11 @@ final class NodeProcess implements AutoCloseable {
     try {
       return Optional.of(
           EtcdPort.open(
-              node,
+              new MemberLeases(node, state),
               state,
               addresses,
-              apiPort.store(),
-              apiPort.passwords(),
+              store,
+              passwords,
               tls,
               metrics,
               account,
@@ -341,6 +351,10 @@ final class NodeProcess implements AutoCloseable {
 
   RaftNode node() {
     return node;
+  }
+
+  Store store() {
+    return store;
   }
 
   PeerTransport transport() {
@@ -400,6 +414,7 @@ final class NodeProcess implements AutoCloseable {
     node.stop();
     etcdPort.ifPresent(EtcdPort::close);
     apiPort.close();
+    store.close();
     adminPort.close();
     peerPort.close();
     calls.close();

@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.http.RequestLog;
+import sys.storage.raft.node.store.Store;
 
 /** A request has one name: with the client, and in the logs of all members that it passes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -37,6 +38,10 @@ class RequestIdTest {
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     started = Optional.of(TestCluster.withEtcd(directory, 3));
+    Store store = follower().process().store();
+    await("the connection to the leader")
+        .atMost(TestCluster.PATIENCE)
+        .until(store::forwardsRenewals);
   }
 
   @AfterAll
@@ -64,13 +69,14 @@ class RequestIdTest {
   }
 
   private static void awaitTwoLines(LogWatch log, String beginning) {
+    String request = beginning.substring(0, beginning.indexOf(':'));
     await()
         .atMost(TestCluster.PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(log.messages())
-                    .filteredOn(message -> message.startsWith(beginning))
-                    .hasSize(2));
+                    .anyMatch(message -> message.startsWith(beginning))
+                    .contains(request + ": forwarded by another member"));
   }
 
   @Test

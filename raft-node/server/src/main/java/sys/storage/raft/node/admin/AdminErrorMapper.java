@@ -1,6 +1,5 @@
 package sys.storage.raft.node.admin;
 
-import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -69,23 +68,5 @@ public final class AdminErrorMapper {
     log.error("{}: {}", what, e.toString());
     return ProblemException.diskFull(
         "%s: %s. Check the volume of this member".formatted(what, DiskTrouble.of(e)));
-  }
-
-  /** Parses a path parameter as a non-negative integer. */
-  static long number(Context ctx, String name) {
-    return number(name, ctx.pathParam(name));
-  }
-
-  static long number(String name, String text) {
-    try {
-      long number = Long.parseLong(text);
-      if (number >= 0) {
-        return number;
-      }
-    } catch (NumberFormatException _) {
-      // Reported by the exception below.
-    }
-    throw ProblemException.badRequest(
-        "%s '%s' is not a non-negative integer".formatted(name, text));
   }
 }

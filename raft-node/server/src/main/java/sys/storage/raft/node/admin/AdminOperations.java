@@ -12,12 +12,14 @@ import sys.storage.raft.node.member.RaftNode;
  * call either throws directly or reports through its future.
  *
  * @param membership changes of the configuration
- * @param progress the catch-up and leave-joint steps, which wait for other members
+ * @param catchUp the step that waits for the learners
+ * @param leaveJoint the step that waits for the remaining and the removed members
  * @param maintenance everything else
  */
 public record AdminOperations(
     MembershipOperations membership,
-    CatchUpAndLeaveJointOperations progress,
+    CatchUpOperation catchUp,
+    LeaveJointOperation leaveJoint,
     MaintenanceOperations maintenance) {
 
   /**
@@ -42,7 +44,8 @@ public record AdminOperations(
       MemberStatusBuilder view) {
     this(
         new MembershipOperations(access, mode),
-        new CatchUpAndLeaveJointOperations(access, reachable),
+        new CatchUpOperation(access),
+        new LeaveJointOperation(access, reachable),
         new MaintenanceOperations(access, mode, view));
   }
 }

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.admin;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Refusal;
@@ -22,6 +24,8 @@ import sys.storage.raft.node.member.RaftNode;
 
 /** The checks that all admin calls share, and the conversion of refusals into error responses. */
 final class AdminPreconditions {
+
+  private static final long MAX_WAIT_MILLIS = 60_000;
 
   private final RaftNode node;
   private final Function<MemberId, String> addresses;
@@ -174,5 +178,24 @@ final class AdminPreconditions {
     return leader
         .map(member -> ProblemException.notLeader(text, addresses.apply(member)))
         .orElseGet(() -> ProblemException.noLeader(text));
+  }
+
+  CompletableFuture<CoreStatus> leaderStatus(RaftMember member, AdminRequest request) {
+    return member
+        .freshStatus()
+        .thenApply(
+            core -> {
+              checkLeads(core);
+              checkEpoch(core, request.operatorEpoch());
+              return core;
+            });
+  }
+
+  static Duration patience(long timeoutMillis) {
+    if (timeoutMillis < 0 || timeoutMillis > MAX_WAIT_MILLIS) {
+      throw ProblemException.badRequest(
+          "timeoutMillis %d is outside 0..%d".formatted(timeoutMillis, MAX_WAIT_MILLIS));
+    }
+    return Duration.ofMillis(timeoutMillis);
   }
 }

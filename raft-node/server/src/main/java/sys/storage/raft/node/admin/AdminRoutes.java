@@ -61,14 +61,18 @@ final class AdminRoutes {
         AdminRequest.UnsafeConfiguration.class,
         membership::skipJoint);
 
-    CatchUpAndLeaveJointOperations progress = administration.progress();
-    post(routes, "catch-up", AdminRequest.CatchUp.class, WAITING_TIMEOUT, progress::catchUp);
+    post(
+        routes,
+        "catch-up",
+        AdminRequest.CatchUp.class,
+        WAITING_TIMEOUT,
+        administration.catchUp()::run);
     post(
         routes,
         "leave-joint",
         AdminRequest.LeaveJoint.class,
         WAITING_TIMEOUT,
-        progress::leaveJoint);
+        administration.leaveJoint()::run);
 
     MaintenanceOperations maintenance = administration.maintenance();
     post(routes, "transfer-leader", AdminRequest.TransferLeader.class, maintenance::transferLeader);

@@ -67,7 +67,7 @@ public final class BackupRoutes {
                         Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
     int rate = rate(ctx);
     try {
-      ExportedSnapshot snapshot = BackupSnapshotTaker.take(member, store, rate);
+      ExportedSnapshot snapshot = BackupSnapshotTaker.take(store, rate);
       var offer =
           new SnapshotOffer(
               member.clusterId(),
@@ -88,13 +88,13 @@ public final class BackupRoutes {
     String text = ctx.queryParam(RATE);
     return text == null
         ? TransferThrottle.UNLIMITED
-        : Math.clamp(AdminErrorMapper.number(RATE, text), 0, Integer.MAX_VALUE);
+        : Math.clamp(AdminParameters.number(RATE, text), 0, Integer.MAX_VALUE);
   }
 
   private void part(Context ctx) throws IOException {
-    long index = AdminErrorMapper.number(ctx, "index");
+    long index = AdminParameters.number(ctx, "index");
     byte[] part =
-        held.read(index, AdminErrorMapper.number(ctx, "offset"), PART_BYTES)
+        held.read(index, AdminParameters.number(ctx, "offset"), PART_BYTES)
             .orElseThrow(
                 () ->
                     ProblemException.notFound(
@@ -108,7 +108,7 @@ public final class BackupRoutes {
     if (node.clusterId().isPresent()) {
       throw notBlank(node.clusterId().get());
     }
-    long offset = AdminErrorMapper.number(ctx, "offset");
+    long offset = AdminParameters.number(ctx, "offset");
     byte[] part = RequestBodyReader.read(ctx, PART_BYTES);
     try (FileChannel file =
         FileChannel.open(

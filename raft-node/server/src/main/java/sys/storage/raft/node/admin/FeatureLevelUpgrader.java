@@ -44,7 +44,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
   private final RaftNode node;
   private final KeyValueState state;
   private final HistoryLimits limits;
-  private final PeerAdminClient reports;
+  private final PeerReports reports;
   private final Duration interval;
   private final CountDownLatch closed = new CountDownLatch(1);
   private String waitsFor = "";
@@ -59,7 +59,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
       RaftNode node,
       KeyValueState state,
       HistoryLimits limits,
-      PeerAdminClient reports,
+      PeerReports reports,
       Duration interval) {
     this.node = node;
     this.state = state;

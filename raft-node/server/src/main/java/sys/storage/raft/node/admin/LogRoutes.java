@@ -41,7 +41,7 @@ public final class LogRoutes {
   }
 
   private void entries(Context ctx) throws InterruptedException {
-    long after = AdminErrorMapper.number(ctx, "after");
+    long after = AdminParameters.number(ctx, "after");
     RaftMember member =
         node.member()
             .orElseThrow(
@@ -87,6 +87,6 @@ public final class LogRoutes {
 
   private static Optional<Long> number(Context ctx, String name) {
     return Optional.ofNullable(ctx.queryParam(name))
-        .map(text -> AdminErrorMapper.number(name, text));
+        .map(text -> AdminParameters.number(name, text));
   }
 }

@@ -16,7 +16,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
  * Reads from the admin API of other members. Thread-safe. A call tries the admin secrets in turn,
  * and blocks for at most a second for each.
  */
-public final class PeerAdminClient {
+public final class PeerAdminClient implements PeerReports {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final int MAX_ANSWER_BYTES = 1 << 20;
@@ -37,12 +37,9 @@ public final class PeerAdminClient {
     this.gate = gate;
   }
 
-  /**
-   * Gets a JSON response from a member.
-   *
-   * @throws IOException when the member does not answer, refuses, or sends an unreadable response
-   */
-  <T> T read(MemberId member, String path, Class<T> type) throws IOException, InterruptedException {
+  @Override
+  public <T> T read(MemberId member, String path, Class<T> type)
+      throws IOException, InterruptedException {
     URI uri = addresses.admin(member).resolve(path);
     List<String> secrets = gate.secrets().values();
     int next = 0;

@@ -31,7 +31,7 @@ public final class StateDivergenceDetector implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StateDivergenceDetector.class);
 
   private final RaftNode node;
-  private final PeerAdminClient reports;
+  private final PeerReports reports;
   private final SafetyViolations violations;
   private final Duration interval;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -65,7 +65,7 @@ public final class StateDivergenceDetector implements AutoCloseable {
    * @param interval the time between two comparisons
    */
   public StateDivergenceDetector(
-      RaftNode node, PeerAdminClient reports, SafetyViolations violations, Duration interval) {
+      RaftNode node, PeerReports reports, SafetyViolations violations, Duration interval) {
     this.node = node;
     this.reports = reports;
     this.violations = violations;

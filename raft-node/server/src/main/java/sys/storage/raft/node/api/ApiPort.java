@@ -7,7 +7,7 @@ import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.page.ClusterFeed;
@@ -37,8 +37,6 @@ public final class ApiPort implements AutoCloseable {
   private final WatchRoute watch;
   private final WebPageRoutes page;
   private final HttpPort port;
-  private final Store store;
-  private final Passwords passwords = new Passwords();
 
   /**
    * Opens the port. The node may still be starting.
@@ -52,6 +50,7 @@ public final class ApiPort implements AutoCloseable {
    */
   public ApiPort(
       MemberClusterAccess cluster,
+      Passwords passwords,
       PeerAddresses addresses,
       NodeHttpClient calls,
       Optional<NodeTls> tls,
@@ -63,10 +62,10 @@ public final class ApiPort implements AutoCloseable {
       int connectionsPerClient,
       String bindAddress,
       int portNumber) {
-    RaftNode node = cluster.node();
+    NodeView node = cluster.store().node();
     KeyValueState state = cluster.state();
-    store = cluster.store();
-    var storeCalls = new BlockingStore(node, store);
+    Store store = cluster.store();
+    var storeCalls = new BlockingStore(store);
     var forwarder = new HttpLeaderForwarder(node.self().name(), calls, storeCalls);
     var router = new LeaderRouter(node, state, addresses, forwarder, store, storeCalls);
     watch = new WatchRoute(router, account);
@@ -128,19 +127,6 @@ public final class ApiPort implements AutoCloseable {
     return HandlerType.commonHttp().contains(method) ? method.name() : "other";
   }
 
-  /** Returns the store, which other ports share. */
-  public Store store() {
-    return store;
-  }
-
-  /**
-   * Returns the password checker. All ports share it, so that the process verifies only one
-   * password at a time.
-   */
-  public Passwords passwords() {
-    return passwords;
-  }
-
   public int port() {
     return port.port();
   }
@@ -151,6 +137,5 @@ public final class ApiPort implements AutoCloseable {
     watch.close();
     page.close();
     port.close();
-    store.close();
   }
 }

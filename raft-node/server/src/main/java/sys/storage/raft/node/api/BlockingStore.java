@@ -8,9 +8,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
-import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.Outcome;
@@ -23,13 +21,9 @@ import sys.storage.raft.node.store.Store.WhenBehind;
  */
 final class BlockingStore {
 
-  private static final long TRY_AGAIN_MILLIS = 50;
-
-  private final RaftNode node;
   private final Store store;
 
-  BlockingStore(RaftNode node, Store store) {
-    this.node = node;
+  BlockingStore(Store store) {
     this.store = store;
   }
 
@@ -38,25 +32,12 @@ final class BlockingStore {
    */
   record Executed(Outcome outcome, long index) {}
 
-  /**
-   * Executes a command. The leader refuses commands while too much data is still waiting to be
-   * replicated to a majority. This method then retries for as long as a request waits for memory,
-   * so that many large writes take turns instead of failing.
-   */
-  Executed execute(Context ctx, Command command) throws NotLeaderException {
+  Executed execute(Context ctx, Command command) throws RefusedException {
     byte[] payload = RequestAuth.of(ctx).named(ctx, CommandCodec.encode(command));
-    long deadline = System.nanoTime() + MemoryAccount.PATIENCE.toNanos();
-    CommandResult result = await(store.execute(payload, WhenBehind.ANSWER), true);
-    while (result instanceof RetryableRefusal(RetryableRefusal.Why why, String _)
-        && why == RetryableRefusal.Why.OVERLOADED
-        && System.nanoTime() < deadline
-        && pause()) {
-      result = await(store.execute(payload, WhenBehind.ANSWER), true);
-    }
-    return switch (result) {
+    return switch (await(store.execute(payload, WhenBehind.ANSWER), true)) {
       case CommandResult.Executed(long index, byte[] reply) -> {
         if (RequestParser.header(ctx, KvHeaders.FORWARDED).isPresent()) {
-          node.member().orElseThrow().tellCommitted();
+          store.local().tellCommitted();
         }
         yield new Executed(OutcomeCodec.decode(reply), index);
       }
@@ -66,7 +47,7 @@ final class BlockingStore {
   }
 
   /** Blocks until this member's state is fresh enough to answer a read. */
-  void awaitReadable(boolean lease) throws NotLeaderException {
+  void awaitReadable(boolean lease) throws RefusedException {
     if (await(store.readable(lease), false) instanceof RetryableRefusal notNow) {
       throw refused(notNow);
     }
@@ -78,29 +59,17 @@ final class BlockingStore {
    * behind.
    */
   void awaitExecuted(long index) {
-    var unused =
-        await(store.executedHere(node.member().orElseThrow(), index, WhenBehind.ANSWER), true);
+    var unused = await(store.executedHere(index, WhenBehind.ANSWER), true);
   }
 
-  private static NotLeaderException refused(RetryableRefusal notNow) {
+  private static RefusedException refused(RetryableRefusal notNow) {
     String text = notNow.text();
     return switch (notNow.why()) {
-      case NOT_LEADING -> new NotLeaderException(text);
-      case OVERLOADED -> throw ProblemException.retryLater(Problem.OVERLOADED, "Overloaded", text);
+      case NOT_LEADING, OVERLOADED -> new RefusedException(notNow.why(), text);
       case FULL -> throw ProblemException.diskFull(text);
       case STANDBY -> throw ProblemException.retryLater(Problem.STANDBY, "Not the primary", text);
       case STOPPING -> throw ProblemException.noLeader(text);
     };
-  }
-
-  private static boolean pause() {
-    try {
-      Thread.sleep(TRY_AGAIN_MILLIS);
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 
   private static <T> T await(CompletableFuture<T> answer, boolean changesState) {

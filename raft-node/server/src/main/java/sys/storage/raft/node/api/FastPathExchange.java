@@ -21,8 +21,10 @@ import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.ProblemRenderer;
 import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.http.RequestId;
+import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
@@ -67,6 +69,7 @@ final class FastPathExchange {
   private final Callback callback;
   private final SimpleKvRequest plain;
   private final Caller caller;
+  private final Optional<String> id;
   private final Reservation taken;
 
   FastPathExchange(
@@ -78,6 +81,11 @@ final class FastPathExchange {
       Caller caller,
       Reservation taken) {
     this.caller = caller;
+    this.id =
+        plain
+            .id()
+            .map(HttpField::getValue)
+            .or(() -> RequestLog.isOn() ? Optional.of(RequestId.draw()) : Optional.empty());
     this.route = route;
     this.request = request;
     this.response = response;
@@ -89,7 +97,10 @@ final class FastPathExchange {
   /**
    * @param body empty if the body has not fully arrived
    */
-  void begin(RaftMember member, Optional<ByteBuffer> body) {
+  void begin(MemberView member, Optional<ByteBuffer> body) {
+    if (RequestLog.isOn() && !plain.local()) {
+      id.ifPresent(route.store()::announce);
+    }
     switch (plain.method()) {
       case GET -> read();
       case PUT ->
@@ -138,7 +149,7 @@ final class FastPathExchange {
                 });
   }
 
-  private void write(RaftMember member, Operation operation) {
+  private void write(MemberView member, Operation operation) {
     if (!route.users().permits(caller, PermissionChecker.Use.WRITE, plain.key())) {
       fallBack();
       return;
@@ -257,12 +268,21 @@ final class FastPathExchange {
         ProblemRenderer.bytes(problem.problem(), request.getHeaders().contains(HttpHeader.ACCEPT)));
   }
 
+  private void identify(String name, int status) {
+    response.getHeaders().put(RequestId.HEADER, name);
+    if (RequestLog.isOn()) {
+      String asked =
+          RequestLog.describe(request.getMethod(), RequestParser.KEY_PATH + plain.name());
+      RequestLog.answered(name, asked, status, NanoTime.since(request.getBeginNanoTime()) / 1e6);
+    }
+  }
+
   private void write(int status, byte[] body) {
     taken.giveBack();
     route
         .metrics()
         .request(request.getMethod(), status, NanoTime.since(request.getBeginNanoTime()));
-    plain.id().ifPresent(response.getHeaders()::put);
+    id.ifPresent(name -> identify(name, status));
     response.setStatus(status);
     response.write(true, ByteBuffer.wrap(body), callback);
   }

@@ -8,10 +8,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
-import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.jetty.FastPathHandler;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.state.KeyValueState;
@@ -34,7 +33,7 @@ final class FastPathKvHandler extends FastPathHandler {
    */
   private static final int COPIES = 3;
 
-  private final RaftNode node;
+  private final NodeView node;
   private final KeyValueState state;
   private final MemoryPool memory;
   private final ShutdownDrain drain;
@@ -43,7 +42,7 @@ final class FastPathKvHandler extends FastPathHandler {
   private final RequestAuth users;
 
   FastPathKvHandler(
-      RaftNode node,
+      NodeView node,
       KeyValueState state,
       MemoryPool memory,
       ShutdownDrain drain,
@@ -87,13 +86,11 @@ final class FastPathKvHandler extends FastPathHandler {
 
   @Override
   protected boolean take(Request request, Response response, Callback callback) {
-    Optional<RaftMember> member = node.member();
+    Optional<MemberView> member = node.view();
     if (drain.hasBegun() || member.isEmpty()) {
       return false;
     }
-    if (RequestLog.isOn()) {
-      return false; // The fast path does not log requests.
-    }
+
     Optional<SimpleKvRequest> plain = SimpleKvRequest.of(request);
     if (plain.isEmpty()) {
       return false;

@@ -11,8 +11,8 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.page.LogEntrySummary;
 import sys.storage.raft.node.page.MemberFeed;
 
@@ -31,7 +31,7 @@ final class HealthRoutes {
   /** A restarted node is ready once at most this many committed entries remain to be applied. */
   private static final long READY_LAG_ENTRIES = 10_000;
 
-  private final RaftNode node;
+  private final NodeView node;
   private final MemberFeed member;
   private final ShutdownDrain drain;
   private final Optional<ReadReplicaSyncCheck> copy;
@@ -47,7 +47,7 @@ final class HealthRoutes {
    *     that is meant to vote
    */
   HealthRoutes(
-      RaftNode node, MemberFeed member, ShutdownDrain drain, Optional<ReadReplicaSyncCheck> copy) {
+      NodeView node, MemberFeed member, ShutdownDrain drain, Optional<ReadReplicaSyncCheck> copy) {
     this.node = node;
     this.member = member;
     this.drain = drain;
@@ -80,7 +80,7 @@ final class HealthRoutes {
    * namespace, because a restart would not help in those cases.
    */
   private Optional<String> problemOfLife() {
-    return node.member()
+    return node.view()
         .map(member -> member.load().loopSilenceNanos())
         .filter(silence -> silence > STUCK_NANOS)
         .map(
@@ -97,7 +97,7 @@ final class HealthRoutes {
     if (drain.hasBegun()) {
       return Optional.of("shutting down");
     }
-    Optional<RaftMember> member = node.member();
+    Optional<MemberView> member = node.view();
     if (member.isEmpty()) {
       return Optional.of(
           node.copy()

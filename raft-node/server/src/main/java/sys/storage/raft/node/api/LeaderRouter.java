@@ -1,20 +1,28 @@
 package sys.storage.raft.node.api;
 
+import com.google.common.base.Throwables;
 import io.javalin.http.Context;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.http.RequestLog;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
+import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.store.Store;
@@ -32,16 +40,14 @@ final class LeaderRouter {
    * How long a request waits for a leader. This is longer than an election takes with the default
    * election timeout. The client's own retries cover longer outages.
    */
-  private static final long PATIENCE_NANOS = 1_500_000_000;
-
-  private static final long LOOK_AGAIN_MILLIS = 10;
+  private static final Duration LEADER_WAIT = Duration.ofMillis(1_500);
 
   /** The limit on pending operations: one per connection. */
   private static final int MAX_OPERATIONS = ProcessLimits.ofThisProcess().connectionsPerPort();
 
   private static final byte[] NO_BODY = new byte[0];
 
-  private final RaftNode node;
+  private final NodeView node;
   private final KeyValueState state;
   private final PeerAddresses addresses;
   private final HttpLeaderForwarder forwarder;
@@ -53,7 +59,7 @@ final class LeaderRouter {
    * @param state this node's state machine, which is empty until the node joins a cluster
    */
   LeaderRouter(
-      RaftNode node,
+      NodeView node,
       KeyValueState state,
       PeerAddresses addresses,
       HttpLeaderForwarder forwarder,
@@ -70,7 +76,7 @@ final class LeaderRouter {
   /** An operation that needs the leader; it writes the response. */
   @FunctionalInterface
   interface Operation {
-    void run() throws NotLeaderException;
+    void run() throws RefusedException;
   }
 
   /** Answers a read from the state of a member; writes the response. */
@@ -111,8 +117,8 @@ final class LeaderRouter {
    * Answers the request on this member, whether or not it is the leader. Only a member that was
    * removed from the cluster forwards the request instead, because its state is no longer updated.
    */
-  void here(Context ctx, byte[] body, boolean changesState, Consumer<RaftMember> answer) {
-    RaftMember member = present();
+  void here(Context ctx, byte[] body, boolean changesState, Consumer<MemberView> answer) {
+    MemberView member = present();
     if (member.status().role() == Role.RETIRED) {
       route(ctx, body, changesState, () -> answer.accept(member()));
     } else {
@@ -143,41 +149,83 @@ final class LeaderRouter {
   }
 
   private void routeAdmitted(Context ctx, byte[] body, boolean changesState, Operation operation) {
-    boolean mayForward = mayForward(ctx);
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
-    while (true) {
-      RaftMember member = mayForward ? present() : member();
-      CoreStatus status = member.status();
-      if (status.role() == Role.LEADER || (mayForward && canAskLeader(changesState))) {
-        try {
-          operation.run();
-          return;
-        } catch (NotLeaderException e) {
-          ctx.header("X-Raft-Reason", String.valueOf(e.getMessage()));
-        }
-      } else if (!mayForward) {
-        throw elsewhere(status.leader().map(addresses::client));
-      } else {
-        for (MemberId other : whoMayKnow(status)) {
-          if (forwarder.forward(ctx, addresses.client(other), body, changesState)) {
-            return;
-          }
-        }
-      }
-      if (System.nanoTime() > deadline || !pause()) {
-        var unused = member(); // Throws a more specific error if this member was removed.
-        throw elsewhere(Optional.empty());
-      }
+    try {
+      retry(LEADER_WAIT, changesState, () -> attempt(ctx, body, changesState, operation));
+    } catch (RefusedException _) {
+      var unused = member(); // Throws a more specific error if this member was removed.
+      throw elsewhere(Optional.empty());
     }
   }
 
+  /** Runs a write without waiting for a leader. */
+  void writeHere(Context ctx, Operation write) throws RefusedException {
+    retry(Duration.ZERO, true, () -> runHere(ctx, write));
+  }
+
   /**
-   * Returns whether this follower can run the request through the store instead of forwarding it
-   * over HTTP. While request logging is on, requests are always forwarded over HTTP, because only
-   * HTTP carries the request id that the leader needs for its log line.
+   * @throws RefusedException if no leader has taken the request in time
    */
-  private boolean canAskLeader(boolean changesState) {
-    return !RequestLog.isOn() && (changesState ? store.takesCommands() : store.answersReads());
+  private void retry(
+      Duration leaderWait, boolean changesState, Supplier<CompletableFuture<Boolean>> attempt)
+      throws RefusedException {
+    try {
+      store
+          .retry(
+              leaderWait,
+              attempt,
+              failure ->
+                  failure instanceof RefusedException refused
+                          && (changesState || !refused.isOverload())
+                      ? Optional.of(refused.why())
+                      : Optional.empty())
+          .join();
+    } catch (CompletionException e) {
+      if (!(e.getCause() instanceof RefusedException refused)) {
+        Throwables.throwIfUnchecked(Objects.requireNonNull(e.getCause()));
+        throw e;
+      }
+      if (refused.isOverload()) {
+        throw ProblemException.retryLater(
+            Problem.OVERLOADED, "Overloaded", String.valueOf(refused.getMessage()));
+      }
+      throw refused;
+    }
+  }
+
+  /** Blocks, and returns a future that is done. */
+  private CompletableFuture<Boolean> attempt(
+      Context ctx, byte[] body, boolean changesState, Operation operation) {
+    boolean mayForward = mayForward(ctx);
+    CoreStatus status = (mayForward ? present() : member()).status();
+    if (status.role() == Role.LEADER
+        || (mayForward && (changesState ? store.takesCommands() : store.answersReads()))) {
+      return runHere(ctx, operation);
+    }
+    if (!mayForward) {
+      throw elsewhere(status.leader().map(addresses::client));
+    }
+    for (MemberId other : whoMayKnow(status)) {
+      if (forwarder.forward(ctx, addresses.client(other), body, changesState)) {
+        return CompletableFuture.completedFuture(true);
+      }
+    }
+    return CompletableFuture.failedFuture(
+        new RefusedException(RetryableRefusal.Why.NOT_LEADING, "no leader has answered"));
+  }
+
+  private CompletableFuture<Boolean> runHere(Context ctx, Operation operation) {
+    if (RequestLog.isOn()) {
+      store.announce(RequestId.of(ctx));
+    }
+    try {
+      operation.run();
+      return CompletableFuture.completedFuture(true);
+    } catch (RefusedException refused) {
+      if (!refused.isOverload()) {
+        ctx.header("X-Raft-Reason", String.valueOf(refused.getMessage()));
+      }
+      return CompletableFuture.failedFuture(refused);
+    }
   }
 
   /** Returns whether the request may be forwarded to another member. */
@@ -206,8 +254,8 @@ final class LeaderRouter {
    *
    * @throws ProblemException if the node belongs to no cluster yet, or was removed from its cluster
    */
-  RaftMember member() {
-    RaftMember member = present();
+  MemberView member() {
+    MemberView member = present();
     if (member.status().role() == Role.RETIRED) {
       throw ProblemException.retryLater(
           Problem.REMOVED_NODE,
@@ -228,8 +276,8 @@ final class LeaderRouter {
   }
 
   /** Returns the local member, even if it has been removed. */
-  RaftMember present() {
-    return node.member()
+  MemberView present() {
+    return node.view()
         .orElseThrow(
             () ->
                 ProblemException.retryLater(
@@ -251,15 +299,5 @@ final class LeaderRouter {
             () ->
                 ProblemException.noLeader(
                     name + " has no known leader: an election may be in progress"));
-  }
-
-  private static boolean pause() {
-    try {
-      Thread.sleep(LOOK_AGAIN_MILLIS);
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 }

@@ -110,7 +110,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
    * @param state this member's state machine
    */
   List<Condition> ofWrite(BlockingStore store, KeyValueState state, Key key)
-      throws NotLeaderException {
+      throws RefusedException {
     var conditions = new ArrayList<Condition>();
     if (match.isPresent()) {
       conditions.add(matching(match.get(), store, state, key));
@@ -130,7 +130,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
   }
 
   private static Condition matching(Tags tags, BlockingStore store, KeyValueState state, Key key)
-      throws NotLeaderException {
+      throws RefusedException {
     if (tags.any()) {
       return new Condition.Exists(key);
     }
@@ -146,7 +146,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
   }
 
   private static long revisionNow(BlockingStore store, KeyValueState state, Key key)
-      throws NotLeaderException {
+      throws RefusedException {
     store.awaitReadable(false);
     return state.get(key).value().map(KeyValue::modRevision).orElse(0L);
   }

@@ -16,7 +16,7 @@ import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestMemory;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangePage;
 import sys.storage.raft.node.state.RangeQuery;
@@ -79,7 +79,7 @@ final class RaftExampleCompatRoutes {
 
   private void state(Context ctx) {
     RequestParser.checkParameters(ctx);
-    RaftMember member = router.present();
+    MemberView member = router.present();
     CoreStatus status = member.status();
     KvResponseWriter.position(ctx, router.state().appliedIndex(), router.state().revision());
     String name =
@@ -114,14 +114,15 @@ final class RaftExampleCompatRoutes {
     router.here(ctx, body, true, member -> operate(ctx, plan, member));
   }
 
-  private void operate(Context ctx, Plan plan, RaftMember member) {
+  private void operate(Context ctx, Plan plan, MemberView member) {
     if (member.status().role() == Role.LEADER) {
       try {
         var command =
             new Command(RequestParser.session(ctx), plan.conditions(), List.of(plan.operation()));
-        answer(ctx, member, plan, router.store().execute(ctx, command));
+        router.writeHere(
+            ctx, () -> answer(ctx, member, plan, router.store().execute(ctx, command)));
         return;
-      } catch (NotLeaderException e) {
+      } catch (RefusedException e) {
         // This member has just lost its leadership. The response below reports the failure.
       }
     }
@@ -130,7 +131,7 @@ final class RaftExampleCompatRoutes {
         ctx, new Result(false, member.status().leader().map(this::host), Optional.empty()));
   }
 
-  private void answer(Context ctx, RaftMember member, Plan plan, BlockingStore.Executed executed) {
+  private void answer(Context ctx, MemberView member, Plan plan, BlockingStore.Executed executed) {
     KvResponseWriter.position(ctx, executed.index(), executed.outcome().revision());
     Optional<String> leader = Optional.of(host(member.self()));
     switch (executed.outcome()) {

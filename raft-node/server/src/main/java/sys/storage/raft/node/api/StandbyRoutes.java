@@ -19,7 +19,7 @@ import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.jetty.SpooledResponse;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.standby.Fencing;
@@ -56,24 +56,25 @@ final class StandbyRoutes {
     routes.post(HttpRoute.STANDBY_HAND_OVER.path(), this::handOver);
   }
 
-  private RaftMember member(Context ctx) {
+  private MemberView member(Context ctx) {
     RequestAuth.of(ctx).requireRoot(ctx);
     return cluster
+        .store()
         .node()
-        .member()
+        .view()
         .orElseThrow(() -> ProblemException.noLeader("this member belongs to no cluster yet"));
   }
 
   private Optional<List<Entry>> entries(long first, long last, int maxBytes) {
     try {
-      return Optional.of(cluster.node().member().orElseThrow().log().read(first, last, maxBytes));
+      return Optional.of(cluster.store().local().log().read(first, last, maxBytes));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }
 
   private void page(Context ctx) throws IOException, InterruptedException {
-    RaftMember member = member(ctx);
+    MemberView member = member(ctx);
     UUID epoch;
     long after;
     Optional<UUID> standby;
@@ -116,7 +117,8 @@ final class StandbyRoutes {
   }
 
   private void snapshot(Context ctx) throws IOException, InterruptedException {
-    try (ExportedSnapshot snapshot = take(member(ctx))) {
+    var unused = member(ctx);
+    try (ExportedSnapshot snapshot = take()) {
       DataOutputStream out = begin(ctx);
       SnapshotStream.writeHead(snapshot, cluster.state().memoryBytes(), out);
       for (long at = 0; at < snapshot.metadata().sizeBytes(); at += PART_BYTES) {
@@ -127,9 +129,9 @@ final class StandbyRoutes {
     }
   }
 
-  private ExportedSnapshot take(RaftMember member) throws InterruptedException {
+  private ExportedSnapshot take() throws InterruptedException {
     try {
-      return BackupSnapshotTaker.take(member, cluster.store(), TransferThrottle.UNLIMITED);
+      return BackupSnapshotTaker.take(cluster.store(), TransferThrottle.UNLIMITED);
     } catch (CompletionException e) {
       throw ProblemException.diskFull("the snapshot could not be written: " + e.getCause());
     }

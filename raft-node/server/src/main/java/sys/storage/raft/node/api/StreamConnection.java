@@ -16,8 +16,8 @@ import sys.storage.raft.client.stream.StreamReply.Status;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
@@ -38,6 +38,7 @@ import sys.storage.raft.node.state.command.OperationResult;
 import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.telemetry.StreamMetrics.Method;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -56,7 +57,7 @@ final class StreamConnection {
 
   private static final byte[] NOTHING = new byte[0];
 
-  private final RaftNode node;
+  private final NodeView node;
   private final KeyValueState state;
   private final StreamRouter router;
   private final PeerAddresses addresses;
@@ -74,7 +75,7 @@ final class StreamConnection {
   private record PendingRequest(long id, Method method, long sinceNanos, Reservation memory) {}
 
   StreamConnection(
-      RaftNode node,
+      NodeView node,
       KeyValueState state,
       StreamRouter router,
       PeerAddresses addresses,
@@ -146,7 +147,7 @@ final class StreamConnection {
   }
 
   private void start(PendingRequest asked, StreamRequest request) {
-    Optional<RaftMember> member = node.member();
+    Optional<MemberView> member = node.view();
     if (member.isEmpty()) {
       error(asked, Status.NO_LEADER, node.self().name() + " belongs to no cluster yet");
       return;
@@ -182,7 +183,7 @@ final class StreamConnection {
   }
 
   private void write(
-      RaftMember member, PendingRequest asked, UUID clientId, long sequence, Operation operation) {
+      MemberView member, PendingRequest asked, UUID clientId, long sequence, Operation operation) {
     if (sequence < 0) {
       throw new IllegalArgumentException(
           "sequence %d is negative: use a positive number, or 0 for no session"
@@ -200,21 +201,21 @@ final class StreamConnection {
     }
     var unused =
         router
-            .execute(member, named)
+            .execute(named)
             .thenAccept(
                 result -> {
                   written(member, asked, result);
-                  if (retry.isEmpty() && router instanceof StreamRouter.Redirecting) {
+                  if (retry.isEmpty() && router instanceof StreamRouter.Redirecting(Store store)) {
                     // Send the new commit index to the followers soon. A write without a session
                     // may have been forwarded by a follower, which answers its client only after it
                     // learns that the write is committed.
-                    member.tellCommitted();
+                    store.local().tellCommitted();
                   }
                 })
             .exceptionally(failure -> failed(asked, failure));
   }
 
-  private void written(RaftMember member, PendingRequest asked, CommandResult result) {
+  private void written(MemberView member, PendingRequest asked, CommandResult result) {
     switch (result) {
       case CommandResult.Executed(long index, byte[] reply) -> executed(asked, index, reply);
       case CommandResult.Unknown(String why) -> error(asked, Status.OUTCOME_UNKNOWN, why);
@@ -253,7 +254,7 @@ final class StreamConnection {
   }
 
   private void read(
-      RaftMember member,
+      MemberView member,
       PendingRequest asked,
       Consistency consistency,
       Key key,
@@ -292,7 +293,7 @@ final class StreamConnection {
     }
     answers.awaitRoom();
     StateReadResult.Found<Optional<KeyValue>> read =
-        asked.memory().read(() -> state.get(key), KvRoutes::valueBytes);
+        asked.memory().read(() -> state.get(key), it -> it.value().map(KeyValue::bytes).orElse(0));
     answer(
         asked,
         read.value()
@@ -319,7 +320,7 @@ final class StreamConnection {
     return session.isSecure() ? address.replaceFirst("^http:", "https:") : address;
   }
 
-  private void refused(RaftMember member, PendingRequest asked, RetryableRefusal notNow) {
+  private void refused(MemberView member, PendingRequest asked, RetryableRefusal notNow) {
     switch (notNow.why()) {
       case NOT_LEADING ->
           member

@@ -13,7 +13,7 @@ import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.node.jetty.FragmentWriter;
 import sys.storage.raft.node.jetty.SessionWire;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.Payload;
@@ -30,7 +30,7 @@ final class StreamReplyWriter {
   /** Reads wait while this much of the earlier large replies has not been sent. */
   private static final long MAX_SPOOLED_BYTES = 8 << 20;
 
-  private final RaftNode node;
+  private final NodeView node;
   private final Session session;
   private final MemoryAccount account;
 
@@ -52,7 +52,7 @@ final class StreamReplyWriter {
   /** A reply that has a frame of its own, and waits for the client in a spool. */
   private record Large(Payload frame) implements Answer {}
 
-  StreamReplyWriter(RaftNode node, Session session, MemoryAccount account) {
+  StreamReplyWriter(NodeView node, Session session, MemoryAccount account) {
     this.account = account;
     this.node = node;
     this.session = session;
@@ -128,7 +128,7 @@ final class StreamReplyWriter {
     if (lost) {
       free(answer);
     } else if (begins
-        && !node.member().map(member -> member.afterAnswers(this::sendWrites)).orElse(false)) {
+        && !node.view().map(member -> member.afterAnswers(this::sendWrites)).orElse(false)) {
       // The caller is not the thread that answers writes, so send from a new thread. Other reads
       // can finish while that thread starts, and their replies then share the frame.
       Thread.startVirtualThread(this::send);

@@ -11,7 +11,7 @@ import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.ProblemException;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -28,7 +28,7 @@ final class StreamRoute {
   private static final String PATH = HttpRoute.STREAM.path();
   private static final Duration IDLE = Duration.ofMinutes(5);
 
-  private final RaftNode node;
+  private final NodeView node;
   private final KeyValueState state;
   private final StreamRouter.Forwarding forwarding;
   private final PeerAddresses addresses;
@@ -37,7 +37,7 @@ final class StreamRoute {
   private final StreamMetrics metrics;
 
   StreamRoute(
-      RaftNode node,
+      NodeView node,
       KeyValueState state,
       StreamRouter.Forwarding forwarding,
       PeerAddresses addresses,
@@ -81,7 +81,8 @@ final class StreamRoute {
             return null;
           }
           boolean forwards = request.hasSubProtocol(StreamCodec.FORWARDING);
-          StreamRouter router = forwards ? forwarding : new StreamRouter.Redirecting();
+          StreamRouter router =
+              forwards ? forwarding : new StreamRouter.Redirecting(forwarding.store());
           if (forwards) {
             response.setAcceptedSubProtocol(StreamCodec.FORWARDING);
           } else if (request.hasSubProtocol(StreamCodec.WITH_READS)) {

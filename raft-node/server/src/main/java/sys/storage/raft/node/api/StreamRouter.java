@@ -3,29 +3,29 @@ package sys.storage.raft.node.api;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.store.Store;
 
 /** Decides what a follower does with the writes and consistent reads of one stream. */
 sealed interface StreamRouter {
 
-  CompletableFuture<CommandResult> execute(RaftMember member, byte[] command);
+  CompletableFuture<CommandResult> execute(byte[] command);
 
   /** Waits until the member's state is fresh enough for a read. */
-  CompletableFuture<ReadResult> readable(RaftMember member, boolean lease);
+  CompletableFuture<ReadResult> readable(MemberView member, boolean lease);
 
   /** A follower refuses, so that the client moves to the leader and saves a round trip. */
-  record Redirecting() implements StreamRouter {
+  record Redirecting(Store store) implements StreamRouter {
 
     @Override
-    public CompletableFuture<CommandResult> execute(RaftMember member, byte[] command) {
-      return member.execute(command);
+    public CompletableFuture<CommandResult> execute(byte[] command) {
+      return store.local().execute(command);
     }
 
     @Override
-    public CompletableFuture<ReadResult> readable(RaftMember member, boolean lease) {
-      return member.readable(lease, Runnable::run).thenApply(member.admission()::admit);
+    public CompletableFuture<ReadResult> readable(MemberView member, boolean lease) {
+      return store.local().readable(lease, Runnable::run).thenApply(member.admission()::admit);
     }
   }
 
@@ -37,16 +37,16 @@ sealed interface StreamRouter {
   record Forwarding(Store store, Executor eventLoop) implements StreamRouter {
 
     @Override
-    public CompletableFuture<CommandResult> execute(RaftMember member, byte[] command) {
+    public CompletableFuture<CommandResult> execute(byte[] command) {
       return store.execute(command, Store.WhenBehind.ANSWER, eventLoop);
     }
 
     @Override
-    public CompletableFuture<ReadResult> readable(RaftMember member, boolean lease) {
+    public CompletableFuture<ReadResult> readable(MemberView member, boolean lease) {
       // A lagging follower refuses at once. The client then has the leader answer over HTTP.
       return store.answersReads()
           ? store.readable(lease)
-          : new Redirecting().readable(member, lease);
+          : new Redirecting(store).readable(member, lease);
     }
   }
 }

@@ -29,7 +29,7 @@ final class WriteExecutor {
       List<Condition> conditions,
       List<Operation> operations,
       Function<Done, Object> answer)
-      throws NotLeaderException {
+      throws RefusedException {
     var command = new Command(RequestParser.session(ctx), conditions, operations);
     BlockingStore.Executed executed = store.execute(ctx, command);
     Outcome outcome = executed.outcome();

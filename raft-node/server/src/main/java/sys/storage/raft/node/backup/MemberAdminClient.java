@@ -27,7 +27,6 @@ import sys.storage.raft.node.backup.member.LogAnswer;
 import sys.storage.raft.node.backup.member.LogMark;
 import sys.storage.raft.node.backup.member.LogPage;
 import sys.storage.raft.node.backup.member.SnapshotOffer;
-import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.jetty.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
@@ -44,6 +43,8 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
   /** The response size limit. Jetty's default of 2 MiB is too small for the largest log entry. */
   private static final int LONGEST_ANSWER_BYTES = 32 << 20;
 
+  private static final String JSON = "application/json";
+  private static final String BYTES = "application/octet-stream";
   private static final int TRIES = 5;
   private static final long PAUSE_MILLIS = 500;
 
@@ -160,28 +161,24 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
   public byte[] part(String member, SnapshotOffer offer, long offset)
       throws IOException, InterruptedException {
     String path = "/admin/backup/%d/%d".formatted(offer.index(), offset);
-    return again(
-        URI.create(member),
-        new Call("GET", path, RequestBodyReader.JSON, new byte[0], LONGEST_CALL));
+    return again(URI.create(member), new Call("GET", path, JSON, new byte[0], LONGEST_CALL));
   }
 
   /** Reads bytes once, with a short time limit: the caller can ask another member. */
   private byte[] poll(URI member, String path) throws IOException, InterruptedException {
-    return call(member, new Call("GET", path, RequestBodyReader.JSON, new byte[0], LONGEST_POLL));
+    return call(member, new Call("GET", path, JSON, new byte[0], LONGEST_POLL));
   }
 
   /** Posts JSON without retrying. */
   <T> T post(URI member, String path, Object body, Class<T> type)
       throws IOException, InterruptedException {
     byte[] json = Json.MAPPER.writeValueAsBytes(body);
-    return Json.read(
-        call(member, new Call("POST", path, RequestBodyReader.JSON, json, LONGEST_CALL)), type);
+    return Json.read(call(member, new Call("POST", path, JSON, json, LONGEST_CALL)), type);
   }
 
   /** Posts bytes, and retries if the connection breaks. */
   void post(URI member, String path, byte[] bytes) throws IOException, InterruptedException {
-    var unused =
-        again(member, new Call("POST", path, RequestBodyReader.BYTES, bytes, LONGEST_CALL));
+    var unused = again(member, new Call("POST", path, BYTES, bytes, LONGEST_CALL));
   }
 
   /** Retries after a broken connection. Reading or writing a part twice does no harm. */

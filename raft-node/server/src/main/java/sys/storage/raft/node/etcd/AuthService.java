@@ -45,7 +45,7 @@ import sys.storage.raft.etcd.api.AuthUserRevokeRoleResponse;
 import sys.storage.raft.etcd.api.AuthenticateRequest;
 import sys.storage.raft.etcd.api.AuthenticateResponse;
 import sys.storage.raft.etcd.api.Permission;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Passwords;
@@ -101,7 +101,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         request,
         out,
         (member, asked) ->
-            member.state().featureLevel() < KeyValueState.LEVEL_OF_USERS
+            member.featureLevel() < KeyValueState.LEVEL_OF_USERS
                 ? CompletableFuture.failedFuture(
                     EtcdErrors.notHere(
                         "etcdserver: some members still run a release that knows no users"))
@@ -268,7 +268,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   /** Answers a query about users and roles, if the caller is permitted to see the answer. */
   @FunctionalInterface
   private interface Question<Q, A> {
-    A answer(RaftMember member, Q request, PermissionChecker rights) throws EtcdFailure;
+    A answer(MemberView member, Q request, PermissionChecker rights) throws EtcdFailure;
   }
 
   private <Q, A> void look(

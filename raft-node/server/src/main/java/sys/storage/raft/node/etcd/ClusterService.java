@@ -17,7 +17,7 @@ import sys.storage.raft.etcd.api.MemberRemoveRequest;
 import sys.storage.raft.etcd.api.MemberRemoveResponse;
 import sys.storage.raft.etcd.api.MemberUpdateRequest;
 import sys.storage.raft.etcd.api.MemberUpdateResponse;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
@@ -52,7 +52,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         out);
   }
 
-  private MemberListResponse members(RaftMember member) {
+  private MemberListResponse members(MemberView member) {
     var response = MemberListResponse.newBuilder().setHeader(ResponseHeaders.of(member));
     // Clients connect to these URLs, and may not be set up for TLS yet. Advertise https only once
     // TLS is required.

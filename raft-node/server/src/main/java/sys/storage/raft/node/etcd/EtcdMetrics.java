@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
 
@@ -16,14 +16,14 @@ import sys.storage.raft.node.state.KeyValueState;
 final class EtcdMetrics {
 
   private final MeterRegistry registry;
-  private final RaftNode node;
+  private final NodeView node;
 
-  private EtcdMetrics(MeterRegistry registry, RaftNode node) {
+  private EtcdMetrics(MeterRegistry registry, NodeView node) {
     this.registry = registry;
     this.node = node;
   }
 
-  static void register(MeterRegistry registry, RaftNode node, KeyValueState state) {
+  static void register(MeterRegistry registry, NodeView node, KeyValueState state) {
     var metrics = new EtcdMetrics(registry, node);
     metrics.ofRaft();
     metrics.ofStore(state);
@@ -56,7 +56,7 @@ final class EtcdMetrics {
     gauge(
         "etcd.server.quota.backend.bytes",
         "Size of the state at which new data is refused",
-        RaftMember::memoryQuota);
+        MemberView::memoryQuota);
     gauge(
         "etcd.mvcc.db.total.size.in.bytes",
         "Memory of keys, values and history",
@@ -75,17 +75,17 @@ final class EtcdMetrics {
     gauge(name, description, member -> holds.test(member.status()) ? 1 : 0);
   }
 
-  private void gauge(String name, String description, ToLongFunction<RaftMember> value) {
+  private void gauge(String name, String description, ToLongFunction<MemberView> value) {
     Gauge.builder(name, node, it -> read(it, value)).description(description).register(registry);
   }
 
-  private void total(String name, String description, ToLongFunction<RaftMember> value) {
+  private void total(String name, String description, ToLongFunction<MemberView> value) {
     FunctionCounter.builder(name, node, it -> read(it, value))
         .description(description)
         .register(registry);
   }
 
-  private static double read(RaftNode node, ToLongFunction<RaftMember> value) {
-    return node.member().map(value::applyAsLong).orElse(0L);
+  private static double read(NodeView node, ToLongFunction<MemberView> value) {
+    return node.view().map(value::applyAsLong).orElse(0L);
   }
 }

@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.lease.MemberLeases;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Passwords;
@@ -55,7 +56,7 @@ public final class EtcdPort implements AutoCloseable {
    * @throws IOException if the port cannot be opened
    */
   public static EtcdPort open(
-      RaftNode node,
+      MemberLeases memberLeases,
       KeyValueState state,
       PeerAddresses addresses,
       Store store,
@@ -68,6 +69,7 @@ public final class EtcdPort implements AutoCloseable {
       int port)
       throws IOException {
 
+    NodeView node = store.node();
     var self = new LocalMember(node);
     Optional<OptionalTlsNegotiator> channels = tls.map(OptionalTlsNegotiator::new);
     var credentials = new CallerAuthenticator(state, channels);
@@ -80,7 +82,7 @@ public final class EtcdPort implements AutoCloseable {
     // this cluster's latest state, which may be behind that of the primary cluster.
     var accounts = new LinearizableQueryExecutor(self, leader, store, () -> store.current(false));
     var keys = new KvService(state, self, leader, fresh, credentials);
-    var leases = new LeaseService(node, state, leader, store, credentials, account);
+    var leases = new LeaseService(memberLeases, state, leader, store, credentials, account);
     var watches = new WatchService(state, self, credentials, account);
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     EtcdMetrics.register(metrics.registry(), node, state);

@@ -7,11 +7,11 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,12 +22,10 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.etcd.api.ClusterGrpc;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.ResponseHeader;
-import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.member.RetryableRefusal;
-import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.KeyValueState;
@@ -48,17 +46,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
  */
 final class EtcdRequestRouter implements AutoCloseable {
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
-  private static final long LOOK_AGAIN_MILLIS = 10;
-
-  private static final Executor LATER =
-      CompletableFuture.delayedExecutor(
-          LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
-
-  /** A busy leader is asked less often, because each attempt sends the whole request again. */
-  private static final Executor MUCH_LATER =
-      CompletableFuture.delayedExecutor(
-          5 * LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(5);
 
   /**
    * Calls that are safe to repeat, and are therefore retried at the next leader if a leader dies
@@ -74,7 +62,7 @@ final class EtcdRequestRouter implements AutoCloseable {
           .map(MethodDescriptor::getFullMethodName)
           .collect(Collectors.toUnmodifiableSet());
 
-  private final RaftNode node;
+  private final NodeView node;
   private final PeerAddresses addresses;
   private final Store store;
   private final LeaderChannel channel;
@@ -87,7 +75,7 @@ final class EtcdRequestRouter implements AutoCloseable {
    * @param eventLoop the thread that reads the clients' requests
    */
   EtcdRequestRouter(
-      RaftNode node,
+      NodeView node,
       PeerAddresses addresses,
       Store store,
       Optional<NodeTls> tls,
@@ -105,7 +93,7 @@ final class EtcdRequestRouter implements AutoCloseable {
   /** The work that the leader does for a request. */
   @FunctionalInterface
   interface AtLeader<Q, A> {
-    CompletableFuture<A> answer(RaftMember member, Q request);
+    CompletableFuture<A> answer(MemberView member, Q request);
   }
 
   /** Turns the state machine's reply into a response. */
@@ -186,32 +174,35 @@ final class EtcdRequestRouter implements AutoCloseable {
 
   private <Q, A> CompletableFuture<A> ask(Question<Q, A> question) {
     boolean mayForward = !CallHeadersInterceptor.isForwarded();
-    Executor inContext = Context.current().fixedContextExecutor(Runnable::run);
-    return attempt(question, mayForward, System.nanoTime(), inContext);
+    Context call = Context.current();
+    return store.retry(
+        LEADER_WAIT,
+        () -> attempt(question, mayForward, call),
+        failure ->
+            mayForward && mayRepeat(question, failure)
+                ? Optional.of(why(failure))
+                : Optional.empty());
   }
 
   private <Q, A> CompletableFuture<A> attempt(
-      Question<Q, A> question, boolean mayForward, long sinceNanos, Executor inContext) {
-    if (Context.current().isCancelled()) {
+      Question<Q, A> question, boolean mayForward, Context call) {
+    if (call.isCancelled()) {
       // Do not submit a request that the client has cancelled, because the client does not expect
       // its write to be applied later.
       return CompletableFuture.failedFuture(EtcdErrors.timedOut());
     }
-    CompletableFuture<A> answer = once(question, mayForward);
-    return answer.exceptionallyCompose(
-        failure ->
-            mayForward
-                    && mayRepeat(question, failure)
-                    && System.nanoTime() - sinceNanos < patienceNanos(failure)
-                ? CompletableFuture.supplyAsync(
-                        () -> true, EtcdErrors.isLeaderBusy(failure) ? MUCH_LATER : LATER)
-                    .thenComposeAsync(
-                        _ -> attempt(question, true, sinceNanos, inContext), inContext)
-                : CompletableFuture.failedFuture(failure));
+    Context previous = call.attach();
+    try {
+      return once(question, mayForward);
+    } finally {
+      call.detach(previous);
+    }
   }
 
-  private static long patienceNanos(Throwable failure) {
-    return EtcdErrors.isLeaderBusy(failure) ? MemoryAccount.PATIENCE.toNanos() : PATIENCE_NANOS;
+  private static RetryableRefusal.Why why(Throwable refusal) {
+    return EtcdErrors.isLeaderBusy(refusal)
+        ? RetryableRefusal.Why.OVERLOADED
+        : RetryableRefusal.Why.NOT_LEADING;
   }
 
   private static boolean mayRepeat(Question<?, ?> question, Throwable failure) {
@@ -222,15 +213,13 @@ final class EtcdRequestRouter implements AutoCloseable {
   }
 
   private <Q, A> CompletableFuture<A> once(Question<Q, A> question, boolean mayForward) {
-    Optional<RaftMember> member = node.member();
+    Optional<MemberView> member = node.view();
     if (member.isEmpty()) {
       return CompletableFuture.failedFuture(EtcdErrors.noLeader());
     }
     CoreStatus status = member.get().status();
-    // Forwarding over the peer port is faster, but drops the request ID. If request logging is on,
-    // forward the whole RPC instead, so that the follower and the leader log the same ID.
-    boolean byStore = mayForward && !RequestLog.isOn();
-    if (status.role() == Role.LEADER || (byStore && question.byStore().getAsBoolean())) {
+    if (status.role() == Role.LEADER || (mayForward && question.byStore().getAsBoolean())) {
+      GrpcCallLogger.loggedId().ifPresent(store::announce);
       return question.atLeader().answer(member.get(), question.request());
     }
     return status
@@ -252,9 +241,9 @@ final class EtcdRequestRouter implements AutoCloseable {
    * Relays the leader's response as this member's own. As in etcd, the member first waits until it
    * has executed the request too, so that the next read or watch here sees the write.
    */
-  private <A> CompletableFuture<A> executedHere(RaftMember member, A answer) {
+  private <A> CompletableFuture<A> executedHere(MemberView member, A answer) {
     return store
-        .executedHere(member, ResponseHeaders.executedIndex(answer), WhenBehind.FAIL)
+        .executedHere(ResponseHeaders.executedIndex(answer), WhenBehind.FAIL)
         .thenApply(_ -> ResponseHeaders.ofThis(member, answer));
   }
 
@@ -264,7 +253,7 @@ final class EtcdRequestRouter implements AutoCloseable {
    * @param parser parses the response for this kind of command
    */
   <A extends MessageLite> CompletableFuture<A> execute(
-      RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
+      MemberView member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
     return prepare(member, kind, request, parser).get();
   }
 
@@ -273,12 +262,12 @@ final class EtcdRequestRouter implements AutoCloseable {
    * now, while the context of the gRPC call is still available.
    */
   <A extends MessageLite> Supplier<CompletableFuture<A>> prepare(
-      RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
+      MemberView member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
     return prepare(member, kind, request, parsing(parser));
   }
 
   private <A> Supplier<CompletableFuture<A>> prepare(
-      RaftMember member, EtcdCommand.Kind kind, MessageLite request, Decoder<A> decoder) {
+      MemberView member, EtcdCommand.Kind kind, MessageLite request, Decoder<A> decoder) {
     boolean forwarded = CallHeadersInterceptor.isForwarded();
     try {
       Caller caller = credentials.caller();
@@ -288,28 +277,21 @@ final class EtcdRequestRouter implements AutoCloseable {
     }
   }
 
-  /** Has the leader execute a command that no user sent, such as revoking an expired lease. */
-  <A extends MessageLite> CompletableFuture<A> executeForCluster(
-      RaftMember member, EtcdCommand.Kind kind, MessageLite request, Parser<A> parser) {
-    return execute(member, Caller.CLUSTER, false, kind, request, parsing(parser));
-  }
-
   /**
    * @param forwarded whether another member forwarded the request and waits for the response
    */
   private <A> CompletableFuture<A> execute(
-      RaftMember member,
+      MemberView member,
       Caller caller,
       boolean forwarded,
       EtcdCommand.Kind kind,
       MessageLite request,
       Decoder<A> decoder) {
-    if (member.state().featureLevel() < KeyValueState.LEVEL_OF_ETCD) {
+    if (member.featureLevel() < KeyValueState.LEVEL_OF_ETCD) {
       return CompletableFuture.failedFuture(
           EtcdErrors.notHere("etcdserver: some members still run a release without this API"));
     }
-    if (member.state().featureLevel() < ReplicatedSettings.LEVEL
-        && EtcdChecks.writesLongValue(request)) {
+    if (member.featureLevel() < ReplicatedSettings.LEVEL && EtcdChecks.writesLongValue(request)) {
       return CompletableFuture.failedFuture(new EtcdFailure(EtcdFailure.Reason.VALUE_TOO_LONG));
     }
     byte[] command = credentials.named(caller, EtcdCommand.encode(kind, request));
@@ -317,6 +299,9 @@ final class EtcdRequestRouter implements AutoCloseable {
     // too.
     Function<CommandResult, Supplier<A>> receive =
         result -> {
+          if (forwarded && result instanceof CommandResult.Executed) {
+            store.local().tellCommitted();
+          }
           try {
             A response = response(member, forwarded, result, decoder);
             return () -> response;
@@ -326,27 +311,22 @@ final class EtcdRequestRouter implements AutoCloseable {
             };
           }
         };
-    CompletableFuture<Supplier<A>> received =
-        caller.equals(Caller.CLUSTER)
-            ? member.executeForCluster(command).thenApply(receive)
-            : store.execute(command, WhenBehind.FAIL, eventLoop, receive);
-    return received.thenApply(Supplier::get);
+    return store.execute(command, WhenBehind.FAIL, eventLoop, receive).thenApply(Supplier::get);
   }
 
   /** Returns the response in a result, or throws the result's error. */
   static <A extends MessageLite> A response(
-      RaftMember member, CommandResult result, Parser<A> parser) {
+      MemberView member, CommandResult result, Parser<A> parser) {
     return response(member, false, result, parsing(parser));
   }
 
   private static <A> A response(
-      RaftMember member, boolean forwarded, CommandResult result, Decoder<A> decoder) {
+      MemberView member, boolean forwarded, CommandResult result, Decoder<A> decoder) {
     return switch (result) {
       case CommandResult.Executed(long index, byte[] reply) -> {
         ResponseHeader header = ResponseHeaders.withoutRevision(member);
         if (forwarded) {
           header = header.toBuilder().setExecutedIndex(index).build();
-          member.tellCommitted();
         }
         try {
           yield decoder.decode(reply, header);

@@ -38,6 +38,11 @@ final class GrpcCallLogger extends ServerStreamTracer.Factory implements ClientI
         : NAMELESS;
   }
 
+  /** Returns the id of the current call, if requests are logged. */
+  static Optional<String> loggedId() {
+    return RequestLog.isOn() ? Optional.ofNullable(ID.get()) : Optional.empty();
+  }
+
   private static final class LoggingTracer extends ServerStreamTracer {
 
     private final String id;

@@ -3,7 +3,7 @@ package sys.storage.raft.node.etcd;
 import java.util.Optional;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.ResponseBuilder;
 import sys.storage.raft.node.rpc.CallMemory;
@@ -58,7 +58,7 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
   }
 
   @Override
-  public final EncodedResponse at(RaftMember member, Q request) {
+  public final EncodedResponse at(MemberView member, Q request) {
     try {
       return response(member, read(request, CallMemory.current().responses()));
     } catch (EtcdFailure refused) {
@@ -67,7 +67,7 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
   }
 
   @Override
-  public final Optional<EncodedResponse> atOnce(RaftMember member, Q request) {
+  public final Optional<EncodedResponse> atOnce(MemberView member, Q request) {
     try {
       return readAtOnce(request, CallMemory.current().account())
           .map(found -> response(member, found));
@@ -76,7 +76,7 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
     }
   }
 
-  private static EncodedResponse response(RaftMember member, Encoded found) {
+  private static EncodedResponse response(MemberView member, Encoded found) {
     return new EncodedResponse(
         ResponseHeaders.of(member, found.etcdRevision()), CallMemory.current().own(found.body()));
   }

@@ -10,10 +10,10 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LeaseKeepAliveRequest;
 import sys.storage.raft.etcd.api.LeaseKeepAliveResponse;
-import sys.storage.raft.node.lease.Lessor;
+import sys.storage.raft.node.lease.MemberLeases;
 import sys.storage.raft.node.lease.RenewalResult;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
@@ -30,19 +30,19 @@ import sys.storage.raft.node.store.Store;
 final class LeaseRenewer {
 
   private final KeyValueState state;
-  private final Lessor lessor;
+  private final MemberLeases leases;
   private final EtcdRequestRouter leader;
   private final Store store;
   private final CallerAuthenticator credentials;
 
   LeaseRenewer(
       KeyValueState state,
-      Lessor lessor,
+      MemberLeases leases,
       EtcdRequestRouter leader,
       Store store,
       CallerAuthenticator credentials) {
     this.state = state;
-    this.lessor = lessor;
+    this.leases = leases;
     this.leader = leader;
     this.store = store;
     this.credentials = credentials;
@@ -55,7 +55,7 @@ final class LeaseRenewer {
   }
 
   private CompletableFuture<LeaseKeepAliveResponse> renew(
-      RaftMember member, LeaseKeepAliveRequest request) {
+      MemberView member, LeaseKeepAliveRequest request) {
     Caller caller;
     try {
       caller = credentials.caller();
@@ -67,16 +67,14 @@ final class LeaseRenewer {
         member.status().role() == Role.LEADER
             ? renewHere(member, caller, id, leader.eventLoop())
             : store.renew(
-                member,
-                CommandWithCaller.encode(caller, Longs.toByteArray(id)),
-                leader.eventLoop());
+                CommandWithCaller.encode(caller, Longs.toByteArray(id)), leader.eventLoop());
     return result.thenApply(
         it -> EtcdRequestRouter.response(member, it, LeaseKeepAliveResponse.parser()));
   }
 
   /** Answers a renewal that another member has forwarded. */
   CompletableFuture<CommandResult> renewForwarded(
-      RaftMember member, byte[] renewal, Executor starter) {
+      MemberView member, byte[] renewal, Executor starter) {
     try {
       var named = CommandWithCaller.decode(ByteBuffer.wrap(renewal));
       return renewHere(member, named.caller(), named.command().getLong(), starter);
@@ -86,7 +84,7 @@ final class LeaseRenewer {
   }
 
   private CompletableFuture<CommandResult> renewHere(
-      RaftMember member, Caller caller, long id, Executor starter) {
+      MemberView member, Caller caller, long id, Executor starter) {
     // The thread that reads Raft's messages must not wait while a long command holds the state.
     Optional<Optional<CommandResult>> checked =
         state.rights().areChecked()
@@ -108,17 +106,17 @@ final class LeaseRenewer {
   }
 
   private CompletableFuture<CommandResult> renewUnless(
-      Optional<CommandResult> denial, RaftMember member, long id, Executor starter) {
+      Optional<CommandResult> denial, MemberView member, long id, Executor starter) {
     return denial
         .map(CompletableFuture::completedFuture)
-        .orElseGet(() -> lessor.renew(member, id, starter).thenApply(it -> result(member, id, it)));
+        .orElseGet(() -> leases.renew(id, starter).thenApply(it -> result(member, id, it)));
   }
 
   private static CommandResult refusal(EtcdFailure.Reason reason) {
     return new CommandResult.Executed(0, EtcdCommand.reply(reason));
   }
 
-  private static CommandResult result(RaftMember member, long id, RenewalResult renewal) {
+  private static CommandResult result(MemberView member, long id, RenewalResult renewal) {
     // A standby cluster refuses renewals. The primary cluster would not learn of the renewal, and
     // would revoke the lease anyway.
     Optional<RetryableRefusal> refusal = member.admission().readRefusal();
@@ -134,7 +132,7 @@ final class LeaseRenewer {
     };
   }
 
-  private static CommandResult renewed(RaftMember member, long id, long seconds) {
+  private static CommandResult renewed(MemberView member, long id, long seconds) {
     var response =
         LeaseKeepAliveResponse.newBuilder()
             .setHeader(ResponseHeaders.of(member))

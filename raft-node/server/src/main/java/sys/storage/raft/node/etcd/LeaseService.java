@@ -9,12 +9,9 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseGrantResponse;
 import sys.storage.raft.etcd.api.LeaseGrpc;
@@ -28,8 +25,8 @@ import sys.storage.raft.etcd.api.LeaseStatus;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveRequest;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveResponse;
 import sys.storage.raft.node.lease.Lessor;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.lease.MemberLeases;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryAccount;
@@ -50,8 +47,6 @@ import sys.storage.raft.node.store.Store;
 /** Serves the lease RPCs, and revokes leases that no client renews. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(LeaseService.class);
-
   /**
    * The minimum TTL. A shorter lease could run out during a Raft election, when no leader can renew
    * it.
@@ -69,18 +64,19 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   private static final MethodDescriptor<LeaseTimeToLiveRequest, EncodedResponse> TIME_TO_LIVE =
       EncodedResponse.forwarding(LeaseGrpc.getLeaseTimeToLiveMethod());
 
-  private final RaftNode node;
   private final KeyValueState state;
   private final EtcdRequestRouter leader;
   private final CallerAuthenticator credentials;
-  private final Lessor lessor = new Lessor(new Replicated(), System::nanoTime);
+  private final Store store;
+  private final MemberLeases leases;
+  private final Lessor lessor;
   private final LeaseRenewer renewer;
   private final long mostLeases;
   private final Reservation leaseMemory;
   private final Thread looking;
 
   LeaseService(
-      RaftNode node,
+      MemberLeases leases,
       KeyValueState state,
       EtcdRequestRouter leader,
       Store store,
@@ -88,11 +84,13 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
       MemoryAccount account) {
     this.mostLeases = account.limits().leases();
     this.leaseMemory = account.newReservation(Share.CONNECTIONS);
-    this.node = node;
+    this.store = store;
+    this.leases = leases;
+    this.lessor = leases.lessor();
     this.state = state;
     this.leader = leader;
     this.credentials = credentials;
-    this.renewer = new LeaseRenewer(state, lessor, leader, store, credentials);
+    this.renewer = new LeaseRenewer(state, leases, leader, store, credentials);
     store.answerRenewals(renewer::renewForwarded);
     this.looking = Thread.ofVirtual().name("leases").start(UncaughtErrors.reporting(this::watch));
   }
@@ -101,36 +99,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
     try {
       while (true) {
         TimeUnit.NANOSECONDS.sleep(Lessor.LOOK_NANOS);
-        node.member().ifPresent(lessor::look);
+        leases.revokeExpired();
         leaseMemory.setTo(Math.min(state.leaseCount(), mostLeases) * ProcessLimits.LEASE_BYTES);
       }
     } catch (InterruptedException e) {
       // The port is closing.
-    }
-  }
-
-  /**
-   * Lets the {@link Lessor}, which tracks lease expiry, read the state machine's leases and revoke
-   * them through the Raft log.
-   */
-  private final class Replicated implements Lessor.Leases {
-
-    @Override
-    public SortedMap<Long, Long> granted() {
-      return state.leases();
-    }
-
-    @Override
-    public OptionalLong secondsOf(long id) {
-      return state.secondsOfLease(id);
-    }
-
-    @Override
-    public CompletableFuture<?> revoke(RaftMember member, long id) {
-      var request = LeaseRevokeRequest.newBuilder().setID(id).build();
-      return leader
-          .executeForCluster(member, Kind.LEASE_REVOKE, request, LeaseRevokeResponse.parser())
-          .thenAccept(_ -> log.debug("lease {} has ended", Long.toHexString(id)));
     }
   }
 
@@ -178,7 +151,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
    * each with its own revision.
    */
   private CompletableFuture<LeaseRevokeResponse> revoke(
-      RaftMember member, LeaseRevokeRequest request) {
+      MemberView member, LeaseRevokeRequest request) {
     return leader
         .execute(member, Kind.LEASE_REVOKE, request, LeaseRevokeResponse.parser())
         .thenComposeAsync(
@@ -224,7 +197,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   }
 
   private CompletableFuture<EncodedResponse> timeToLive(
-      RaftMember member, LeaseTimeToLiveRequest request) {
+      MemberView member, LeaseTimeToLiveRequest request) {
     check(
         caller -> {
           state.rights().requireUser(caller);
@@ -232,7 +205,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
             state.requireKeysOfLease(Use.READ, caller, request.getID());
           }
         });
-    return member
+    return store
+        .local()
         .readable(false, Runnable::run)
         .thenApplyAsync(
             result -> {
@@ -288,7 +262,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
 
   /** Only the leader knows the order. Without a leader, this member answers itself, as in etcd. */
   private CompletableFuture<LeaseLeasesResponse> list(LeaseLeasesRequest request) {
-    RaftMember self = node.member().orElseThrow(EtcdErrors::noLeader);
+    MemberView self = store.node().view().orElseThrow(EtcdErrors::noLeader);
     if (self.status().leader().isEmpty()) {
       return list(self);
     }
@@ -302,7 +276,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
             BlockingCallRunner.threads());
   }
 
-  private CompletableFuture<LeaseLeasesResponse> list(RaftMember member) {
+  private CompletableFuture<LeaseLeasesResponse> list(MemberView member) {
     check(
         caller -> {
           state.rights().requireUser(caller);

@@ -5,7 +5,7 @@ import io.grpc.MethodDescriptor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.store.Store;
@@ -37,7 +37,7 @@ final class LinearizableQueryExecutor {
   }
 
   <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request, Query<Q, A> look) {
-    RaftMember member = self.present();
+    MemberView member = self.present();
     EtcdRequestRouter.AtLeader<Q, A> fresh = (at, asked) -> answer(at, asked, look);
     // A forwarded request is meant for the leader, and must not be forwarded again.
     if (CallHeadersInterceptor.isForwarded() || !store.answersReads()) {
@@ -53,7 +53,7 @@ final class LinearizableQueryExecutor {
             inContext);
   }
 
-  private <Q, A> CompletableFuture<A> answer(RaftMember member, Q request, Query<Q, A> look) {
+  private <Q, A> CompletableFuture<A> answer(MemberView member, Q request, Query<Q, A> look) {
     // The thread that confirms reads must stay free for the protocol.
     return confirmation
         .get()

@@ -1,28 +1,28 @@
 package sys.storage.raft.node.etcd;
 
 import sys.storage.raft.core.Role;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
 
 /** Gives the services access to the Raft member that runs on this node. */
 final class LocalMember {
 
-  private final RaftNode node;
+  private final NodeView node;
 
-  LocalMember(RaftNode node) {
+  LocalMember(NodeView node) {
     this.node = node;
   }
 
   boolean knowsLeader() {
-    return node.member().flatMap(member -> member.status().leader()).isPresent();
+    return node.view().flatMap(member -> member.status().leader()).isPresent();
   }
 
   /**
    * @throws io.grpc.StatusRuntimeException if the node has not joined a cluster or has been removed
    */
-  RaftMember present() {
-    RaftMember member =
-        node.member()
+  MemberView present() {
+    MemberView member =
+        node.view()
             .orElseThrow(
                 () ->
                     EtcdErrors.notHere(

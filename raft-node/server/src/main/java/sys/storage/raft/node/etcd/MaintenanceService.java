@@ -5,8 +5,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import sys.storage.raft.core.CoreStatus;
-import sys.storage.raft.core.Event;
-import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.etcd.api.AlarmMember;
@@ -26,7 +24,7 @@ import sys.storage.raft.etcd.api.SnapshotRequest;
 import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.StatusResponse;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RevisionHash;
@@ -56,7 +54,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   @Override
   public void status(StatusRequest request, StreamObserver<StatusResponse> out) {
-    RaftMember member = self.present();
+    MemberView member = self.present();
     CoreStatus status = member.status();
     var response =
         StatusResponse.newBuilder()
@@ -85,7 +83,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
    */
   @Override
   public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> out) {
-    RaftMember member = self.present();
+    MemberView member = self.present();
     if (request.getAction() != AlarmRequest.AlarmAction.GET) {
       try {
         state.rights().requireAdministrator(credentials.caller());
@@ -128,7 +126,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
    */
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> out) {
-    RaftMember member = self.present();
+    MemberView member = self.present();
     RevisionHash newest = state.revisionHash();
     long revision = newest.revision() + EtcdRangeReader.FIRST_REVISION;
     if (request.getRevision() != 0 && request.getRevision() != revision) {
@@ -161,7 +159,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   @Override
   public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> out) {
-    RaftMember member = self.present();
+    MemberView member = self.present();
     CoreStatus status = member.status();
     if (status.role() != Role.LEADER) {
       out.onError(
@@ -179,11 +177,12 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
       return;
     }
     EtcdRequestRouter.respond(
-        member
-            .request(id -> new Event.TransferLeadership(id, target, status.operatorEpoch()))
+        store
+            .local()
+            .transferLeadership(target.get())
             .thenApply(
-                reply -> {
-                  if (!(reply instanceof Reply.TransferDone)) {
+                done -> {
+                  if (!done) {
                     throw badTarget();
                   }
                   return MoveLeaderResponse.newBuilder()

@@ -11,8 +11,8 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.node.gateway.HealthIndicators;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.rpc.CallMemory;
 
@@ -28,11 +28,11 @@ final class MemberHealth implements HealthIndicators {
   private static final RangeRequest ONE_KEY =
       RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).setCountOnly(true).build();
 
-  private final RaftNode node;
+  private final NodeView node;
   private final KvService keys;
   private final MemoryAccount account;
 
-  MemberHealth(RaftNode node, KvService keys, MemoryAccount account) {
+  MemberHealth(NodeView node, KvService keys, MemoryAccount account) {
     this.account = account;
     this.node = node;
     this.keys = keys;
@@ -40,25 +40,25 @@ final class MemberHealth implements HealthIndicators {
 
   @Override
   public Optional<String> alarm() {
-    return node.member().flatMap(RaftMember::full).map(_ -> AlarmType.NOSPACE.name());
+    return node.view().flatMap(MemberView::full).map(_ -> AlarmType.NOSPACE.name());
   }
 
   @Override
   public boolean knowsLeader() {
-    return node.member().flatMap(member -> member.status().leader()).isPresent();
+    return node.view().flatMap(member -> member.status().leader()).isPresent();
   }
 
   @Override
   public boolean isLearner() {
-    return node.member()
+    return node.view()
         .filter(member -> member.status().configuration().isVoter(member.self()))
         .isEmpty();
   }
 
   @Override
   public Optional<String> faultOfRead(boolean linearizable) {
-    Optional<RaftMember> member =
-        node.member().filter(present -> present.status().role() != Role.RETIRED);
+    Optional<MemberView> member =
+        node.view().filter(present -> present.status().role() != Role.RETIRED);
     if (member.isEmpty()) {
       return Optional.of("etcdserver: this node belongs to no cluster");
     }

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
-import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.NodeView;
 
 /**
  * Opens the port when the node joins a cluster, and closes it when the member is removed. A node
@@ -34,7 +34,7 @@ final class PortLifecycle implements AutoCloseable {
 
   private static final long ANSWER_MILLIS = 1_000;
 
-  private final RaftNode node;
+  private final NodeView node;
   private final Server server;
   private final Runnable endStreams;
   private final Runnable endCalls;
@@ -48,7 +48,7 @@ final class PortLifecycle implements AutoCloseable {
    *     is not a member yet
    */
   PortLifecycle(
-      RaftNode node,
+      NodeView node,
       Server server,
       InetSocketAddress address,
       Runnable endStreams,
@@ -70,7 +70,7 @@ final class PortLifecycle implements AutoCloseable {
   }
 
   private boolean isMember() {
-    return node.member().filter(member -> !isRetired(member.status())).isPresent();
+    return node.view().filter(member -> !isRetired(member.status())).isPresent();
   }
 
   private static boolean isRetired(CoreStatus status) {
@@ -86,7 +86,7 @@ final class PortLifecycle implements AutoCloseable {
         Thread.sleep(TRY_AGAIN_MILLIS);
       }
       while (isMember()) {
-        node.member().orElseThrow().awaitStatus(PortLifecycle::isRetired, LOOK_AGAIN).get();
+        node.view().orElseThrow().awaitStatus(PortLifecycle::isRetired, LOOK_AGAIN).get();
       }
       close();
     } catch (InterruptedException | ExecutionException e) {

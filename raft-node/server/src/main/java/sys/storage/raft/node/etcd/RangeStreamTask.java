@@ -4,7 +4,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RangeStreamResponse;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.EtcdRangePartReader;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
@@ -15,7 +15,7 @@ final class RangeStreamTask implements BlockingCallRunner.Work {
 
   private final KvService keys;
   private final KeyValueState state;
-  private final RaftMember member;
+  private final MemberView member;
   private final CallerAuthenticator credentials;
 
   private final RangeRequest request;
@@ -24,7 +24,7 @@ final class RangeStreamTask implements BlockingCallRunner.Work {
   RangeStreamTask(
       KvService keys,
       KeyValueState state,
-      RaftMember member,
+      MemberView member,
       CallerAuthenticator credentials,
       RangeRequest request,
       ServerCallStreamObserver<RangeStreamResponse> out) {

@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.etcd.api.ResponseHeader;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.EtcdRangeReader;
 
 /**
@@ -29,22 +29,22 @@ final class ResponseHeaders {
   }
 
   /** Returns a header with the current revision. */
-  static ResponseHeader of(RaftMember member) {
-    return of(member, member.state().revision() + EtcdRangeReader.FIRST_REVISION);
+  static ResponseHeader of(MemberView member) {
+    return of(member, member.revision() + EtcdRangeReader.FIRST_REVISION);
   }
 
   /**
    * @param etcdRevision the revision in etcd's numbering, where an empty store has revision 1
    */
-  static ResponseHeader of(RaftMember member, long etcdRevision) {
+  static ResponseHeader of(MemberView member, long etcdRevision) {
     return builder(member).setRevision(etcdRevision).build();
   }
 
-  static ResponseHeader withoutRevision(RaftMember member) {
+  static ResponseHeader withoutRevision(MemberView member) {
     return builder(member).build();
   }
 
-  private static ResponseHeader.Builder builder(RaftMember member) {
+  private static ResponseHeader.Builder builder(MemberView member) {
     return ResponseHeader.newBuilder()
         .setClusterId(id(member.clusterId()))
         .setMemberId(id(member.self()))
@@ -61,7 +61,7 @@ final class ResponseHeaders {
 
   /** Rewrites the header of another member's response, so that the client sees this member's id. */
   @SuppressWarnings("unchecked") // A builder makes messages of the class that it came from.
-  static <A> A ofThis(RaftMember member, A answer) {
+  static <A> A ofThis(MemberView member, A answer) {
     ResponseHeader header =
         header(answer).toBuilder().clearExecutedIndex().setMemberId(id(member.self())).build();
     if (answer instanceof EncodedResponse encoded) {

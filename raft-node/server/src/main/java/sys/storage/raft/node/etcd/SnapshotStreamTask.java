@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionException;
 import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.node.backup.member.BackupSnapshotTaker;
 import sys.storage.raft.node.backup.member.ExportedSnapshot;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.store.Store;
@@ -18,14 +18,14 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
 
   private static final int CHUNK_BYTES = 64 << 10;
 
-  private final RaftMember member;
+  private final MemberView member;
   private final Store store;
   private final FlowControlledSender<SnapshotResponse> out;
   private final MessageDigest hash = EtcdctlSnapshotFormat.newHash();
   private long left;
 
   SnapshotStreamTask(
-      RaftMember member, Store store, ServerCallStreamObserver<SnapshotResponse> out) {
+      MemberView member, Store store, ServerCallStreamObserver<SnapshotResponse> out) {
     this.member = member;
     this.store = store;
     this.out = new FlowControlledSender<>(out);
@@ -33,8 +33,7 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
 
   @Override
   public void run() throws InterruptedException {
-    try (ExportedSnapshot snapshot =
-        BackupSnapshotTaker.take(member, store, TransferThrottle.UNLIMITED)) {
+    try (ExportedSnapshot snapshot = BackupSnapshotTaker.take(store, TransferThrottle.UNLIMITED)) {
       send(snapshot);
     } catch (IOException | CompletionException e) {
       throw EtcdErrors.of(e);

@@ -17,7 +17,7 @@ import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
@@ -52,7 +52,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final KeyValueState state;
-  private final RaftMember member;
+  private final MemberView member;
   private final ServerCallStreamObserver<WatchResponse> out;
   private final ApiCall call = ApiCall.current();
   private final CallerAuthenticator credentials;
@@ -79,7 +79,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
 
   WatchStream(
       KeyValueState state,
-      RaftMember member,
+      MemberView member,
       ServerCallStreamObserver<WatchResponse> out,
       CallerAuthenticator credentials,
       Function<WatchStream, WatchMultiplexer> watches,

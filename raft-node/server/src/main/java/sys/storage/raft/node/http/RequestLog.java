@@ -48,6 +48,13 @@ public final class RequestLog {
         .log("request {}: {} answered {} after {} ms", id, request, result, Math.round(millis));
   }
 
+  /** Logs on the leader that another member forwards a request over the peer port. */
+  public static void forwarded(String id) {
+    if (RequestId.isValid(id)) {
+      log.atDebug().addKeyValue(KEY, id).log("request {}: forwarded by another member", id);
+    }
+  }
+
   /** Logs a request that failed with an internal error. */
   static void failed(Context ctx, Exception fault) {
     String id = RequestId.of(ctx);
@@ -57,12 +64,15 @@ public final class RequestLog {
         .log("request {}: {} failed", id, describe(ctx));
   }
 
+  private static String describe(Context ctx) {
+    return describe(ctx.method().toString(), ctx.req().getRequestURI());
+  }
+
   /**
-   * Describes a request for the log. Uses the raw path, because the decoded path could contain a
+   * Describes a request for the log. Takes the raw path, because the decoded path could contain a
    * line break that would split the log line.
    */
-  private static String describe(Context ctx) {
-    String path = ctx.req().getRequestURI();
-    return ctx.method() + " " + path.substring(0, Math.min(path.length(), MAX_SHOWN_CHARACTERS));
+  public static String describe(String method, String path) {
+    return method + " " + path.substring(0, Math.min(path.length(), MAX_SHOWN_CHARACTERS));
   }
 }

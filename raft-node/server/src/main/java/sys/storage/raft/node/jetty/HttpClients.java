@@ -1,17 +1,12 @@
 package sys.storage.raft.node.jetty;
 
 import java.net.InetSocketAddress;
-import java.nio.channels.SelectableChannel;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.transport.HttpClientTransportOverHTTP;
 import org.eclipse.jetty.io.ClientConnector;
-import org.eclipse.jetty.io.EndPoint;
-import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.util.SocketAddressResolver;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -31,27 +26,27 @@ public final class HttpClients {
    * @param tls empty if the node does not use TLS
    */
   public static HttpClient client(String name, Optional<NodeTls> tls) {
-    return client(name, tls.<SslContextFactory.Client>map(Tls::new).orElseGet(NoTls::new));
+    return client(name, tls, new ClientConnector());
+  }
+
+  /** Creates a client that opens its connections with the given connector. */
+  public static HttpClient client(String name, Optional<NodeTls> tls, ClientConnector connector) {
+    return client(
+        name, connector, tls.<SslContextFactory.Client>map(Tls::new).orElseGet(NoTls::new));
   }
 
   /** Creates a client for another cluster, which the caller must start. */
   public static HttpClient client(String name, SSLContext context) {
     var tls = new SslContextFactory.Client();
     tls.setSslContext(context);
-    return client(name, tls);
+    return client(name, new ClientConnector(), tls);
   }
 
-  private static HttpClient client(String name, SslContextFactory.Client tls) {
+  private static HttpClient client(
+      String name, ClientConnector connector, SslContextFactory.Client tls) {
     var threads = new QueuedThreadPool(THREADS, 1, IDLE_THREAD_MILLIS);
     threads.setName(name);
-    var connector =
-        new ClientConnector() {
-          @Override
-          protected EndPoint newEndPoint(
-              SelectableChannel channel, ManagedSelector selector, SelectionKey key) {
-            return new InlineFrameEndPoint((SocketChannel) channel, selector, key, getScheduler());
-          }
-        };
+
     connector.setSelectors(1);
     connector.setExecutor(threads);
     connector.setSslContextFactory(tls);

@@ -31,7 +31,7 @@ import sys.storage.raft.node.storage.NodeStorage;
  * Futures are completed by the member's {@link Lanes}, possibly on the calling thread, so their
  * callbacks must be quick.
  */
-public final class RaftMember implements AutoCloseable {
+public final class RaftMember implements MemberView, LocalOperations, AutoCloseable {
 
   private final UUID clusterId;
   private final MemberId self;
@@ -142,10 +142,12 @@ public final class RaftMember implements AutoCloseable {
             snapshotLane, lanes, storage, state, volume, memory, mailbox, hashes, options);
   }
 
+  @Override
   public UUID clusterId() {
     return clusterId;
   }
 
+  @Override
   public MemberId self() {
     return self;
   }
@@ -155,7 +157,17 @@ public final class RaftMember implements AutoCloseable {
     return state;
   }
 
-  /** Why this member refuses new data, and what to do; empty while there is space. */
+  @Override
+  public long revision() {
+    return state.revision();
+  }
+
+  @Override
+  public int featureLevel() {
+    return state.featureLevel();
+  }
+
+  @Override
   public Optional<String> full() {
     return room.full();
   }
@@ -170,16 +182,17 @@ public final class RaftMember implements AutoCloseable {
     return room.left(CapacityCheck.Resource.MEMORY);
   }
 
-  /** The size of the state at which this member refuses new data. */
+  @Override
   public long memoryQuota() {
     return memoryQuota;
   }
 
+  @Override
   public Admission admission() {
     return admission;
   }
 
-  /** The log, for reading only. */
+  @Override
   public LogReader log() {
     return storage.log();
   }
@@ -197,7 +210,7 @@ public final class RaftMember implements AutoCloseable {
     mailbox.post(new Event.PeerUnreachable(peer));
   }
 
-  /** Replicates and executes a command of a client. */
+  @Override
   public CompletableFuture<CommandResult> execute(byte[] command) {
     return CommandResult.of(propose(command));
   }
@@ -261,7 +274,7 @@ public final class RaftMember implements AutoCloseable {
     return lease ? readIndex(true) : readRounds.join(starter);
   }
 
-  /** Waits until a linearizable read of a client may be answered from {@link #state}. */
+  @Override
   public CompletableFuture<ReadResult> readable(boolean lease, Executor starter) {
     return read(lease, starter)
         .handle(
@@ -280,10 +293,7 @@ public final class RaftMember implements AutoCloseable {
     return rounds.join(starter);
   }
 
-  /**
-   * Sends the commit index to the other members soon, because a member that has forwarded a command
-   * to this leader cannot respond until it has executed the command itself.
-   */
+  @Override
   public void tellCommitted() {
     var unused = readRounds.join(Runnable::run);
   }
@@ -298,20 +308,12 @@ public final class RaftMember implements AutoCloseable {
         : CompletableFuture.completedFuture(reply);
   }
 
-  /**
-   * Runs the action after all commands of the current batch are answered, so that their responses
-   * can be sent together. The action must be quick.
-   *
-   * @return false, without running the action, if the calling thread is not answering commands
-   */
+  @Override
   public boolean afterAnswers(Runnable action) {
     return pending.afterAnswers(action);
   }
 
-  /**
-   * Whether the calling thread is answering a command that was executed alone. If so, doing the
-   * follow-up work on this thread is faster than waking another. That work must be quick.
-   */
+  @Override
   public boolean answersOne() {
     return pending.answersOne();
   }
@@ -338,12 +340,19 @@ public final class RaftMember implements AutoCloseable {
     return requests.request(event);
   }
 
+  @Override
+  public CompletableFuture<Boolean> transferLeadership(MemberId target) {
+    long epoch = status().operatorEpoch();
+    return request(id -> new Event.TransferLeadership(id, Optional.of(target), epoch))
+        .thenApply(reply -> reply instanceof Reply.TransferDone);
+  }
+
   /** Sends the core an event that has no reply. */
   public void post(Event event) {
     mailbox.post(event);
   }
 
-  /** The last published status, which is at most a few milliseconds old. */
+  @Override
   public CoreStatus status() {
     return turns.status();
   }
@@ -355,21 +364,17 @@ public final class RaftMember implements AutoCloseable {
     return fresh;
   }
 
-  /**
-   * Completes with the first status that satisfies the predicate, or the current one on timeout.
-   *
-   * @param wait the timeout
-   */
+  @Override
   public CompletableFuture<CoreStatus> awaitStatus(Predicate<CoreStatus> wanted, Duration wait) {
     return wait.isZero() ? freshStatus() : turns.await(wanted, wait.toNanos());
   }
 
-  /** Saves a snapshot now: see {@link SnapshotScheduler#order}. */
+  @Override
   public CompletableFuture<SnapshotMetadata> takeSnapshot(int mebibytesPerSecond) {
     return snapshots.order(mebibytesPerSecond);
   }
 
-  /** Opens the file of the newest snapshot. */
+  @Override
   public OpenSnapshotFile holdSnapshot() throws IOException {
     return storage.holdNewestSnapshot();
   }
@@ -382,7 +387,7 @@ public final class RaftMember implements AutoCloseable {
   /** See {@link #counts}. */
   public record Counts(long proposals, long reads) {}
 
-  /** The current queue lengths, for metrics. */
+  @Override
   public MemberLoad load() {
     return new MemberLoad(
         mailbox.size(),

@@ -36,7 +36,7 @@ import sys.storage.raft.node.storage.SnapshotRestoration;
  * <p>If the directory was copied from another location (namespace), the node stays inactive. It
  * becomes a member only when a new cluster is created from the copied data.
  */
-public final class RaftNode implements AutoCloseable {
+public final class RaftNode implements NodeView, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(RaftNode.class);
 
@@ -104,6 +104,7 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
+  @Override
   public MemberId self() {
     return self;
   }
@@ -119,6 +120,11 @@ public final class RaftNode implements AutoCloseable {
    */
   public Optional<RaftMember> member() {
     return member;
+  }
+
+  @Override
+  public Optional<MemberView> view() {
+    return member.map(MemberView.class::cast);
   }
 
   /**
@@ -233,9 +239,7 @@ public final class RaftNode implements AutoCloseable {
     return directory.newClusterDecision();
   }
 
-  /**
-   * Describes the directory if it was copied from another location. No member runs in that case.
-   */
+  @Override
   public Optional<CopiedDataDirectory> copy() {
     return copy;
   }

@@ -9,7 +9,6 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadIndexBatcher;
 import sys.storage.raft.node.member.ReadResult;
-import sys.storage.raft.node.transport.LeaderLink;
 
 /**
  * Determines when a member's state is fresh enough for a read, on a leader or a follower. A
@@ -22,7 +21,7 @@ final class ReadBarrier {
   private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final RaftNode node;
-  private final LeaderLink leader;
+  private final LeaderAccess leader;
   private final TimeoutSweeper roundLimit;
   private final ReadIndexBatcher<ReadResult> linearizable =
       new ReadIndexBatcher<>(() -> ask(false));
@@ -33,7 +32,7 @@ final class ReadBarrier {
    * @param roundLimit times out a follower's round. A follower that is cut off from the leader
    *     could otherwise wait forever to reach the read index
    */
-  ReadBarrier(RaftNode node, LeaderLink leader, TimeoutSweeper roundLimit) {
+  ReadBarrier(RaftNode node, LeaderAccess leader, TimeoutSweeper roundLimit) {
     this.roundLimit = roundLimit;
     this.node = node;
     this.leader = leader;

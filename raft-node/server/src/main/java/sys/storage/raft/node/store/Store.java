@@ -1,5 +1,7 @@
 package sys.storage.raft.node.store;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -8,13 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.CommandResult;
+import sys.storage.raft.node.member.LocalOperations;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
-import sys.storage.raft.node.transport.LeaderLink;
 import sys.storage.raft.node.transport.Renewals;
 
 /**
@@ -30,7 +34,7 @@ public final class Store implements AutoCloseable {
   private static final long LAG_MILLIS = 1_000;
 
   private final RaftNode node;
-  private final LeaderLink leader;
+  private final LeaderAccess leader;
   private final ReadBarrier reads;
   private final AtomicLong lastApplied = new AtomicLong();
   private final TimeoutSweeper limit;
@@ -51,7 +55,7 @@ public final class Store implements AutoCloseable {
     FAIL
   }
 
-  public Store(RaftNode node, LeaderLink leader) {
+  public Store(RaftNode node, LeaderAccess leader) {
     this.node = node;
     this.leader = leader;
     this.limit = new TimeoutSweeper(TIMEOUT_MILLIS, () -> executesLong() || leaderExecutesLong());
@@ -84,6 +88,39 @@ public final class Store implements AutoCloseable {
   /** Starts connecting to the leader if necessary, so that a later command need not wait. */
   public void connect() {
     var unused = takesCommands();
+  }
+
+  public NodeView node() {
+    return node;
+  }
+
+  /** Returns the operations of this member itself. The node must have joined a cluster. */
+  public LocalOperations local() {
+    return running();
+  }
+
+  private RaftMember running() {
+    return node.member().orElseThrow();
+  }
+
+  /** Lets the leader log the id of the request that follows. Does nothing on the leader. */
+  public void announce(String requestId) {
+    node.member().ifPresent(member -> leader.announce(member, requestId));
+  }
+
+  /**
+   * Repeats a request while the cluster has no leader, or while its leader is overloaded. The first
+   * attempt runs on the calling thread, and each later one on a virtual thread.
+   *
+   * @param leaderWait how long the request waits for a leader
+   * @param refusal returns why an attempt was refused, or empty if it must not be repeated
+   * @return the outcome of the last attempt
+   */
+  public <T> CompletableFuture<T> retry(
+      Duration leaderWait,
+      Supplier<CompletableFuture<T>> attempt,
+      Function<Throwable, Optional<RetryableRefusal.Why>> refusal) {
+    return new Retries<>(System.nanoTime(), leaderWait, attempt, refusal).run();
   }
 
   /** Returns whether {@link #readable} can be used. */
@@ -137,7 +174,7 @@ public final class Store implements AutoCloseable {
             end ->
                 leads || end.index() == 0
                     ? CompletableFuture.completedFuture(end.value())
-                    : executedHere(member, end.index(), whenBehind).thenApply(_ -> end.value()));
+                    : executedHere(end.index(), whenBehind).thenApply(_ -> end.value()));
   }
 
   /** Returns whether {@link #renew} can be used, which requires a remote leader that offers it. */
@@ -145,10 +182,9 @@ public final class Store implements AutoCloseable {
     return node.member().filter(leader::forwardsRenewals).isPresent();
   }
 
-  /** Has the remote leader renew a lease; see {@link LeaderLink#renew}. */
-  public CompletableFuture<CommandResult> renew(
-      RaftMember member, byte[] renewal, Executor eventLoop) {
-    CompletableFuture<CommandResult> result = leader.renew(member, renewal, eventLoop);
+  /** Has the remote leader renew a lease; see {@link LeaderAccess#renew}. */
+  public CompletableFuture<CommandResult> renew(byte[] renewal, Executor eventLoop) {
+    CompletableFuture<CommandResult> result = leader.renew(running(), renewal, eventLoop);
     limit.watch(result);
     return result.exceptionally(Store::late);
   }
@@ -170,8 +206,8 @@ public final class Store implements AutoCloseable {
   }
 
   /** Completes when this member has executed the log up to an index that the leader reported. */
-  public CompletableFuture<Long> executedHere(
-      RaftMember member, long index, WhenBehind whenBehind) {
+  public CompletableFuture<Long> executedHere(long index, WhenBehind whenBehind) {
+    RaftMember member = running();
     // A removed member executes no more entries, so waiting would be pointless.
     CompletableFuture<Long> executed =
         member.status().role() == Role.RETIRED

@@ -4,7 +4,7 @@ package sys.storage.raft.node.transport;
  * A request that a member forwards to the leader.
  *
  * @param id chosen by the sender, and echoed in the {@link ForwardedResponse}
- * @param payload the command or the renewal; empty for any other request
+ * @param payload the command, the renewal or the request id; empty for any other request
  */
 // The array is never compared, and is passed on without a copy.
 @SuppressWarnings("ArrayRecordComponent")
@@ -21,7 +21,9 @@ record ForwardedRequest(long id, Kind kind, byte[] payload) {
     /** Say whether a long command is being executed. Sent only from feature level 10 on. */
     ACTIVITY(4),
     /** Renew a lease; see {@link Renewals}. Sent only from feature level 10 on. */
-    RENEW(5);
+    RENEW(5),
+    /** Log the id of a client's request. Sent only from feature level 10 on. */
+    REQUEST_ID(6);
 
     private final byte code;
 

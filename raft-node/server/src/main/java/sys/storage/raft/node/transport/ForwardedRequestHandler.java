@@ -1,6 +1,7 @@
 package sys.storage.raft.node.transport;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.websocket.api.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.jetty.SessionWire;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RetryableRefusal;
@@ -142,6 +144,11 @@ final class ForwardedRequestHandler {
           renewals
               .renew(leader, ask.payload(), starter)
               .thenApply(result -> ForwardedResponse.of(ask.id(), 0, result));
+      case REQUEST_ID -> {
+        RequestLog.forwarded(new String(ask.payload(), StandardCharsets.US_ASCII));
+        yield CompletableFuture.completedFuture(
+            ForwardedResponse.ofActivity(ask.id(), leader.executesLong()));
+      }
       case ACTIVITY ->
           CompletableFuture.completedFuture(
               ForwardedResponse.ofActivity(ask.id(), leader.executesLong()));

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.transport;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.store.LeaderAccess;
 
 /**
  * Sends commands and read index requests to the leader, which may be this member. A remote leader
@@ -26,14 +28,14 @@ import sys.storage.raft.node.memory.MemoryAccount;
  * <p>A leader that runs an earlier release refuses this connection. In that case, the APIs forward
  * their requests to the leader's HTTP or etcd port instead.
  */
-public final class LeaderLink implements AutoCloseable {
+public final class LeaderLink implements LeaderAccess, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(LeaderLink.class);
 
   /** The pause between attempts to connect to a leader that refuses or is unreachable. */
   private static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** Members of lower feature levels know neither activity requests nor renewals. */
+  /** Members of lower feature levels know no activity requests, renewals or request ids. */
   private static final int LEVEL_OF_RENEWALS = 10;
 
   private static final byte[] NOTHING = {};
@@ -56,21 +58,13 @@ public final class LeaderLink implements AutoCloseable {
     this.connector = connector;
   }
 
-  /**
-   * Returns whether {@link #execute} and {@link #position} can be used: the member leads or is
-   * connected to the leader. If not, starts connecting.
-   */
+  @Override
   public boolean isReady(RaftMember member) {
     CoreStatus status = member.status();
     return status.role() == Role.LEADER || to(member, status).isPresent();
   }
 
-  /**
-   * Has the leader replicate and execute a command.
-   *
-   * @param command includes its user if authentication is enabled
-   * @param sender runs the write to a remote leader; all commands queued by then share a frame
-   */
+  @Override
   public CompletableFuture<CommandResult> execute(
       RaftMember member, byte[] command, Executor sender) {
     CoreStatus status = member.status();
@@ -92,17 +86,13 @@ public final class LeaderLink implements AutoCloseable {
     return answer.toCommand();
   }
 
-  /** Returns whether {@link #renew} can be used. */
+  @Override
   public boolean forwardsRenewals(RaftMember member) {
     return member.state().featureLevel() >= LEVEL_OF_RENEWALS
         && to(member, member.status()).isPresent();
   }
 
-  /**
-   * Has a remote leader renew a lease; see {@link Renewals}.
-   *
-   * @param sender runs the write to the leader; all renewals queued by then share a frame
-   */
+  @Override
   public CompletableFuture<CommandResult> renew(
       RaftMember member, byte[] renewal, Executor sender) {
     return to(member, member.status())
@@ -114,18 +104,12 @@ public final class LeaderLink implements AutoCloseable {
         .orElseGet(() -> CompletableFuture.completedFuture(UNREACHABLE));
   }
 
-  /** Sets what this member does, as the leader, with the renewals that other members send. */
+  @Override
   public void answerRenewals(Renewals renewals) {
     received.answerRenewals(renewals);
   }
 
-  /**
-   * Asks the leader for the read index, which a linearizable read must wait for.
-   *
-   * @param lease whether the leader may rely on its lease instead of confirming its leadership with
-   *     a quorum
-   * @return {@link ReadResult.Ready} with an index that this member may not have executed yet
-   */
+  @Override
   public CompletableFuture<ReadResult> position(RaftMember member, boolean lease) {
     ForwardedRequest.Kind kind =
         lease ? ForwardedRequest.Kind.POSITION_BY_LEASE : ForwardedRequest.Kind.POSITION;
@@ -135,14 +119,20 @@ public final class LeaderLink implements AutoCloseable {
         .orElseGet(() -> CompletableFuture.completedFuture(UNREACHABLE));
   }
 
-  /**
-   * Returns whether a remote leader has recently reported that it executes a long command, and asks
-   * the leader again. Never blocks. A follower cannot infer the answer from its own work, because
-   * the leader may need much longer for the same command.
-   */
+  @Override
   public boolean leaderExecutesLong(RaftMember member) {
     return member.state().featureLevel() >= LEVEL_OF_RENEWALS
         && to(member, member.status()).filter(ForwardingConnection::pollExecutesLong).isPresent();
+  }
+
+  @Override
+  public void announce(RaftMember member, String requestId) {
+    if (member.featureLevel() >= LEVEL_OF_RENEWALS) {
+      byte[] id = requestId.getBytes(StandardCharsets.US_ASCII);
+      var unused =
+          to(member, member.status())
+              .map(leader -> leader.ask(ForwardedRequest.Kind.REQUEST_ID, id, Runnable::run));
+    }
   }
 
   /**

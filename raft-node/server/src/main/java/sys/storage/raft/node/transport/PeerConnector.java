@@ -17,6 +17,7 @@ import org.eclipse.jetty.websocket.client.WebSocketClient;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.jetty.HttpClients;
+import sys.storage.raft.node.jetty.InlineClientConnector;
 import sys.storage.raft.node.jetty.SessionWire;
 import sys.storage.raft.node.tls.NodeTls;
 
@@ -73,7 +74,7 @@ final class PeerConnector implements AutoCloseable {
   }
 
   private WebSocketClient client() {
-    HttpClient http = HttpClients.client("peer-client", tls);
+    HttpClient http = HttpClients.client("peer-client", tls, new InlineClientConnector());
     http.setConnectTimeout(TIMEOUT.toMillis());
     if (tls.isPresent()) {
       http.setSocketAddressResolver(resolver);

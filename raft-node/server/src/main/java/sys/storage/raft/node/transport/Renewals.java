@@ -3,7 +3,7 @@ package sys.storage.raft.node.transport;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.MemberView;
 
 /** Renews leases on the leader, for the members that have forwarded their clients' requests. */
 @FunctionalInterface
@@ -16,5 +16,5 @@ public interface Renewals {
    * @param starter lets the renewals of one frame share a confirmation of the leader
    * @return a result in the form of an etcd command's, with the index 0
    */
-  CompletableFuture<CommandResult> renew(RaftMember leader, byte[] renewal, Executor starter);
+  CompletableFuture<CommandResult> renew(MemberView leader, byte[] renewal, Executor starter);
 }

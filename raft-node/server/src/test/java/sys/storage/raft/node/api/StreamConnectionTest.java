@@ -36,6 +36,8 @@ import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.store.LeaderAccess;
+import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.transport.PeerAddresses;
 
@@ -140,7 +142,9 @@ class StreamConnectionTest {
     return new StreamConnection(
         node,
         state,
-        new StreamRouter.Redirecting(),
+        new StreamRouter.Redirecting(
+            new Store(
+                node, proxy(LeaderAccess.class, (_, _) -> fail("a blank node knows no leader")))),
         proxy(PeerAddresses.class, (_, _) -> fail("a blank node knows no others")),
         account,
         user,

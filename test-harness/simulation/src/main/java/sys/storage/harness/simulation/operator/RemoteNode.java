@@ -129,7 +129,7 @@ final class RemoteNode implements AdminApi {
 
   @Override
   public Answer<AdminResult.CatchUpProgress> catchUp(AdminRequest.CatchUp request) {
-    return ask("catch-up", node -> node.progress().catchUp(request));
+    return ask("catch-up", node -> node.catchUp().run(request));
   }
 
   @Override
@@ -144,7 +144,7 @@ final class RemoteNode implements AdminApi {
 
   @Override
   public Answer<AdminResult.LeaveProgress> leaveJoint(AdminRequest.LeaveJoint request) {
-    return ask("leave-joint", node -> node.progress().leaveJoint(request));
+    return ask("leave-joint", node -> node.leaveJoint().run(request));
   }
 
   @Override

@@ -5,7 +5,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.store.Store;
@@ -28,12 +27,12 @@ public final class BackupSnapshotTaker {
    * @return the open snapshot, which the caller must close
    * @throws CompletionException when the snapshot could not be written or read
    */
-  public static ExportedSnapshot take(RaftMember member, Store store, int mebibytesPerSecond)
+  public static ExportedSnapshot take(Store store, int mebibytesPerSecond)
       throws InterruptedException {
     boolean confirmed = awaitNewest(store);
-    member.takeSnapshot(mebibytesPerSecond).join();
+    store.local().takeSnapshot(mebibytesPerSecond).join();
     try {
-      return ExportedSnapshot.of(member.holdSnapshot(), confirmed);
+      return ExportedSnapshot.of(store.local().holdSnapshot(), confirmed);
     } catch (IOException e) {
       throw new CompletionException(e);
     }

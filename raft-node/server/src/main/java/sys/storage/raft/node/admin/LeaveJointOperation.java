@@ -2,7 +2,6 @@ package sys.storage.raft.node.admin;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +10,6 @@ import sys.storage.raft.client.Member;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
-import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Role;
@@ -21,12 +19,9 @@ import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.RaftMember;
 
 /**
- * The two steps of a membership change that wait for other members: catch-up, which precedes the
- * joint configuration, and leave-joint, which follows the commit of C(new).
+ * The last step of a membership change, which waits until the members know the new configuration.
  */
-public final class CatchUpAndLeaveJointOperations {
-
-  private static final long MAX_WAIT_MILLIS = 60_000;
+public final class LeaveJointOperation {
 
   private final AdminPreconditions access;
   private final Predicate<MemberId> reachable;
@@ -34,39 +29,9 @@ public final class CatchUpAndLeaveJointOperations {
   /**
    * @param reachable whether there is a connection to the member
    */
-  CatchUpAndLeaveJointOperations(AdminPreconditions access, Predicate<MemberId> reachable) {
+  LeaveJointOperation(AdminPreconditions access, Predicate<MemberId> reachable) {
     this.access = access;
     this.reachable = reachable;
-  }
-
-  /** Completes when all learners have caught up. On a timeout, reports their progress so far. */
-  public CompletableFuture<AdminResultEnvelope<AdminResult.CatchUpProgress>> catchUp(
-      AdminRequest.CatchUp request) {
-    Duration patience = patience(request.timeoutMillis());
-    RaftMember member = access.member(request.clusterId());
-    return leader(member, request)
-        .thenCompose(
-            _ ->
-                member.awaitStatus(
-                    core -> core.role() != Role.LEADER || catchUp(core).caughtUp(), patience))
-        .thenApply(
-            core -> {
-              access.checkLeads(core);
-              access.checkEpoch(core, request.operatorEpoch());
-              return new AdminResultEnvelope<>(catchUp(core), request.clusterId(), core);
-            });
-  }
-
-  private static AdminResult.CatchUpProgress catchUp(CoreStatus core) {
-    Set<MemberId> learners = core.configuration().learners();
-    List<NodeStatus.Peer> progress =
-        core.peers().stream()
-            .filter(peer -> learners.contains(peer.member()))
-            .map(peer -> MemberStatusBuilder.peer(core, peer))
-            .toList();
-    return new AdminResult.CatchUpProgress(
-        progress.size() == learners.size() && progress.stream().allMatch(NodeStatus.Peer::caughtUp),
-        progress);
   }
 
   /**
@@ -74,13 +39,14 @@ public final class CatchUpAndLeaveJointOperations {
    * know that C(new) is committed and the removed members have confirmed their removal. Unreachable
    * members are not waited for. On a timeout, the result lists the members that have not confirmed.
    */
-  public CompletableFuture<AdminResultEnvelope<AdminResult.LeaveProgress>> leaveJoint(
+  public CompletableFuture<AdminResultEnvelope<AdminResult.LeaveProgress>> run(
       AdminRequest.LeaveJoint request) {
-    Duration patience = patience(request.timeoutMillis());
+    Duration patience = AdminPreconditions.patience(request.timeoutMillis());
     RaftMember member = access.member(request.clusterId());
     var removed = new TreeSet<MemberId>();
     request.removed().forEach(gone -> removed.add(AdminPreconditions.id(gone)));
-    return leader(member, request)
+    return access
+        .leaderStatus(member, request)
         .thenCompose(
             found -> {
               check(found, request, removed);
@@ -96,25 +62,6 @@ public final class CatchUpAndLeaveJointOperations {
               return new AdminResultEnvelope<>(
                   left(core, member.self(), removed), request.clusterId(), core);
             });
-  }
-
-  private CompletableFuture<CoreStatus> leader(RaftMember member, AdminRequest request) {
-    return member
-        .freshStatus()
-        .thenApply(
-            core -> {
-              access.checkLeads(core);
-              access.checkEpoch(core, request.operatorEpoch());
-              return core;
-            });
-  }
-
-  private static Duration patience(long timeoutMillis) {
-    if (timeoutMillis < 0 || timeoutMillis > MAX_WAIT_MILLIS) {
-      throw ProblemException.badRequest(
-          "timeoutMillis %d is outside 0..%d".formatted(timeoutMillis, MAX_WAIT_MILLIS));
-    }
-    return Duration.ofMillis(timeoutMillis);
   }
 
   private static void check(

@@ -1,0 +1,37 @@
+package sys.storage.raft.node.member;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.core.log.LogReader;
+import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
+
+/** The operations that a member never forwards. A follower refuses those that need the leader. */
+public interface LocalOperations {
+
+  /** Replicates and executes a command of a client. */
+  CompletableFuture<CommandResult> execute(byte[] command);
+
+  /** Waits until a linearizable read of a client may be answered from the state. */
+  CompletableFuture<ReadResult> readable(boolean lease, Executor starter);
+
+  /**
+   * Sends the commit index to the other members soon, because a member that has forwarded a command
+   * to this leader cannot respond until it has executed the command itself.
+   */
+  void tellCommitted();
+
+  /** Hands leadership to a voter, and completes with whether that has succeeded. */
+  CompletableFuture<Boolean> transferLeadership(MemberId target);
+
+  /** Saves a snapshot now: see {@link SnapshotScheduler#order}. */
+  CompletableFuture<SnapshotMetadata> takeSnapshot(int mebibytesPerSecond);
+
+  /** Opens the file of the newest snapshot. */
+  OpenSnapshotFile holdSnapshot() throws IOException;
+
+  /** The log, for reading only. */
+  LogReader log();
+}

@@ -1,0 +1,18 @@
+package sys.storage.raft.node.member;
+
+import java.util.Optional;
+import sys.storage.raft.core.configuration.MemberId;
+
+/** What an API may know about its process, which may not belong to a cluster yet. Thread-safe. */
+public interface NodeView {
+
+  MemberId self();
+
+  /** The running member; empty until the node has joined a cluster. */
+  Optional<MemberView> view();
+
+  /**
+   * Describes the directory if it was copied from another location. No member runs in that case.
+   */
+  Optional<CopiedDataDirectory> copy();
+}

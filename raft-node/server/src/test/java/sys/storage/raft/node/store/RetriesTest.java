@@ -1,0 +1,45 @@
+package sys.storage.raft.node.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import sys.storage.raft.node.member.RetryableRefusal.Why;
+
+class RetriesTest {
+
+  /** Returns the number of attempts at a request whose third attempt would succeed. */
+  private static int attempts(Duration leaderWait, Optional<Why> refusal) {
+    var attempts = new AtomicInteger();
+    Supplier<CompletableFuture<Integer>> attempt =
+        () ->
+            attempts.incrementAndGet() < 3
+                ? CompletableFuture.failedFuture(new IOException())
+                : CompletableFuture.completedFuture(3);
+    return new Retries<>(System.nanoTime(), leaderWait, attempt, _ -> refusal)
+        .run()
+        .exceptionally(_ -> attempts.get())
+        .join();
+  }
+
+  @Test
+  void aRequestWaitsForALeaderUntilItsLimit() {
+    assertThat(attempts(Duration.ofHours(1), Optional.of(Why.NOT_LEADING))).isEqualTo(3);
+    assertThat(attempts(Duration.ZERO, Optional.of(Why.NOT_LEADING))).isEqualTo(1);
+  }
+
+  @Test
+  void thatLimitDoesNotApplyToAnOverloadedLeader() {
+    assertThat(attempts(Duration.ZERO, Optional.of(Why.OVERLOADED))).isEqualTo(3);
+  }
+
+  @Test
+  void aRequestThatMayHaveBeenExecutedIsNotRepeated() {
+    assertThat(attempts(Duration.ofHours(1), Optional.empty())).isEqualTo(1);
+  }
+}
