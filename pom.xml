@@ -17,6 +17,9 @@
     <module>raft-node/client</module>
     <module>raft-node/collections</module>
     <module>raft-node/etcd-api</module>
+    <module>raft-node/engine</module>
+    <module>raft-node/tls</module>
+    <module>raft-node/backup</module>
     <module>raft-node/server</module>
     <module>crd</module>
     <module>test-harness/kubernetes-model</module>
@@ -84,6 +87,9 @@
       <dependency><groupId>sys.storage</groupId><artifactId>raft-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>raft-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>raft-etcd-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>raft-engine</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>raft-tls</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>raft-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>raft-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>raftcluster-crd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>raftcluster-operator</artifactId><version>${project.version}</version></dependency>

@@ -11,8 +11,10 @@
     <jib.skip>false</jib.skip>
   </properties>
   <dependencies>
-    <dependency><groupId>sys.storage</groupId><artifactId>raft-disk</artifactId></dependency>
-    <dependency><groupId>sys.storage</groupId><artifactId>raft-core</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-engine</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-tls</artifactId></dependency>
+    <!-- Only Main uses this module, so that one image has all commands. -->
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-backup</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-client</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-etcd-api</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
@@ -29,17 +31,9 @@
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty.websocket</groupId><artifactId>jetty-websocket-jetty-client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>org.mapdb</groupId><artifactId>mapdb</artifactId></dependency>
-    <dependency><groupId>sys.storage</groupId><artifactId>raft-collections</artifactId></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
-    <!-- For backups to a bucket. Other processes never load these classes. -->
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId></dependency>
-    <!-- Lets a Kubernetes service account assume its AWS IAM role. -->
-    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
@@ -75,4 +69,16 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- A build without tests creates no test jars, so it must not ask for them. -->
+      <id>fixtures</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>sys.storage</groupId><artifactId>raft-engine</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>sys.storage</groupId><artifactId>raft-tls</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>sys.storage</groupId><artifactId>raft-backup</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

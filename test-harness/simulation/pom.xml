@@ -10,7 +10,8 @@
   <dependencies>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-core</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-client</artifactId></dependency>
-    <dependency><groupId>sys.storage</groupId><artifactId>raft-server</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-engine</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>raft-backup</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-disk</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>memory-disk</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId></dependency>

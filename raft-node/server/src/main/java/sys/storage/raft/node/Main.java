@@ -88,7 +88,7 @@ public final class Main implements Callable<Integer> {
     System.exit(program.execute(args));
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     var commandLine = new CommandLine(new Main());
     commandLine.setParameterExceptionHandler(
         (wrong, _) -> {

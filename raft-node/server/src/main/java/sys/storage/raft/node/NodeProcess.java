@@ -11,24 +11,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.message.Message;
-import sys.storage.raft.node.admin.AdminAuthenticator;
 import sys.storage.raft.node.admin.AdminOperations;
-import sys.storage.raft.node.admin.AdminPort;
-import sys.storage.raft.node.admin.BackupRoutes;
-import sys.storage.raft.node.admin.ClusterRoleRoutes;
-import sys.storage.raft.node.admin.FaultRoutes;
 import sys.storage.raft.node.admin.FeatureLevelUpgrader;
-import sys.storage.raft.node.admin.LogRoutes;
 import sys.storage.raft.node.admin.MemberStatusBuilder;
-import sys.storage.raft.node.admin.PeerAdminClient;
 import sys.storage.raft.node.admin.StateDivergenceDetector;
+import sys.storage.raft.node.adminapi.AdminAuthenticator;
+import sys.storage.raft.node.adminapi.AdminPort;
+import sys.storage.raft.node.adminapi.BackupRoutes;
+import sys.storage.raft.node.adminapi.ClusterRoleRoutes;
+import sys.storage.raft.node.adminapi.FaultRoutes;
+import sys.storage.raft.node.adminapi.LogRoutes;
+import sys.storage.raft.node.adminapi.PeerAdminClient;
 import sys.storage.raft.node.api.ApiPort;
 import sys.storage.raft.node.api.ShutdownDrain;
-import sys.storage.raft.node.backup.member.ArchiveSource;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.etcd.EtcdPort;
+import sys.storage.raft.node.export.ArchiveSource;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
@@ -43,7 +43,7 @@ import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.StandbyFiles;
-import sys.storage.raft.node.standby.StandbyLink;
+import sys.storage.raft.node.standbylink.StandbyLink;
 import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Passwords;
@@ -60,7 +60,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
 import sys.storage.raft.node.transport.PeerTransport;
 
 /** Creates, connects and owns all components of a member's process. */
-final class NodeProcess implements AutoCloseable {
+public final class NodeProcess implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(NodeProcess.class);
 
@@ -349,24 +349,24 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
-  RaftNode node() {
+  public RaftNode node() {
     return node;
   }
 
-  Store store() {
+  public Store store() {
     return store;
   }
 
-  PeerTransport transport() {
+  public PeerTransport transport() {
     return transport;
   }
 
-  int clientPort() {
+  public int clientPort() {
     return apiPort.port();
   }
 
   /** Returns the port of the etcd API, or empty if that API is not served. */
-  OptionalInt etcdPort() {
+  public OptionalInt etcdPort() {
     return etcdPort.map(port -> OptionalInt.of(port.port())).orElse(OptionalInt.empty());
   }
 

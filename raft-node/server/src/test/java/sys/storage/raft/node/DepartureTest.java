@@ -2,7 +2,7 @@ package sys.storage.raft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
-import static sys.storage.raft.node.TestCluster.PATIENCE;
+import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.TestCluster;
 
 /** Members to which a Service still sends clients, although they leave or have left. */
 class DepartureTest {

@@ -15,6 +15,7 @@ import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.testing.RandomLog;
 
 /**
  * A member of {@link SettingsAndTheLogTest}, in a process of its own: it reads its settings as a

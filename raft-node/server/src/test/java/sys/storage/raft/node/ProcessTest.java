@@ -3,8 +3,8 @@ package sys.storage.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static sys.storage.harness.patience.Eventually.await;
-import static sys.storage.raft.node.TestCluster.PATIENCE;
-import static sys.storage.raft.node.TestCluster.ok;
+import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
+import static sys.storage.raft.node.testing.TestCluster.ok;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -29,9 +29,12 @@ import sys.storage.raft.client.Member;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.RealNode;
+import sys.storage.raft.node.testing.TestCluster;
 
 /** How a node's process begins and ends: exit codes, signals, and what it says. */
-class ProcessTest {
+public class ProcessTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration END = Duration.ofSeconds(10);
@@ -317,7 +320,7 @@ class ProcessTest {
     return ok(node.admin().status(false));
   }
 
-  static RealNode born(RealNode node) {
+  public static RealNode born(RealNode node) {
     ok(
         node.admin()
             .bootstrap(new AdminRequest.Bootstrap(TestCluster.ID, 1, status(node).member())));

@@ -26,16 +26,17 @@ import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 import sys.storage.raft.node.telemetry.LogSetup;
+import sys.storage.raft.node.testing.FreePorts;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** A whole node in this process, on loopback ports that the system chooses. */
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
 
   static {
     LogSetup.configure("warn", "text");
   }
 
-  static final HttpClient HTTP =
+  public static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private final NodeProcess process;
@@ -49,26 +50,26 @@ final class TestNode implements AutoCloseable {
         new AdminClient(addresses.http, adminUri(), Duration.ofMinutes(2), addresses.secret);
   }
 
-  static MemberOptions options() {
+  public static MemberOptions options() {
     return options(1L << 30);
   }
 
   /**
    * @param stateBytes what keys, values and history may take
    */
-  static MemberOptions options(long stateBytes) {
+  public static MemberOptions options(long stateBytes) {
     return options(stateBytes, Patience.stretched(Duration.ofMillis(300)).toMillis());
   }
 
   /**
    * Options of members that elect no other leader because a busy machine stood still for a moment.
    */
-  static MemberOptions patientOptions() {
+  public static MemberOptions patientOptions() {
     return options(1L << 30, 10_000);
   }
 
   /** Keeps almost nothing of the log behind a snapshot. */
-  static MemberOptions shortLog() {
+  public static MemberOptions shortLog() {
     MemberOptions usual = options();
     CoreOptions core = usual.core();
     return new MemberOptions(
@@ -110,12 +111,12 @@ final class TestNode implements AutoCloseable {
         Duration.ofMillis(100));
   }
 
-  static TestNode start(String name, Path dataDir, MemberOptions options, Addresses addresses)
-      throws IOException {
+  public static TestNode start(
+      String name, Path dataDir, MemberOptions options, Addresses addresses) throws IOException {
     return start(name, dataDir, MemberLocation.UNKNOWN, options, addresses);
   }
 
-  static TestNode start(
+  public static TestNode start(
       String name, Path dataDir, MemberLocation place, MemberOptions options, Addresses addresses)
       throws IOException {
     var directory =
@@ -125,7 +126,7 @@ final class TestNode implements AutoCloseable {
   }
 
   /** One into which faults may be injected. */
-  static TestNode startWithFaults(
+  public static TestNode startWithFaults(
       String name, Path dataDir, MemberOptions options, Addresses addresses) throws IOException {
     var faults = new MemberFaultInjector();
     DataDirectory directory =
@@ -138,7 +139,7 @@ final class TestNode implements AutoCloseable {
     return start(directory, Optional.of(faults), options, addresses, new FailTest());
   }
 
-  static TestNode start(
+  public static TestNode start(
       DataDirectory directory, MemberOptions options, Addresses addresses, FatalErrorHandler fatal)
       throws IOException {
     return start(directory, Optional.empty(), options, addresses, fatal);
@@ -164,16 +165,16 @@ final class TestNode implements AutoCloseable {
     return new TestNode(process, !settings.tlsDir.isEmpty(), addresses);
   }
 
-  AdminClient admin() {
+  public AdminClient admin() {
     return admin;
   }
 
   /** {@code 127.0.0.1:port} of the etcd API. */
-  String etcd() {
+  public String etcd() {
     return "127.0.0.1:" + process.etcdPort().orElseThrow();
   }
 
-  boolean listensForEtcd() {
+  public boolean listensForEtcd() {
     try (var _ = new Socket(InetAddress.getLoopbackAddress(), process.etcdPort().orElseThrow())) {
       return true;
     } catch (IOException refused) {
@@ -181,24 +182,24 @@ final class TestNode implements AutoCloseable {
     }
   }
 
-  MemberId id() {
+  public MemberId id() {
     return process.node().self();
   }
 
-  NodeProcess process() {
+  public NodeProcess process() {
     return process;
   }
 
   /** {@code http://127.0.0.1:port} of the key-value API. */
-  URI api() {
+  public URI api() {
     return uri("http", process.clientPort());
   }
 
-  URI adminUri() {
+  public URI adminUri() {
     return uri("http", process.adminPort());
   }
 
-  URI peerUri() {
+  public URI peerUri() {
     return uri("ws", process.peerPort());
   }
 
@@ -212,7 +213,7 @@ final class TestNode implements AutoCloseable {
   }
 
   /** Where the nodes of one test listen at the moment. */
-  static final class Addresses implements PeerAddresses {
+  public static final class Addresses implements PeerAddresses {
 
     private record Ports(int client, int peer, int admin, int etcd) {}
 
@@ -224,7 +225,7 @@ final class TestNode implements AutoCloseable {
     private volatile HttpClient http = HTTP;
 
     /** What is known now: a node that is started with it stays unknown here. */
-    Addresses asTheyAre() {
+    public Addresses asTheyAre() {
       var known = new Addresses();
       known.ports.putAll(ports);
       return known;
@@ -241,7 +242,7 @@ final class TestNode implements AutoCloseable {
     }
 
     /** Lets nodes that start from now on speak the protocol of etcd. */
-    void serveEtcd() {
+    public void serveEtcd() {
       servesEtcd = true;
     }
 
@@ -250,7 +251,7 @@ final class TestNode implements AutoCloseable {
      *
      * @param known what the test calls them with
      */
-    void askForSecrets(Path file, AdminSecrets known) {
+    public void askForSecrets(Path file, AdminSecrets known) {
       adminSecrets = file.toString();
       secret = known;
     }
@@ -260,13 +261,13 @@ final class TestNode implements AutoCloseable {
      *
      * @param http that the test calls them with
      */
-    void speakTls(String name, Path directory, HttpClient http) {
+    public void speakTls(String name, Path directory, HttpClient http) {
       tlsDirs.put(name, directory.toString());
       this.http = http;
     }
 
     /** Lets a node speak plain text alone when it starts from now on. */
-    void speakPlainText(String name) {
+    public void speakPlainText(String name) {
       tlsDirs.remove(name);
     }
 
@@ -276,13 +277,13 @@ final class TestNode implements AutoCloseable {
     }
 
     /** From now on the node is asked for at another admin port. */
-    void pretendAdmin(String name, int admin) {
+    public void pretendAdmin(String name, int admin) {
       ports.computeIfPresent(
           name, (_, real) -> new Ports(real.client(), real.peer(), admin, real.etcd()));
     }
 
     /** From now on the node is asked for at another port of the etcd API. */
-    void pretendEtcd(String name, int etcd) {
+    public void pretendEtcd(String name, int etcd) {
       ports.computeIfPresent(
           name, (_, real) -> new Ports(real.client(), real.peer(), real.admin(), etcd));
     }
@@ -313,7 +314,7 @@ final class TestNode implements AutoCloseable {
     }
   }
 
-  static final class FailTest implements FatalErrorHandler {
+  public static final class FailTest implements FatalErrorHandler {
     @Override
     public void storageFailed(Throwable cause) {
       throw new AssertionError("storage failed", cause);

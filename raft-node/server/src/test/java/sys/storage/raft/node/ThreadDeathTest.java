@@ -3,7 +3,7 @@ package sys.storage.raft.node;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
-import static sys.storage.raft.node.TestCluster.ok;
+import static sys.storage.raft.node.testing.TestCluster.ok;
 
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.VirtualMachine;
@@ -32,6 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.RealNode;
+import sys.storage.raft.node.testing.TestCluster;
 
 /** A node without one of its threads would answer some and nobody else: it ends. */
 class ThreadDeathTest {

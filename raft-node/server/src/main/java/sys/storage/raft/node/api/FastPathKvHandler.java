@@ -8,6 +8,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
+import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.jetty.FastPathHandler;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;

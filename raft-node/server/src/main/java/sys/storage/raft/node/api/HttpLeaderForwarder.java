@@ -17,9 +17,11 @@ import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
-import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestId;
+import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.jetty.NodeHttpClient;
+import sys.storage.raft.node.problem.ProblemException;
 
 /** Forwards an HTTP request to the leader and relays the response. */
 final class HttpLeaderForwarder {

@@ -15,6 +15,7 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestId;
+import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.state.command.Key;
 
 /**

@@ -17,7 +17,8 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HeadAsGetHandler;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.http.RequestAuth;
+import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.jetty.SpooledResponse;
 import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.ClusterObservation;
@@ -25,6 +26,7 @@ import sys.storage.raft.node.page.Feed;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.page.MemberObservation;
 import sys.storage.raft.node.page.WebPage;
+import sys.storage.raft.node.problem.ProblemException;
 
 /**
  * Serves the cluster's web page. {@code GET /} returns the page to clients that accept HTML. {@code

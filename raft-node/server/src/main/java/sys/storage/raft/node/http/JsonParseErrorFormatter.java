@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import sys.storage.raft.node.problem.ProblemException;
 
 /** Describes errors in a JSON body for the client, without naming any Java class. */
 final class JsonParseErrorFormatter {

@@ -25,6 +25,7 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.problem.ProblemException;
 
 /**
  * Turns every failure of a request into {@code application/problem+json} (RFC 9457).

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.problem.ProblemException;
 
 /** Reads request bodies, and rejects invalid ones with a descriptive error. */
 public final class RequestBodyReader {

@@ -19,6 +19,7 @@ import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.http.HttpFields;
 import sys.storage.raft.node.memory.ProcessLimits;
+import sys.storage.raft.node.tls.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**

@@ -19,12 +19,12 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.HttpRoute.Trait;
-import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.problem.ProblemException;
 
 /**
  * Decides whether, when and on which thread a request reaches its route.

@@ -10,8 +10,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientCertificates;
-import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.http.ProblemRenderer;
+import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.tls.PortTls;
 
 /**

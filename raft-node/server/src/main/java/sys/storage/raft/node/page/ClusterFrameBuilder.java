@@ -21,10 +21,11 @@ import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Content;
-import sys.storage.raft.node.page.ClusterDisplayFrame.LogEntry;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Part;
+import sys.storage.raft.node.display.ClusterDisplayFrame;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Content;
+import sys.storage.raft.node.display.ClusterDisplayFrame.LogEntry;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Part;
 
 /**
  * Builds a {@link ClusterDisplayFrame} from the members' reports. A leader's followers are taken

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import sys.storage.raft.node.display.ClusterDisplayFrame;
 
 /**
  * The state of a cluster at one moment, as one member sees it.

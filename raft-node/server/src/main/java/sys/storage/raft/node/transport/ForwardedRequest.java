@@ -20,7 +20,7 @@ record ForwardedRequest(long id, Kind kind, byte[] payload) {
     POSITION_BY_LEASE(3),
     /** Say whether a long command is being executed. Sent only from feature level 10 on. */
     ACTIVITY(4),
-    /** Renew a lease; see {@link Renewals}. Sent only from feature level 10 on. */
+    /** Renew a lease; see {@code Renewals}. Sent only from feature level 10 on. */
     RENEW(5),
     /** Log the id of a client's request. Sent only from feature level 10 on. */
     REQUEST_ID(6);

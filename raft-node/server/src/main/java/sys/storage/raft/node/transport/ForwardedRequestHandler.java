@@ -23,6 +23,7 @@ import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.store.Renewals;
 
 /**
  * Answers the requests that other members forward to this member as their leader. {@link

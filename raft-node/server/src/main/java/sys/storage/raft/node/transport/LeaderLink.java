@@ -19,6 +19,7 @@ import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.store.LeaderAccess;
+import sys.storage.raft.node.store.Renewals;
 
 /**
  * Sends commands and read index requests to the leader, which may be this member. A remote leader

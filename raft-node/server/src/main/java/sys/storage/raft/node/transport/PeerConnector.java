@@ -16,9 +16,9 @@ import org.eclipse.jetty.websocket.client.ClientUpgradeRequest;
 import org.eclipse.jetty.websocket.client.WebSocketClient;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.jetty.HttpClients;
 import sys.storage.raft.node.jetty.InlineClientConnector;
 import sys.storage.raft.node.jetty.SessionWire;
+import sys.storage.raft.node.tls.HttpClients;
 import sys.storage.raft.node.tls.NodeTls;
 
 /**

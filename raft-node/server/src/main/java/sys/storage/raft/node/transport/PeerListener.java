@@ -24,8 +24,8 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.ProblemException;
 import sys.storage.raft.node.member.UncaughtErrors;
+import sys.storage.raft.node.problem.ProblemException;
 
 /** Receives what other members send to the peer port. */
 final class PeerListener {

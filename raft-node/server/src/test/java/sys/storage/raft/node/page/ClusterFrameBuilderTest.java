@@ -16,10 +16,11 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Content;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Majority;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Part;
+import sys.storage.raft.node.display.ClusterDisplayFrame;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Content;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Majority;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Part;
 
 /** Frames of what members have told at different moments. */
 class ClusterFrameBuilderTest {

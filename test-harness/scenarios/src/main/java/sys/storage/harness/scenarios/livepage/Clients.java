@@ -21,8 +21,8 @@ import sys.storage.harness.simulation.script.ClientStep;
 import sys.storage.harness.simulation.script.Outcome;
 import sys.storage.harness.simulation.script.Step;
 import sys.storage.harness.simulation.script.play.Player;
-import sys.storage.raft.node.page.ClusterDisplayFrame;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.display.ClusterDisplayFrame;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
 
 /**
  * The clients of one simulated cluster. Each client sends one request to the leader on its side of

@@ -22,9 +22,9 @@ import sys.storage.harness.simulation.script.play.Player;
 import sys.storage.harness.simulation.script.play.World;
 import sys.storage.harness.simulation.timeline.Timeline;
 import sys.storage.raft.core.SafetyMode;
-import sys.storage.raft.node.page.ClusterDisplayFrame;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Part;
+import sys.storage.raft.node.display.ClusterDisplayFrame;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Part;
 
 /**
  * One of the two simulated clusters. Each click extends the cluster's scenario, and every visible

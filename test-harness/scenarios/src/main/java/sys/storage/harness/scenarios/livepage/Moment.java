@@ -2,7 +2,7 @@ package sys.storage.harness.scenarios.livepage;
 
 import java.util.List;
 import java.util.Optional;
-import sys.storage.raft.node.page.ClusterDisplayFrame;
+import sys.storage.raft.node.display.ClusterDisplayFrame;
 
 /**
  * The state of one cluster and its clients, valid until the next moment in the list.

@@ -13,9 +13,9 @@ import sys.storage.raft.client.Exchange;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminSecrets;
-import sys.storage.raft.node.backup.member.LogAnswer;
-import sys.storage.raft.node.backup.member.LogMark;
-import sys.storage.raft.node.backup.member.LogPage;
+import sys.storage.raft.node.export.LogAnswer;
+import sys.storage.raft.node.export.LogMark;
+import sys.storage.raft.node.export.LogPage;
 
 /** Reads the members' committed logs through the admin route that the log archive uses. */
 final class AdminLogs implements AutoCloseable {

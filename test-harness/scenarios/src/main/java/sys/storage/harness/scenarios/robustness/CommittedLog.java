@@ -13,9 +13,9 @@ import java.util.Optional;
 import sys.storage.harness.scenarios.cluster.StepFailed;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.backup.member.LogAnswer;
-import sys.storage.raft.node.backup.member.LogMark;
-import sys.storage.raft.node.backup.member.LogPage;
+import sys.storage.raft.node.export.LogAnswer;
+import sys.storage.raft.node.export.LogMark;
+import sys.storage.raft.node.export.LogPage;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 

@@ -15,10 +15,10 @@ import sys.storage.harness.scenarios.livepage.Stage.Cluster;
 import sys.storage.harness.scenarios.livepage.Stage.Played;
 import sys.storage.harness.simulation.script.Parser;
 import sys.storage.harness.simulation.script.play.Player;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Majority;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Member;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Part;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Majority;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Member;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Part;
 
 /** What becomes of clicks. */
 class StageTest {

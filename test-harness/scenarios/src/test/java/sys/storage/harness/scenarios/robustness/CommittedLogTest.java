@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.scenarios.cluster.StepFailed;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.PutRequest;
-import sys.storage.raft.node.backup.member.LogAnswer;
-import sys.storage.raft.node.backup.member.LogMark;
-import sys.storage.raft.node.backup.member.LogPage;
+import sys.storage.raft.node.export.LogAnswer;
+import sys.storage.raft.node.export.LogMark;
+import sys.storage.raft.node.export.LogPage;
 import sys.storage.raft.node.state.command.EtcdCommand;
 
 class CommittedLogTest {

@@ -15,7 +15,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.admin.AdminErrorMapper;
 import sys.storage.raft.node.admin.AdminOperations;
 import sys.storage.raft.node.admin.AdminResultEnvelope;
-import sys.storage.raft.node.http.ProblemException;
+import sys.storage.raft.node.problem.ProblemException;
 
 /** A member's admin API over the network. Calls and answers may be late, lost or duplicated. */
 final class RemoteNode implements AdminApi {

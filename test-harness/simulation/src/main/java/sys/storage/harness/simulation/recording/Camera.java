@@ -19,10 +19,10 @@ import sys.storage.harness.simulation.script.play.World;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.page.ClusterDisplayFrame;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Claim;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Member;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Part;
+import sys.storage.raft.node.display.ClusterDisplayFrame;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Claim;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Member;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Part;
 
 /**
  * Captures frames of a cluster that an operator manages, without affecting it. A frame shows only

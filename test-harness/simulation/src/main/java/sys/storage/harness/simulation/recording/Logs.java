@@ -20,8 +20,8 @@ import sys.storage.raft.core.configuration.ConfigurationEntry;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.HardState;
-import sys.storage.raft.node.page.ClusterDisplayFrame.Content;
-import sys.storage.raft.node.page.ClusterDisplayFrame.LogEntry;
+import sys.storage.raft.node.display.ClusterDisplayFrame.Content;
+import sys.storage.raft.node.display.ClusterDisplayFrame.LogEntry;
 
 /** Tracks each member's log and vote. */
 final class Logs implements Probe {

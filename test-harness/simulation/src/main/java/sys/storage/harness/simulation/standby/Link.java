@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.harness.simulation.state.Replica;
-import sys.storage.raft.node.backup.member.ExportedSnapshot;
+import sys.storage.raft.node.export.ExportedSnapshot;
 import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.PrimaryClient;

@@ -14,7 +14,7 @@ import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
-import sys.storage.raft.node.backup.member.LogPageReader;
+import sys.storage.raft.node.export.LogPageReader;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.LocalClusterAccess;
 import sys.storage.raft.node.standby.PrimaryClient;

@@ -1,0 +1,253 @@
+package sys.storage.raft.node.backup;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.export.LogMark;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+import sys.storage.raft.node.snapshot.ProgressListener;
+import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
+import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.KeyValueState;
+
+/**
+ * The state of a cluster at a point in the past. The state is built by replaying the archived log
+ * on the last backup before that point. It needs as much memory as a member. Not thread-safe.
+ */
+public final class PointInTimeState implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger(PointInTimeState.class);
+
+  private final KeyValueState state = new KeyValueState(HistoryLimits.DEFAULTS);
+  private final BackupStore store;
+  private final PointInTimeOptions moment;
+  private final Manifest backup;
+  private final List<String> warnings = new ArrayList<>();
+
+  /** The time of the last replayed entry; empty while the state is still that of the backup. */
+  private Optional<Instant> replayed = Optional.empty();
+
+  private PointInTimeState(BackupStore store, PointInTimeOptions moment, Manifest backup) {
+    this.store = store;
+    this.moment = moment;
+    this.backup = backup;
+  }
+
+  /**
+   * Loads the backup to start from, and replays the log up to the moment.
+   *
+   * @param name the name of a backup with its folder; if a moment is given, the folder is enough
+   * @param directory a working directory with room for a backup; the temporary file is deleted
+   * @throws UnusableBackupException when the state at that moment cannot be recovered
+   */
+  public static PointInTimeState at(
+      BackupStore store, String name, PointInTimeOptions moment, Path directory)
+      throws IOException, InterruptedException {
+    if (!moment.isGiven()) {
+      return load(store, moment, List.of(named(store, name)), directory);
+    }
+    BackupFolder folder = BackupFolder.read(store, BackupFolder.of(name));
+    Owner owner =
+        folder.backups().stream()
+            .filter(backup -> backup.name().equals(name))
+            .map(Manifest::owner)
+            .findFirst()
+            .orElse(Owner.NONE);
+    List<Manifest> before =
+        folder.startingPoints(owner).stream().filter(moment::isReachedFrom).toList();
+    if (before.isEmpty()) {
+      throw new UnusableBackupException(
+          "no backup in %s of %s was taken at or before %s%s"
+              .formatted(
+                  BackupFolder.of(name),
+                  store.describe(),
+                  moment,
+                  folder.problems().stream().findFirst().map(text -> "; " + text).orElse("")));
+    }
+    PointInTimeState past = load(store, moment, before, directory);
+    try {
+      past.replay(folder);
+      return past;
+    } catch (IOException | RuntimeException e) {
+      past.close();
+      throw e;
+    }
+  }
+
+  private static Manifest named(BackupStore store, String name) throws IOException {
+    return Manifest.read(store, Manifest.file(name))
+        .orElseThrow(
+            () ->
+                new UnusableBackupException(
+                    "%s has no backup %s".formatted(store.describe(), name)));
+  }
+
+  /** Loads the newest of the backups that is not damaged. */
+  private static PointInTimeState load(
+      BackupStore store, PointInTimeOptions moment, List<Manifest> backups, Path directory)
+      throws IOException, InterruptedException {
+    for (int i = backups.size() - 1; ; i--) {
+      var past = new PointInTimeState(store, moment, backups.get(i));
+      try {
+        past.restore(directory);
+        return past;
+      } catch (IOException | InterruptedException | RuntimeException e) {
+        past.close();
+        if (i == 0 || !(e instanceof UnusableBackupException)) {
+          throw e;
+        }
+        log.warn("trying an earlier backup: {}", e.getMessage());
+      }
+    }
+  }
+
+  private void restore(Path directory) throws IOException, InterruptedException {
+    Path file = Files.createTempFile(directory, "backup", Manifest.DATA);
+    try {
+      try (OutputStream out = Files.newOutputStream(file)) {
+        StoredBackup.find(store, backup.name()).read((_, part) -> out.write(part));
+      }
+      StandaloneSnapshotFiles.cut(file, EtcdctlSnapshotFormat.check(file, ProgressListener.UNSEEN));
+      try (var input = StandaloneSnapshotFiles.open(file)) {
+        state.restore(input);
+      }
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private void replay(BackupFolder folder) throws IOException {
+    var chain = new ArchiveChain(store, backup);
+    if (!hasRevision() && chain.follow(file -> file.read(store, this::execute))) {
+      checkEnd(chain, folder);
+    }
+    moment
+        .revision()
+        .filter(wanted -> wanted != state.revision())
+        .ifPresent(
+            wanted -> warnings.add("no entry of the log ends at revision %d".formatted(wanted)));
+    if (folder.ownedBy(backup.owner()).size() < folder.backups().size()) {
+      warnings.add(
+          ("the folder also has backups of another RaftCluster with the same cluster ID. This"
+                  + " restore follows %s; name a backup of the other one to follow that")
+              .formatted(backup.name()));
+    }
+  }
+
+  private boolean execute(Entry entry, Instant committed) {
+    if (entry.index() <= state.appliedIndex()) {
+      return true; // Already applied: files may overlap.
+    }
+    if (moment.time().filter(committed::isAfter).isPresent()) {
+      return false;
+    }
+    var _ = state.apply(List.of(entry));
+    replayed = Optional.of(committed);
+    return !hasRevision();
+  }
+
+  private boolean hasRevision() {
+    return moment.revision().filter(wanted -> state.revision() >= wanted).isPresent();
+  }
+
+  /** The log has ended before an entry proved that the moment was reached. */
+  private void checkEnd(ArchiveChain chain, BackupFolder folder) throws IOException {
+    LogMark end = chain.reached();
+    List<ArchiveCheckpoint> checkpoints =
+        ArchiveCheckpoint.read(
+            store, ArchivedLog.folder(BackupFolder.of(backup.name())), backup.owner());
+    Optional<Instant> completeUntil =
+        Stream.concat(
+                Stream.of(time()).filter(_ -> replayed.isPresent() || backup.confirmed()),
+                checkpoints.stream()
+                    .filter(it -> it.lastEntry().equals(end))
+                    .map(ArchiveCheckpoint::time))
+            .max(Comparator.naturalOrder());
+    if (moment.revision().isEmpty()
+        && completeUntil.filter(until -> !moment.time().orElseThrow().isAfter(until)).isPresent()) {
+      return;
+    }
+    chain.requireNoDamage();
+    boolean clusterWentOn =
+        chain.endsAtUnlinkedGap()
+            || (moment.revision().isPresent() && chain.hasFilesBeyond())
+            || folder.ownedBy(backup.owner()).stream().anyMatch(this::hasLaterState)
+            || checkpoints.stream()
+                .anyMatch(
+                    it ->
+                        !it.lastEntry().equals(end)
+                            && it.time().isAfter(backup.taken())
+                            && it.lastEntry().index() > end.index());
+    if (clusterWentOn) {
+      throw new UnusableBackupException(
+          ("cannot recover %s: the archived log in %s has a gap between revision %d, as of %s, and"
+                  + " later entries. Restore to that time, or to a time after the next backup")
+              .formatted(moment, store.describe(), state.revision(), time()));
+    }
+    if (moment.revision().isPresent()) {
+      throw new UnusableBackupException(
+          "the archived log in %s ends at revision %d, as of %s, before %s"
+              .formatted(store.describe(), state.revision(), time(), moment));
+    }
+    warnings.add(
+        completeUntil
+            .map(
+                until ->
+                    "the archive ends at %s, before the requested time %s: any later writes are missing"
+                        .formatted(until, moment))
+            .orElseGet(() -> RestoreReport.of(backup).warning().orElseThrow()));
+  }
+
+  private boolean hasLaterState(Manifest other) {
+    return Manifest.OLDEST_FIRST.compare(other, backup) > 0
+        && (other.revision() > state.revision()
+            || (other.confirmed()
+                && other.revision() < state.revision()
+                && other.taken().isAfter(time())));
+  }
+
+  /** An entry that was not committed yet when the backup was taken is older than the backup. */
+  private Instant time() {
+    return replayed
+        .filter(last -> !backup.confirmed() || last.isAfter(backup.taken()))
+        .orElse(backup.taken());
+  }
+
+  /** Returns what has been reached. */
+  public RestoreReport report() {
+    return moment.isGiven()
+        ? new RestoreReport(
+            backup.name(),
+            state.revision(),
+            time().toString(),
+            Optional.of(String.join("; ", warnings)).filter(text -> !text.isEmpty()))
+        : RestoreReport.of(backup);
+  }
+
+  public KeyValueState state() {
+    return state;
+  }
+
+  /** Writes the state as {@code etcdctl snapshot save} would have done at that moment. */
+  void save(Path file) throws IOException {
+    try (var capture = state.capture()) {
+      StandaloneSnapshotFiles.save(file, backup.clusterId(), capture.metadata(), capture);
+    }
+  }
+
+  @Override
+  public void close() {
+    state.close();
+  }
+}

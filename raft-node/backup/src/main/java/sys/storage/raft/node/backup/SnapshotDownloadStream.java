@@ -1,0 +1,100 @@
+package sys.storage.raft.node.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.security.MessageDigest;
+import sys.storage.raft.node.export.SnapshotOffer;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+import sys.storage.raft.node.snapshot.TransferThrottle;
+
+/**
+ * Streams a member's snapshot in the format of {@code etcdctl snapshot save} ({@link
+ * EtcdctlSnapshotFormat}). Parts are fetched from the member on demand, within the rate limit.
+ */
+final class SnapshotDownloadStream extends InputStream {
+
+  private final BackupSource calls;
+  private final String member;
+  private final SnapshotOffer offer;
+  private final TransferThrottle pace;
+  private final MessageDigest hash = EtcdctlSnapshotFormat.newHash();
+  private final byte[] filling;
+
+  private byte[] part = new byte[0];
+  private int used;
+  private long fetched;
+  private boolean filled;
+  private boolean ended;
+
+  SnapshotDownloadStream(
+      BackupSource calls, String member, SnapshotOffer offer, TransferThrottle pace) {
+    this.calls = calls;
+    this.member = member;
+    this.offer = offer;
+    this.pace = pace;
+    this.filling = EtcdctlSnapshotFormat.filling(offer.sizeBytes());
+  }
+
+  /** The length of the whole stream, including the padding and the hash. */
+  long sizeBytes() {
+    return offer.sizeBytes() + filling.length + hash.getDigestLength();
+  }
+
+  @Override
+  public int read() throws IOException {
+    return fill() ? Byte.toUnsignedInt(part[used++]) : -1;
+  }
+
+  @Override
+  public int read(byte[] target, int offset, int length) throws IOException {
+    if (length == 0) {
+      return 0;
+    }
+    if (!fill()) {
+      return -1;
+    }
+    int taken = Math.min(length, part.length - used);
+    System.arraycopy(part, used, target, offset, taken);
+    used += taken;
+    return taken;
+  }
+
+  private boolean fill() throws IOException {
+    if (used < part.length) {
+      return true;
+    }
+    if (ended) {
+      return false;
+    }
+    used = 0;
+    if (fetched < offer.sizeBytes()) {
+      part = fetch();
+      fetched += part.length;
+      hash.update(part);
+    } else if (!filled) {
+      filled = true;
+      part = filling;
+      hash.update(part);
+    } else {
+      ended = true;
+      part = hash.digest();
+    }
+    return true;
+  }
+
+  private byte[] fetch() throws IOException {
+    try {
+      byte[] next = calls.part(member, offer, fetched);
+      if (next.length == 0) {
+        throw new IOException(
+            "%s closed the stream before the snapshot was complete".formatted(member));
+      }
+      pace.passed(next.length);
+      return next;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package sys.storage.raft.node.admin;
+
+import java.util.function.Function;
+import java.util.function.Predicate;
+import sys.storage.raft.core.SafetyMode;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.member.RaftNode;
+
+/**
+ * The operations of the admin API, independent of HTTP. Calls never block: they return futures that
+ * the member completes. A refusal is a {@link sys.storage.raft.node.problem.ProblemException},
+ * which a call either throws directly or reports through its future.
+ *
+ * @param membership changes of the configuration
+ * @param catchUp the step that waits for the learners
+ * @param leaveJoint the step that waits for the remaining and the removed members
+ * @param maintenance everything else
+ */
+public record AdminOperations(
+    MembershipOperations membership,
+    CatchUpOperation catchUp,
+    LeaveJointOperation leaveJoint,
+    MaintenanceOperations maintenance) {
+
+  /**
+   * Creates the admin API of a member.
+   *
+   * @param addresses returns the address of a member's admin port, {@code http://host:port}
+   * @param reachable whether there is a connection to a member
+   */
+  public AdminOperations(
+      RaftNode node,
+      SafetyMode mode,
+      Function<MemberId, String> addresses,
+      Predicate<MemberId> reachable,
+      MemberStatusBuilder view) {
+    this(new AdminPreconditions(node, addresses), mode, reachable, view);
+  }
+
+  private AdminOperations(
+      AdminPreconditions access,
+      SafetyMode mode,
+      Predicate<MemberId> reachable,
+      MemberStatusBuilder view) {
+    this(
+        new MembershipOperations(access, mode),
+        new CatchUpOperation(access),
+        new LeaveJointOperation(access, reachable),
+        new MaintenanceOperations(access, mode, view));
+  }
+}

@@ -1,0 +1,133 @@
+package sys.storage.raft.node.admin;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.core.CoreStatus;
+import sys.storage.raft.core.Role;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.SafetyViolations;
+import sys.storage.raft.node.state.StateHash;
+
+/**
+ * Detects members whose state has diverged. The leader asks the other members for their state
+ * hashes, and compares them with its own hash at the same index. The leader reports a difference
+ * but does not repair it, because a person must decide which state is correct.
+ */
+public final class StateDivergenceDetector implements AutoCloseable {
+
+  public static final String PATH = "/admin/state-hashes";
+
+  private static final Logger log = LoggerFactory.getLogger(StateDivergenceDetector.class);
+
+  private final RaftNode node;
+  private final PeerReports reports;
+  private final SafetyViolations violations;
+  private final Duration interval;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** Answer of {@code GET /admin/state-hashes}. */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Hashes(UUID clusterId, UUID incarnation, List<AtIndex> hashes) {
+
+    /**
+     * The state hash at one log index.
+     *
+     * @param hash in hexadecimal, because some JSON parsers lose precision on 64-bit numbers
+     */
+    record AtIndex(long index, String hash) {}
+
+    public static Hashes of(RaftMember member) {
+      return new Hashes(
+          member.clusterId(),
+          member.self().incarnation(),
+          member.stateHashes().latest().stream().map(Hashes::at).toList());
+    }
+
+    private static AtIndex at(StateHash hash) {
+      return new AtIndex(hash.appliedIndex(), hash.text());
+    }
+  }
+
+  /**
+   * Creates the detector without starting it.
+   *
+   * @param interval the time between two comparisons
+   */
+  public StateDivergenceDetector(
+      RaftNode node, PeerReports reports, SafetyViolations violations, Duration interval) {
+    this.node = node;
+    this.reports = reports;
+    this.violations = violations;
+    this.interval = interval;
+  }
+
+  /** Starts the comparisons; they end with {@link #close}. */
+  public void start() {
+    Thread.ofVirtual().name("state-comparison").start(this::run);
+  }
+
+  private void run() {
+    try {
+      while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
+        node.member().ifPresent(this::compareAll);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void compareAll(RaftMember member) {
+    CoreStatus core = member.status();
+    if (core.role() != Role.LEADER) {
+      return;
+    }
+    for (CoreStatus.PeerStatus peer : core.peers()) {
+      if (peer.active()) {
+        compare(member, peer.member());
+      }
+    }
+  }
+
+  private void compare(RaftMember member, MemberId peer) {
+    try {
+      compare(member, peer, reports.read(peer, PATH, Hashes.class));
+    } catch (IOException | RuntimeException e) { // For example, a response with missing fields.
+      log.debug("no state hashes from {}: {}", peer.name(), e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void compare(RaftMember member, MemberId peer, Hashes theirs) {
+    if (!theirs.clusterId().equals(member.clusterId())
+        || !theirs.incarnation().equals(peer.incarnation())) {
+      return;
+    }
+    Map<Long, String> own = new HashMap<>();
+    Hashes.of(member).hashes().forEach(at -> own.put(at.index(), at.hash()));
+    theirs.hashes().stream()
+        .filter(at -> !own.getOrDefault(at.index(), at.hash()).equals(at.hash()))
+        .findFirst()
+        .ifPresent(
+            at ->
+                violations.report(
+                    "the state of %s differs from that of %s, at index %d or earlier"
+                        .formatted(peer.name(), member.self().name(), at.index())));
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

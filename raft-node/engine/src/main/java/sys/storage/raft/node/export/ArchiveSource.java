@@ -1,0 +1,110 @@
+package sys.storage.raft.node.export;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.core.Effects;
+import sys.storage.raft.core.Event;
+import sys.storage.raft.core.PersistBatch;
+import sys.storage.raft.core.RaftCore;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.member.MemberListener;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.storage.NodeStorage;
+import sys.storage.raft.node.storage.WriteResult;
+
+/** A member's side of the log archive: committed entries with their times. Thread-safe. */
+public final class ArchiveSource implements MemberListener {
+
+  private final EntryAgeEstimator ages = new EntryAgeEstimator();
+  private volatile Optional<NodeStorage> storage = Optional.empty();
+  private volatile Optional<Report> report = Optional.empty();
+
+  private record Report(ArchiverProgress progress, long receivedNanos) {}
+
+  @Override
+  public void started(RaftCore core, NodeStorage opened) {
+    storage = Optional.of(opened);
+  }
+
+  @Override
+  public void turned(List<Event> events, Effects effects) {}
+
+  @Override
+  public void written(List<PersistBatch> batches, WriteResult result, long nanos) {
+    for (PersistBatch batch : batches) {
+      if (!batch.entries().isEmpty()) {
+        ages.arrived(batch.entries().getLast(), (System.nanoTime() - nanos) / 1_000_000);
+      }
+    }
+  }
+
+  /** See {@link LogPageReader#read}. */
+  public LogAnswer read(
+      RaftMember member, long after, Optional<LogMark> expected, boolean confirmed) {
+    return LogPageReader.read(
+        new MemberLog(member, storage.orElseThrow(), ages), after, expected, confirmed);
+  }
+
+  private record MemberLog(RaftMember member, NodeStorage storage, EntryAgeEstimator ages)
+      implements LogPageReader.Log {
+
+    @Override
+    public UUID clusterId() {
+      return member.clusterId();
+    }
+
+    @Override
+    public long appliedIndex() {
+      return member.state().appliedIndex();
+    }
+
+    @Override
+    public SnapshotMetadata newestSnapshot() {
+      return storage.newestSnapshot();
+    }
+
+    @Override
+    public Optional<List<Entry>> read(long first, long last, int maxBytes) {
+      try {
+        return Optional.of(storage.log().read(first, last, maxBytes));
+      } catch (IllegalArgumentException _) {
+        return Optional.empty();
+      }
+    }
+
+    @Override
+    public Instant created(Entry entry) {
+      return Instant.now().minusMillis(ages.ageMillis(entry, System.nanoTime() / 1_000_000));
+    }
+  }
+
+  /**
+   * Records the progress that the archiver reports. The member publishes it in its status and as a
+   * metric, so that the archive's delay is known even when the archiver's pod is gone.
+   */
+  public void reported(ArchiverProgress progress) {
+    report = Optional.of(new Report(progress, System.nanoTime()));
+  }
+
+  /** The progress of the archive; empty if no archiver has reported any. */
+  public Optional<NodeStatus.Archive> status() {
+    return report.map(
+        last ->
+            new NodeStatus.Archive(
+                last.progress().archiver(),
+                last.progress().until().toString(),
+                last.progress()
+                    .delay()
+                    .plusNanos(System.nanoTime() - last.receivedNanos())
+                    .toMillis()));
+  }
+
+  /** The archive has all writes before this time, in seconds since 1970; 0 when unknown. */
+  public double archivedUntilSeconds() {
+    return report.map(last -> last.progress().until().toEpochMilli() / 1e3).orElse(0.0);
+  }
+}

@@ -1,0 +1,13 @@
+package sys.storage.raft.node.export;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * What an archiver tells the member from which it reads.
+ *
+ * @param archiver the ID with which the archiver was started; may be empty
+ * @param until the store has every write that was acknowledged before this time
+ * @param delay how long ago {@code until} was, by the archiver's clock
+ */
+public record ArchiverProgress(String archiver, Instant until, Duration delay) {}

@@ -1,0 +1,115 @@
+package sys.storage.raft.node.export;
+
+import com.google.protobuf.ByteString;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.zip.CRC32C;
+import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
+import sys.storage.raft.node.state.ClusterSecret;
+import sys.storage.raft.node.state.SnapshotBodyStart;
+
+/**
+ * A snapshot as it leaves the cluster: for a backup, for {@code etcdctl snapshot save} or for a
+ * standby. Its bytes are those of the member's file, but with zeros in place of the {@link
+ * ClusterSecret} (rule 33 in docs/protocol.md). Thread-safe.
+ */
+public final class ExportedSnapshot implements Closeable {
+
+  private static final int PART_BYTES = 64 << 10;
+
+  private final OpenSnapshotFile file;
+  private final boolean confirmed;
+  private final List<Patch> patches;
+
+  private record Patch(long offset, ByteString bytes) {}
+
+  private ExportedSnapshot(OpenSnapshotFile file, boolean confirmed, List<Patch> patches) {
+    this.file = file;
+    this.confirmed = confirmed;
+    this.patches = patches;
+  }
+
+  /**
+   * Takes over the ownership of a file. Reads the whole file if it has a secret.
+   *
+   * @throws IOException when the file is damaged
+   */
+  public static ExportedSnapshot of(OpenSnapshotFile file, boolean confirmed) throws IOException {
+    try {
+      return new ExportedSnapshot(file, confirmed, patches(file));
+    } catch (IOException | RuntimeException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  private static List<Patch> patches(OpenSnapshotFile file) throws IOException {
+    if (!SnapshotBodyStart.hasSecret(file.read(file.bodyAt(), SnapshotBodyStart.BYTES))) {
+      return List.of();
+    }
+    var zeros =
+        new Patch(
+            file.bodyAt() + SnapshotBodyStart.BYTES,
+            ByteString.copyFrom(new byte[ClusterSecret.BYTES]));
+    long covered = file.metadata().sizeBytes() - Integer.BYTES;
+    var stored = new CRC32C();
+    var exported = new CRC32C();
+    for (long at = 0; at < covered; at += PART_BYTES) {
+      byte[] part = file.read(at, (int) Math.min(PART_BYTES, covered - at));
+      stored.update(part);
+      apply(zeros, at, part);
+      exported.update(part);
+    }
+    // The new checksum must not hide damage that the member's disk has caused.
+    if (!checksum(stored).equals(ByteString.copyFrom(file.read(covered, Integer.BYTES)))) {
+      throw new IOException("the member's snapshot file is damaged: its checksum is wrong");
+    }
+    return List.of(zeros, new Patch(covered, checksum(exported)));
+  }
+
+  private static ByteString checksum(CRC32C crc) {
+    return ByteString.copyFrom(
+        ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).flip());
+  }
+
+  private static void apply(Patch patch, long offset, byte[] part) {
+    long end = Math.min(patch.offset() + patch.bytes().size(), offset + part.length);
+    for (long at = Math.max(patch.offset(), offset); at < end; at++) {
+      part[(int) (at - offset)] = patch.bytes().byteAt((int) (at - patch.offset()));
+    }
+  }
+
+  public SnapshotMetadata metadata() {
+    return file.metadata();
+  }
+
+  /** The offset of the body in the file. */
+  public long bodyAt() {
+    return file.bodyAt();
+  }
+
+  /** See {@link SnapshotOffer#confirmed}. */
+  public boolean isConfirmed() {
+    return confirmed;
+  }
+
+  /** The revision of the newest change in the snapshot. */
+  public long revision() throws IOException {
+    return SnapshotBodyStart.revision(read(bodyAt(), SnapshotBodyStart.BYTES));
+  }
+
+  /** Reads bytes of the file; fewer than asked for at its end. */
+  public byte[] read(long offset, int length) throws IOException {
+    byte[] part = file.read(offset, length);
+    patches.forEach(patch -> apply(patch, offset, part));
+    return part;
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

@@ -1,0 +1,53 @@
+package sys.storage.raft.node.standby;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.admin.PrimaryAccess;
+import sys.storage.raft.client.admin.PromotionMode;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.standby.StandbyFiles.StoredAccess;
+
+/** The primary's endpoints and credentials, as last sent by the operator. Thread-safe. */
+public final class StoredPrimaryAccess {
+
+  private final RaftNode node;
+  private final StandbyFiles files;
+  private volatile Optional<StoredAccess> stored;
+  private volatile boolean deleted;
+
+  public StoredPrimaryAccess(RaftNode node, StandbyFiles files) {
+    this.node = node;
+    this.files = files;
+    this.stored = files.readAccess();
+  }
+
+  public Optional<PrimaryAccess> get() {
+    return stored
+        .filter(it -> node.clusterId().map(it.clusterId()::equals).orElse(true))
+        .map(StoredAccess::access);
+  }
+
+  /**
+   * A member that was never given the access, for example because it has just joined, cannot know
+   * whether the primary answers. It waits. A caller that deletes the access asks for the opposite.
+   */
+  public PromotionMode promotionMode() {
+    return get()
+        .map(access -> access.promotion().orElse(PromotionMode.AUTOMATIC))
+        .orElse(deleted ? PromotionMode.AUTOMATIC : PromotionMode.PLANNED);
+  }
+
+  /** Returns whether anything changed. */
+  public synchronized boolean set(UUID clusterId, Optional<PrimaryAccess> access)
+      throws IOException {
+    Optional<StoredAccess> next = access.map(it -> new StoredAccess(clusterId, it));
+    if (next.equals(stored)) {
+      return false;
+    }
+    files.writeAccess(next);
+    stored = next;
+    deleted = next.isEmpty();
+    return true;
+  }
+}

@@ -1,0 +1,145 @@
+package sys.storage.raft.node.state.offheap;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import kotlin.collections.LongIterator;
+import org.jspecify.annotations.NullUnmarked;
+import org.mapdb.DataInput2;
+import org.mapdb.DataOutput2;
+import org.mapdb.Serializer;
+import org.mapdb.StoreBinary;
+import org.mapdb.StoreBinaryGetLong;
+
+/**
+ * Stores the nodes of a MapDB tree in {@link OffHeapBlockStore}. MapDB's own stores reuse freed
+ * space only for a record of the same size, and never release memory.
+ */
+@NullUnmarked // MapDB's API is not null-marked.
+final class BTreeNodeStore implements StoreBinary {
+
+  private static final int SEGMENT_BYTES = 256 << 10;
+  private static final byte[] NOTHING = new byte[0];
+
+  private final OffHeapBlockStore blocks = new OffHeapBlockStore(SEGMENT_BYTES);
+  private final DataOutput2 out = new DataOutput2();
+  private long newest;
+
+  long memoryBytes() {
+    return blocks.memoryBytes();
+  }
+
+  /** Number of the record that was added last. */
+  long newest() {
+    return newest;
+  }
+
+  @Override
+  public long preallocate() {
+    newest = blocks.add(NOTHING, 0);
+    return newest;
+  }
+
+  @Override
+  public <R> long put(R record, Serializer<R> serializer) {
+    serialize(record, serializer);
+    newest = blocks.add(out.buf, out.pos);
+    return newest;
+  }
+
+  @Override
+  public <R> void update(long recid, R record, Serializer<R> serializer) {
+    serialize(record, serializer);
+    blocks.set((int) recid, out.buf, out.pos);
+  }
+
+  private <R> void serialize(R record, Serializer<R> serializer) {
+    out.pos = 0;
+    try {
+      serializer.serialize(out, record);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  @Override
+  public <R> R get(long recid, Serializer<R> serializer) {
+    byte[] bytes = blocks.get((int) recid);
+    try {
+      return serializer.deserialize(new DataInput2.ByteArray(bytes), bytes.length);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  @Override
+  public long getBinaryLong(long recid, StoreBinaryGetLong reader) {
+    byte[] bytes = blocks.get((int) recid);
+    try {
+      return reader.get(new DataInput2.ByteArray(bytes), bytes.length);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+
+  @Override
+  public <R> boolean compareAndSwap(
+      long recid, R expected, R replacement, Serializer<R> serializer) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public <R> void delete(long recid, Serializer<R> serializer) {
+    blocks.remove((int) recid);
+  }
+
+  @Override
+  public LongIterator getAllRecids() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Iterable<String> getAllFiles() {
+    return List.of();
+  }
+
+  @Override
+  public void commit() {}
+
+  @Override
+  public void compact() {}
+
+  @Override
+  public void verify() {}
+
+  @Override
+  public boolean fileLoad() {
+    return false;
+  }
+
+  @Override
+  public boolean isReadOnly() {
+    return false;
+  }
+
+  /** No locking is needed here, because the state's lock excludes reads during a change. */
+  @Override
+  public boolean isThreadSafe() {
+    return false;
+  }
+
+  @Override
+  public void checkThreadSafe() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public boolean isClosed() {
+    return false;
+  }
+
+  @Override
+  public void close() {
+    blocks.close();
+  }
+}

@@ -1,0 +1,116 @@
+package sys.storage.raft.node.state.offheap;
+
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
+import com.google.common.primitives.Longs;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.ByteOrder;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * An off-heap byte queue. Bytes are appended at the end and dropped from the start. The position of
+ * a byte is the total number of bytes that were appended before it.
+ *
+ * <p>Any number of threads may read concurrently, provided that no thread writes.
+ */
+public final class ByteRing implements AutoCloseable {
+
+  private static final int CHUNK_BYTES = 256 << 10;
+  private static final int CHUNKS_PER_SPARE = 8;
+  private static final ValueLayout.OfLong BIG_ENDIAN_LONG =
+      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
+
+  private final List<OffHeapChunk> chunks = new ArrayList<>();
+
+  /** Dropped chunks, kept for reuse because freeing a chunk pauses all threads of the JVM. */
+  private final ArrayDeque<OffHeapChunk> spare = new ArrayDeque<>();
+
+  /** Number of the first chunk, counted from position 0. */
+  private long firstChunk;
+
+  private long start;
+  private long end;
+
+  /** Position of the oldest byte. */
+  public long start() {
+    return start;
+  }
+
+  /** Position of the next byte. */
+  public long end() {
+    return end;
+  }
+
+  public long memoryBytes() {
+    return (long) (chunks.size() + spare.size()) * CHUNK_BYTES;
+  }
+
+  public void append(byte[] bytes, int length) {
+    int done = 0;
+    while (done < length) {
+      if (end == (firstChunk + chunks.size()) * CHUNK_BYTES) {
+        chunks.add(spare.isEmpty() ? OffHeapChunk.allocate(CHUNK_BYTES) : spare.pop());
+      }
+      int offset = (int) (end % CHUNK_BYTES);
+      int part = Math.min(length - done, CHUNK_BYTES - offset);
+      MemorySegment.copy(bytes, done, chunk(end), JAVA_BYTE, offset, part);
+      end += part;
+      done += part;
+    }
+  }
+
+  public void read(long position, byte[] target, int length) {
+    int done = 0;
+    while (done < length) {
+      long at = position + done;
+      int offset = (int) (at % CHUNK_BYTES);
+      int part = Math.min(length - done, CHUNK_BYTES - offset);
+      MemorySegment.copy(chunk(at), JAVA_BYTE, offset, target, done, part);
+      done += part;
+    }
+  }
+
+  /** Reads an unsigned big-endian number of up to eight bytes. */
+  public long number(long position, int length) {
+    int offset = (int) (position % CHUNK_BYTES);
+    if (offset + Long.BYTES <= CHUNK_BYTES) {
+      return chunk(position).get(BIG_ENDIAN_LONG, offset) >>> (Byte.SIZE * (Long.BYTES - length));
+    }
+    byte[] bytes = new byte[Long.BYTES];
+    read(position, bytes, length);
+    return Longs.fromByteArray(bytes) >>> (Byte.SIZE * (Long.BYTES - length));
+  }
+
+  public void overwrite(long position, byte[] bytes) {
+    for (int i = 0; i < bytes.length; i++) {
+      long at = position + i;
+      chunk(at).set(JAVA_BYTE, at % CHUNK_BYTES, bytes[i]);
+    }
+  }
+
+  /** Drops all bytes before the position, and frees their chunks except for a few spares. */
+  public void dropBefore(long position) {
+    start = position;
+    int dropped = (int) (position / CHUNK_BYTES - firstChunk);
+    List<OffHeapChunk> old = chunks.subList(0, Math.min(dropped, chunks.size()));
+    spare.addAll(old);
+    firstChunk += old.size();
+    old.clear();
+    while (spare.size() > 1 + chunks.size() / CHUNKS_PER_SPARE) {
+      spare.pop().close();
+    }
+  }
+
+  private MemorySegment chunk(long position) {
+    return chunks.get((int) (position / CHUNK_BYTES - firstChunk)).memory();
+  }
+
+  @Override
+  public void close() {
+    chunks.forEach(OffHeapChunk::close);
+    spare.forEach(OffHeapChunk::close);
+  }
+}

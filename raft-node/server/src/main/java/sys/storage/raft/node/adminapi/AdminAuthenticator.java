@@ -1,0 +1,85 @@
+package sys.storage.raft.node.adminapi;
+
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.node.problem.ProblemException;
+
+/**
+ * Admits only requests that carry a secret of the admin API. The secrets file is read on every
+ * call, so a new secret takes effect at once. While the file is unreadable, the secrets that were
+ * last read stay valid.
+ */
+public final class AdminAuthenticator {
+
+  private static final Logger log = LoggerFactory.getLogger(AdminAuthenticator.class);
+
+  private final Optional<Path> file;
+  private volatile AdminSecrets known = AdminSecrets.NONE;
+
+  /**
+   * Creates the authenticator.
+   *
+   * @param file the file with the secrets, one per line; if absent, any client that reaches the
+   *     port may call the API
+   */
+  public AdminAuthenticator(Optional<Path> file) {
+    this.file = file;
+    if (file.isEmpty()) {
+      log.warn(
+          "the admin API is open: anyone who can reach its port can reconfigure or destroy the"
+              + " cluster. Protect it with --admin-secrets");
+    } else if (secrets().values().isEmpty()) {
+      log.warn(
+          "the admin API is closed until {} contains a secret: one per line, each with 16 to 512"
+              + " letters, digits or characters from -._~+/",
+          file.get());
+    }
+  }
+
+  /** Returns the current secrets, which this member also uses to call other members. */
+  AdminSecrets secrets() {
+    if (file.isPresent()) {
+      try {
+        AdminSecrets found = AdminSecrets.of(Files.readString(file.get()));
+        if (!found.values().isEmpty()) {
+          known = found;
+        }
+      } catch (IOException | IllegalArgumentException e) {
+        log.debug("cannot reload the secrets from {}: {}", file.get(), e.toString());
+      }
+    }
+    return known;
+  }
+
+  /**
+   * Checks a request before its route handles it.
+   *
+   * @throws ProblemException when the request carries no valid secret
+   */
+  void check(Context request) {
+    if (file.isEmpty()) {
+      return;
+    }
+    AdminSecrets secrets = secrets();
+    if (secrets.values().isEmpty()) {
+      throw ProblemException.unauthorized(
+          "the admin API of this member is closed: %s contains no secret yet"
+              .formatted(file.get()));
+    }
+    String[] words =
+        Optional.ofNullable(request.header(AdminSecrets.HEADER)).orElse("").split(" ", 2);
+    if (words.length < 2
+        || !words[0].equalsIgnoreCase(AdminSecrets.SCHEME)
+        || !secrets.contain(words[1].strip())) {
+      throw ProblemException.unauthorized(
+          "the admin API requires a secret: send the header '%s: %s SECRET'"
+              .formatted(AdminSecrets.HEADER, AdminSecrets.SCHEME));
+    }
+  }
+}

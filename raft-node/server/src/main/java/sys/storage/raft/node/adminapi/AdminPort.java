@@ -1,0 +1,64 @@
+package sys.storage.raft.node.adminapi;
+
+import java.util.Optional;
+import sys.storage.raft.node.admin.AdminOperations;
+import sys.storage.raft.node.jetty.HttpPort;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.tls.CallerKind;
+import sys.storage.raft.node.tls.NodeTls;
+import sys.storage.raft.node.tls.PortTls;
+
+/** The admin port with all its routes. */
+public final class AdminPort implements AutoCloseable {
+
+  private final HttpPort port;
+
+  /**
+   * Opens the port.
+   *
+   * @param gate checks every request before its route runs
+   * @param backups the routes that take and restore backups
+   * @param log the route that serves the log to the archive
+   * @param faults the routes for fault injection
+   * @param tls empty if the member does not use TLS
+   */
+  public AdminPort(
+      RaftNode node,
+      AdminAuthenticator gate,
+      AdminOperations administration,
+      BackupRoutes backups,
+      LogRoutes log,
+      ClusterRoleRoutes roles,
+      FaultRoutes faults,
+      MemoryAccount account,
+      Optional<NodeTls> tls,
+      String bindAddress,
+      int portNumber) {
+    port =
+        HttpPort.open(
+            "admin",
+            bindAddress,
+            portNumber,
+            account,
+            HttpPort.INTERNAL_CONNECTIONS,
+            tls.map(it -> new PortTls(it, CallerKind.ADMINISTRATORS)),
+            config -> {
+              config.routes.before(gate::check);
+              new AdminRoutes(node, administration).addTo(config.routes);
+              backups.addTo(config.routes);
+              log.addTo(config.routes);
+              roles.addTo(config.routes);
+              faults.addTo(config.routes);
+            });
+  }
+
+  public int port() {
+    return port.port();
+  }
+
+  @Override
+  public void close() {
+    port.close();
+  }
+}

@@ -1,0 +1,304 @@
+package sys.storage.raft.node.http;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.kv.KvHeaders;
+import sys.storage.raft.node.http.HttpRoute.Trait;
+import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.state.KeyRange;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.auth.Passwords;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.auth.Tokens;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.CommandWithCaller;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.tls.CertificateUserNameExtractor;
+
+/**
+ * Authenticates and authorizes requests on the client port while authentication is enabled. A
+ * request identifies its user by the {@code Authorization} header or by the connection's client
+ * certificate.
+ */
+public final class RequestAuth {
+
+  private static final String ATTRIBUTE = RequestAuth.class.getName();
+  private static final String BASIC = "Basic ";
+  private static final String BEARER = "Bearer ";
+
+  private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+  private final KeyValueState state;
+  private final Passwords passwords;
+  private final Tokens tokens;
+
+  @FunctionalInterface
+  private interface PasswordCheck {
+    Caller check(Accounts accounts, String name, String password) throws EtcdFailure;
+  }
+
+  public RequestAuth(KeyValueState state, Passwords passwords) {
+    this.state = state;
+    this.tokens = new Tokens(() -> state.secret().keyPrefix());
+    this.passwords = passwords;
+  }
+
+  /** Requires a user for every path that does not have {@link Trait#WITHOUT_USER}. */
+  public void addTo(RoutesConfig routes) {
+    routes.before(
+        ctx -> {
+          ctx.attribute(ATTRIBUTE, this);
+          if (!HttpRoute.has(withoutEnd(ctx.path()), Trait.WITHOUT_USER)) {
+            requireUser(ctx);
+          }
+        });
+  }
+
+  /** Requires an authenticated user, with any permissions, if authentication is enabled. */
+  public void requireUser(Context ctx) {
+    PermissionChecker rights = state.rights();
+    if (rights.areChecked()) {
+      try {
+        rights.requireUser(caller(ctx));
+      } catch (EtcdFailure refused) {
+        throw problem(ctx, refused);
+      }
+    }
+  }
+
+  /** Requires a user with the {@code root} role, if authentication is enabled. */
+  public void requireRoot(Context ctx) {
+    try {
+      state.rights().requireAdministrator(caller(ctx));
+    } catch (EtcdFailure refused) {
+      throw problem(ctx, refused);
+    }
+  }
+
+  /** Strips a trailing slash, so that a path has the same traits with and without one. */
+  private static String withoutEnd(String path) {
+    return path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+  }
+
+  /**
+   * Returns a predicate that tests whether the request's user may read a key. Each test uses the
+   * permissions in force at that moment. The predicate's argument is empty if this member does not
+   * know which key the data belongs to. Such data is readable only while authentication is
+   * disabled.
+   */
+  public Predicate<Optional<ByteString>> reader(Context ctx) {
+    return key -> {
+      PermissionChecker rights = state.rights();
+      if (!rights.areChecked()) {
+        return true;
+      }
+      try {
+        if (key.isPresent()) {
+          rights.require(PermissionChecker.Use.READ, caller(ctx), key.get(), ByteString.EMPTY);
+        }
+        return key.isPresent();
+      } catch (EtcdFailure refused) {
+        return false;
+      }
+    };
+  }
+
+  public static RequestAuth of(Context ctx) {
+    return Objects.requireNonNull(ctx.<RequestAuth>attribute(ATTRIBUTE), "a port without users");
+  }
+
+  private Caller caller(Context ctx) throws EtcdFailure {
+    return caller(
+        RequestParser.header(ctx, "Authorization"),
+        // A forwarded request carries the forwarding member's certificate, not the user's.
+        () ->
+            RequestParser.header(ctx, KvHeaders.FORWARDED).isPresent()
+                ? Optional.empty()
+                : ClientCertificates.of(ctx.req()));
+  }
+
+  /**
+   * Returns the caller that the credentials identify.
+   *
+   * @param authorization the value of the header
+   * @throws EtcdFailure if the credentials are invalid
+   */
+  public Caller caller(
+      Optional<String> authorization, Supplier<Optional<X509Certificate>> certificate)
+      throws EtcdFailure {
+    return caller(authorization, certificate, passwords::check);
+  }
+
+  /**
+   * Identifies the caller without blocking. Returns empty if the credentials are missing or
+   * invalid, or if their password has not been checked yet.
+   */
+  public Optional<Caller> knownCaller(Request request) {
+    if (!state.rights().areChecked()) {
+      return Optional.of(Caller.ANONYMOUS);
+    }
+    HttpFields headers = request.getHeaders();
+    try {
+      Caller caller =
+          caller(
+              Optional.ofNullable(headers.get(HttpHeader.AUTHORIZATION)),
+              () ->
+                  headers.contains(KvHeaders.FORWARDED)
+                      ? Optional.empty()
+                      : ClientCertificates.of(request),
+              (_, _, _) -> Caller.ANONYMOUS);
+      state.rights().requireUser(caller);
+      return Optional.of(caller);
+    } catch (EtcdFailure _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether the permissions that are in force now let a caller use a key. */
+  public boolean permits(Caller caller, PermissionChecker.Use use, Key key) {
+    try {
+      state.rights().require(use, caller, bytes(key), ByteString.EMPTY);
+      return true;
+    } catch (EtcdFailure _) {
+      return false;
+    }
+  }
+
+  private Caller caller(
+      Optional<String> authorization,
+      Supplier<Optional<X509Certificate>> certificate,
+      PasswordCheck ifUnknown)
+      throws EtcdFailure {
+    Accounts accounts = state.rights().accounts();
+    if (!accounts.enabled()) {
+      return Caller.ANONYMOUS;
+    }
+    if (authorization.isEmpty()) {
+      return certificate
+          .get()
+          .flatMap(shown -> CertificateUserNameExtractor.of(shown.getSubjectX500Principal()))
+          .map(accounts::caller)
+          .orElse(Caller.ANONYMOUS);
+    }
+    String shown = authorization.get();
+    if (shown.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      return tokens
+          .check(accounts, shown.substring(BEARER.length()), false)
+          .orElseThrow(() -> new EtcdFailure(Reason.INVALID_AUTH_TOKEN));
+    }
+    if (!shown.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+      throw new EtcdFailure(Reason.AUTH_FAILED);
+    }
+    return byPassword(accounts, shown, ifUnknown);
+  }
+
+  private Caller byPassword(Accounts accounts, String shown, PasswordCheck ifUnknown)
+      throws EtcdFailure {
+    try {
+      String login =
+          new String(
+              Base64.getDecoder().decode(shown.substring(BASIC.length()).strip()),
+              StandardCharsets.UTF_8);
+      int colon = login.indexOf(':');
+      String name = login.substring(0, colon);
+      String password = login.substring(colon + 1);
+      Optional<Caller> known = passwords.recall(accounts, name, password);
+      return known.isPresent() ? known.get() : ifUnknown.check(accounts, name, password);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new EtcdFailure(Reason.AUTH_FAILED);
+    }
+  }
+
+  /**
+   * Returns the {@code Authorization} header for a request that is forwarded to the leader. The
+   * header carries a newly signed token instead of the client's credentials. The client's own token
+   * is not passed on because the leader might consider it expired: each use extends a token's
+   * lifetime, but only on the member that the client calls.
+   */
+  public Optional<String> authorization(Context ctx) {
+    Optional<String> shown = RequestParser.header(ctx, "Authorization");
+    Accounts accounts = state.rights().accounts();
+    try {
+      Caller caller = caller(ctx);
+      return caller.equals(Caller.ANONYMOUS)
+          ? shown
+          : Optional.of(BEARER + tokens.sign(accounts, caller));
+    } catch (EtcdFailure unknown) {
+      return shown; // This member may lag, so the leader may still accept these credentials.
+    }
+  }
+
+  private static ProblemException problem(Context ctx, EtcdFailure refused) {
+    return switch (refused.reason()) {
+      case PERMISSION_DENIED ->
+          ProblemException.forbidden(
+              Problem.FORBIDDEN,
+              "the user does not have permission for " + ctx.method() + " " + ctx.path());
+      case USER_EMPTY ->
+          ProblemException.loginRequired("this cluster requires a user name and password");
+      default ->
+          ProblemException.loginRequired(
+              "the user name or password is wrong, or the token has expired");
+    };
+  }
+
+  /** Requires a user who may read all keys with the prefix, or all keys if there is no prefix. */
+  public void requireRead(Context ctx, Optional<Key> prefix) {
+    KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
+    requireRead(
+        ctx,
+        range.from().map(RequestAuth::bytes).orElse(ZERO),
+        range.to().map(RequestAuth::bytes).orElse(ZERO));
+  }
+
+  /** Requires a user who may read a key. */
+  public void requireRead(Context ctx, Key key) {
+    requireRead(ctx, bytes(key), ByteString.EMPTY);
+  }
+
+  private void requireRead(Context ctx, ByteString key, ByteString end) {
+    PermissionChecker rights = state.rights();
+    if (rights.areChecked()) {
+      try {
+        rights.require(PermissionChecker.Use.READ, caller(ctx), key, end);
+      } catch (EtcdFailure refused) {
+        throw problem(ctx, refused);
+      }
+    }
+  }
+
+  private static ByteString bytes(Key key) {
+    return UnsafeByteOperations.unsafeWrap(key.bytes());
+  }
+
+  /**
+   * Adds the request's user to an encoded command if authentication is enabled, so that the state
+   * machine can check the user's permissions.
+   */
+  public byte[] named(Context ctx, byte[] command) {
+    if (!state.rights().areChecked()) {
+      return command;
+    }
+    try {
+      return CommandWithCaller.encode(caller(ctx), command);
+    } catch (EtcdFailure refused) {
+      throw problem(ctx, refused);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package sys.storage.raft.node.standbylink;
+
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.export.BackupSnapshotTaker;
+import sys.storage.raft.node.export.ExportedSnapshot;
+import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.http.RequestAuth;
+import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.http.RequestMemory;
+import sys.storage.raft.node.jetty.SpooledResponse;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.snapshot.TransferThrottle;
+import sys.storage.raft.node.standby.CommittedLogReader;
+import sys.storage.raft.node.standby.Fencing;
+import sys.storage.raft.node.standby.MemberClusterAccess;
+import sys.storage.raft.node.standby.SnapshotStream;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.lineage.ReplicationPosition;
+import sys.storage.raft.node.state.lineage.StandbyCommand;
+
+/**
+ * The routes that a standby cluster calls to copy this cluster's data and to take over from it.
+ * They are on the client port, because other regions can reach only that port. They expose all
+ * data, so they require the {@code root} role.
+ */
+public final class StandbyRoutes {
+
+  private static final int PART_BYTES = 64 << 10;
+
+  /** A page of the log, as read from the disk and as entries. */
+  private static final int LOG_PAGE_BYTES = 4 << 20;
+
+  private static final int MAX_REQUEST_BYTES = 1 << 10;
+
+  private final MemberClusterAccess cluster;
+
+  public StandbyRoutes(MemberClusterAccess cluster) {
+    this.cluster = cluster;
+  }
+
+  public void addTo(RoutesConfig routes) {
+    routes.get(HttpRoute.STANDBY_LOG.path(), this::page);
+    routes.post(HttpRoute.STANDBY_SNAPSHOT.path(), this::snapshot);
+    routes.post(HttpRoute.STANDBY_HAND_OVER.path(), this::handOver);
+  }
+
+  private MemberView member(Context ctx) {
+    RequestAuth.of(ctx).requireRoot(ctx);
+    return cluster
+        .store()
+        .node()
+        .view()
+        .orElseThrow(() -> ProblemException.noLeader("this member belongs to no cluster yet"));
+  }
+
+  private Optional<List<Entry>> entries(long first, long last, int maxBytes) {
+    try {
+      return Optional.of(cluster.store().local().log().read(first, last, maxBytes));
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private void page(Context ctx) throws IOException, InterruptedException {
+    MemberView member = member(ctx);
+    UUID epoch;
+    long after;
+    Optional<UUID> standby;
+    try {
+      standby = Optional.ofNullable(ctx.queryParam("standby")).map(UUID::fromString);
+      epoch = UUID.fromString(String.valueOf(ctx.queryParam("epoch")));
+      after =
+          Math.max(
+              ReplicationPosition.UNKNOWN, Long.parseLong(String.valueOf(ctx.queryParam("after"))));
+    } catch (IllegalArgumentException _) {
+      throw ProblemException.badRequest(
+          "specify UUIDs as epoch and standby, and a log index as after");
+    }
+    boolean confirmed = cluster.store().isCurrent();
+    Lineage lineage = cluster.state().lineage();
+    Optional<StandbyCommand> call =
+        CommittedLogReader.recordOfCall(
+            cluster.state(), member.status().term(), standby, cluster::newId);
+    if (call.isPresent()) {
+      try {
+        cluster.execute(call.get());
+      } catch (IOException e) {
+        // The command failed, for example because this cluster has no leader. The
+        // standby can still copy the entries that this member has, but only if the cluster already
+        // has an epoch. The cluster gets its first epoch from the first StandbySeen command.
+        if (lineage.epochs().isEmpty()) {
+          throw notNow(e);
+        }
+      }
+    }
+    RequestMemory.of(ctx).take(LOG_PAGE_BYTES);
+    DataOutputStream out = begin(ctx);
+    CommittedLogReader.read(cluster.state(), this::entries, epoch, after, confirmed).writeTo(out);
+    out.flush();
+  }
+
+  private static DataOutputStream begin(Context ctx) throws IOException {
+    ctx.res().setContentType(RequestBodyReader.BYTES);
+    return new DataOutputStream(new BufferedOutputStream(ctx.res().getOutputStream(), PART_BYTES));
+  }
+
+  private void snapshot(Context ctx) throws IOException, InterruptedException {
+    var unused = member(ctx);
+    try (ExportedSnapshot snapshot = take()) {
+      DataOutputStream out = begin(ctx);
+      SnapshotStream.writeHead(snapshot, cluster.state().memoryBytes(), out);
+      for (long at = 0; at < snapshot.metadata().sizeBytes(); at += PART_BYTES) {
+        out.write(snapshot.read(at, PART_BYTES));
+        out.flush();
+        SpooledResponse.of(ctx).awaitTaken();
+      }
+    }
+  }
+
+  private ExportedSnapshot take() throws InterruptedException {
+    try {
+      return BackupSnapshotTaker.take(cluster.store(), TransferThrottle.UNLIMITED);
+    } catch (CompletionException e) {
+      throw ProblemException.diskFull("the snapshot could not be written: " + e.getCause());
+    }
+  }
+
+  private void handOver(Context ctx) throws IOException, InterruptedException {
+    var unused = member(ctx);
+    var request = RequestBodyReader.json(ctx, MAX_REQUEST_BYTES, StandbyCommand.HandOver.class);
+    boolean fenced;
+    try {
+      fenced = Fencing.handOver(cluster, request);
+    } catch (IOException e) {
+      throw notNow(e);
+    }
+    ctx.contentType(RequestBodyReader.JSON)
+        .result(Json.MAPPER.writeValueAsBytes(new HandOverResponse(fenced)));
+  }
+
+  private static ProblemException notNow(IOException cause) {
+    return ProblemException.retryLater(
+        Problem.NOT_YET, "Not yet", String.valueOf(cause.getMessage()));
+  }
+}

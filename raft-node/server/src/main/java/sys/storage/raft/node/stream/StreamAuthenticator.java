@@ -1,0 +1,101 @@
+package sys.storage.raft.node.stream;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.util.Optional;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.CommandWithCaller;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
+
+/**
+ * Authenticates the user of a {@code /stream} WebSocket. The stream's credentials are verified
+ * again after every change to users or roles, because the change may have enabled authentication or
+ * replaced a password.
+ */
+final class StreamAuthenticator {
+
+  private final KeyValueState state;
+  private final Login login;
+
+  /** The result of the last verification. It is replaced atomically. */
+  private volatile Verification known;
+
+  /** The credentials that a stream presented when it was opened. */
+  @FunctionalInterface
+  interface Login {
+
+    /**
+     * Returns the caller that the credentials identify now; may block.
+     *
+     * @throws EtcdFailure if the credentials are invalid
+     */
+    Caller caller() throws EtcdFailure;
+  }
+
+  /**
+   * @param rights the users and roles that the login was verified against
+   * @param refusal why the login is invalid, if it is
+   */
+  private record Verification(
+      PermissionChecker rights, Caller caller, Optional<EtcdFailure> refusal) {}
+
+  /**
+   * Verifies the login; may block.
+   *
+   * @param state holds the user's permissions
+   * @throws EtcdFailure if the login is invalid
+   */
+  StreamAuthenticator(KeyValueState state, Login login) throws EtcdFailure {
+    this.state = state;
+    this.login = login;
+    this.known = new Verification(state.rights(), login.caller(), Optional.empty());
+  }
+
+  /** Returns whether users and roles are unchanged since the last verification. */
+  boolean isKnown() {
+    return known.rights().equals(state.rights());
+  }
+
+  /** Verifies the login again if users or roles have changed; may block. */
+  void look() {
+    PermissionChecker rights = state.rights();
+    if (known.rights().equals(rights)) {
+      return;
+    }
+    try {
+      known = new Verification(rights, login.caller(), Optional.empty());
+    } catch (EtcdFailure wrong) {
+      known = new Verification(rights, Caller.ANONYMOUS, Optional.of(wrong));
+    }
+  }
+
+  private Caller caller() throws EtcdFailure {
+    Verification now = known;
+    if (now.refusal().isPresent()) {
+      throw now.refusal().get();
+    }
+    return now.caller();
+  }
+
+  /** Adds the user to a command if authentication is enabled. */
+  byte[] named(byte[] command) throws EtcdFailure {
+    return state.rights().areChecked() ? CommandWithCaller.encode(caller(), command) : command;
+  }
+
+  /** Returns why the user may not read a key, or empty if the read is allowed. */
+  Optional<String> refusal(Key key) {
+    if (!state.rights().areChecked()) {
+      return Optional.empty();
+    }
+    try {
+      ByteString bytes = UnsafeByteOperations.unsafeWrap(key.bytes());
+      state.rights().require(PermissionChecker.Use.READ, caller(), bytes, ByteString.EMPTY);
+      return Optional.empty();
+    } catch (EtcdFailure refused) {
+      return Optional.of(refused.reason().text());
+    }
+  }
+}

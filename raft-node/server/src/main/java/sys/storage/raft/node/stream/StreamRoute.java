@@ -1,0 +1,111 @@
+package sys.storage.raft.node.stream;
+
+import io.javalin.config.JavalinConfig;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import org.eclipse.jetty.ee10.websocket.server.JettyServerUpgradeRequest;
+import org.eclipse.jetty.ee10.websocket.server.JettyWebSocketServerContainer;
+import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletContainerInitializer;
+import sys.storage.raft.client.stream.StreamCodec;
+import sys.storage.raft.node.http.ClientCertificates;
+import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.http.RequestAuth;
+import sys.storage.raft.node.member.NodeView;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.telemetry.StreamMetrics;
+import sys.storage.raft.node.transport.PeerAddresses;
+
+/**
+ * Serves {@code GET /stream}, a WebSocket that carries many operations in each binary frame. {@link
+ * StreamCodec} defines the format. A follower replies with the leader's address, unless the client
+ * has asked for {@link StreamCodec#FORWARDING}.
+ */
+public final class StreamRoute {
+
+  private static final String PATH = HttpRoute.STREAM.path();
+  private static final Duration IDLE = Duration.ofMinutes(5);
+
+  private final NodeView node;
+  private final KeyValueState state;
+  private final StreamRouter.Forwarding forwarding;
+  private final PeerAddresses addresses;
+  private final MemoryAccount memory;
+  private final RequestAuth users;
+  private final StreamMetrics metrics;
+
+  public StreamRoute(
+      NodeView node,
+      KeyValueState state,
+      StreamRouter.Forwarding forwarding,
+      PeerAddresses addresses,
+      MemoryAccount memory,
+      RequestAuth users,
+      StreamMetrics metrics) {
+    this.node = node;
+    this.state = state;
+    this.forwarding = forwarding;
+    this.addresses = addresses;
+    this.memory = memory;
+    this.users = users;
+    this.metrics = metrics;
+  }
+
+  public void addTo(JavalinConfig config) {
+    // Use Jetty directly: Javalin would buffer whole frames in memory, however slowly they arrive.
+    config.jetty.modifyServletContextHandler(
+        context ->
+            JettyWebSocketServletContainerInitializer.configure(
+                context, (_, container) -> addTo(container)));
+    config.routes.get(
+        PATH,
+        _ -> {
+          throw ProblemException.badRequest(
+              PATH + " is a WebSocket endpoint: send a WebSocket upgrade request");
+        });
+  }
+
+  private void addTo(JettyWebSocketServerContainer container) {
+    container.setIdleTimeout(IDLE);
+    container.setMaxFrameSize(StreamCodec.MAX_FRAME_BYTES);
+    container.addMapping(
+        PATH,
+        (request, response) -> {
+          StreamAuthenticator user;
+          try {
+            user = new StreamAuthenticator(state, login(request));
+          } catch (EtcdFailure wrong) {
+            response.sendError(401, wrong.reason().text());
+            return null;
+          }
+          boolean forwards = request.hasSubProtocol(StreamCodec.FORWARDING);
+          StreamRouter router =
+              forwards ? forwarding : new StreamRouter.Redirecting(forwarding.store());
+          if (forwards) {
+            response.setAcceptedSubProtocol(StreamCodec.FORWARDING);
+          } else if (request.hasSubProtocol(StreamCodec.WITH_READS)) {
+            response.setAcceptedSubProtocol(StreamCodec.WITH_READS);
+          }
+          return new StreamWebSocketListener(
+              session ->
+                  new StreamConnection(
+                      node, state, router, addresses, memory, user, metrics, session),
+              memory,
+              metrics);
+        });
+  }
+
+  /**
+   * Captures the credentials of the upgrade request, so that they can be verified again later. A
+   * client without credentials may still open a stream, because followers of earlier releases do so
+   * to learn the leader's applied index.
+   */
+  private StreamAuthenticator.Login login(JettyServerUpgradeRequest request) {
+    Optional<String> authorization = Optional.ofNullable(request.getHeader("Authorization"));
+    Optional<X509Certificate> certificate = ClientCertificates.of(request.getHttpServletRequest());
+    return () -> users.caller(authorization, () -> certificate);
+  }
+}

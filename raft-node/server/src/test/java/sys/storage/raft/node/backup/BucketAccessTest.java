@@ -1,0 +1,70 @@
+package sys.storage.raft.node.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.node.backup.store.MemoryBucket;
+import sys.storage.raft.node.testing.TestCluster;
+import sys.storage.raft.node.tls.TestAuthority;
+
+/** The ways to reach a bucket. Only a real process has its own environment variables. */
+class BucketAccessTest {
+
+  private final Path directory;
+
+  BucketAccessTest(@TempDir Path directory) {
+    this.directory = directory;
+  }
+
+  private String backUp(TestCluster cluster, String endpoint, Map<String, String> environment)
+      throws Exception {
+    var command =
+        BackupProgram.backupProcess(cluster, "--store=s3://backups", "--s3-endpoint=" + endpoint);
+    command.environment().clear();
+    command
+        .environment()
+        .putAll(Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret"));
+    command.environment().putAll(environment);
+    Process backup = command.start();
+    String output = new String(backup.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return "exit %d: %s".formatted(backup.waitFor(), output);
+  }
+
+  @Test
+  void aBucketWithAPrivateAuthorityNeedsItsCertificate() throws Exception {
+    var authority = new TestAuthority("private");
+    try (var cluster = TestCluster.of(directory.resolve("data"), 1);
+        var bucket =
+            MemoryBucket.with(authority.showing(directory, authority.issue("localhost")))) {
+      String endpoint = "https://localhost:" + bucket.endpoint().getPort();
+
+      assertThat(backUp(cluster, endpoint, Map.of("RAFT_S3_CA", directory + "/missing")))
+          .startsWith("exit 1")
+          .contains("add ca.crt to the credentials Secret");
+      assertThat(
+              backUp(cluster, endpoint, Map.of("RAFT_S3_CA", authority.file(directory).toString())))
+          .startsWith("exit 0");
+    }
+  }
+
+  @Test
+  void aBucketIsReachedThroughTheProxyOfTheEnvironment() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("data"), 1);
+        var proxy = new MemoryBucket();
+        var other = new MemoryBucket()) {
+      assertThat(
+              backUp(
+                  cluster,
+                  other.endpoint().toString(),
+                  Map.of("HTTP_PROXY", proxy.endpoint().toString())))
+          .startsWith("exit 0");
+
+      assertThat(proxy.names()).contains("demo-11111111/first.json");
+      assertThat(other.names()).isEmpty();
+    }
+  }
+}

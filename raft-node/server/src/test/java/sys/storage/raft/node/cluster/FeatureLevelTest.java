@@ -1,0 +1,187 @@
+package sys.storage.raft.node.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static sys.storage.harness.patience.Eventually.await;
+import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
+import static sys.storage.raft.node.testing.TestCluster.ok;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.client.Json;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.admin.NodeStatus.FeatureLevel;
+import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReplicatedSettings;
+import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.testing.EtcdClient;
+import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.TestCluster;
+
+/** The end of a rolling update: the level rises when the last member has the new release. */
+class FeatureLevelTest {
+
+  private static final int HIGHEST = KeyValueState.HIGHEST_FEATURE_LEVEL;
+
+  @Test
+  void theLevelRisesWhenEveryMemberKnowsTheNextOne(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.of(directory, 1, withoutLooking())) {
+      cluster.start("n1");
+      assertThat(level(cluster.node("n1"))).contains(new FeatureLevel(0, HIGHEST));
+      cluster.addLearner("n1");
+      cluster.catchUp();
+    }
+    try (var cluster = new TestCluster(directory)) {
+      TestNode learner = cluster.start("n1");
+      var asked = new AtomicInteger();
+      HttpServer older = olderRelease(learner, asked, status -> status.remove("featureLevel"));
+      try {
+        cluster.addresses().pretendAdmin("n1", older.getAddress().getPort());
+        TestNode leader = cluster.start("n0");
+        await().atMost(PATIENCE).until(() -> asked.get() > 2);
+        assertThat(level(leader)).contains(new FeatureLevel(1, HIGHEST));
+
+        cluster.addresses().pretendAdmin("n1", learner.adminUri().getPort());
+        cluster.nodes().forEach(FeatureLevelTest::awaitHighest);
+      } finally {
+        older.stop(0);
+      }
+    }
+  }
+
+  /** Members of the release before could not read the command that writes it. */
+  @Test
+  void aLongValueWaitsForTheLastMemberOfAnEarlierRelease(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.of(directory, 1, withoutLooking())) {
+      cluster.start("n1");
+      cluster.addLearner("n1");
+      cluster.catchUp();
+    }
+    try (var cluster = new TestCluster(directory)) {
+      cluster.addresses().serveEtcd();
+      TestNode learner = cluster.start("n1");
+      HttpServer older =
+          olderRelease(
+              learner,
+              new AtomicInteger(),
+              status ->
+                  status.withObject("/featureLevel").put("highest", ReplicatedSettings.LEVEL - 1));
+      try {
+        cluster.addresses().pretendAdmin("n1", older.getAddress().getPort());
+        TestNode leader = cluster.start("n0");
+        await()
+            .atMost(PATIENCE)
+            .until(() -> level(leader).orElseThrow().present() == ReplicatedSettings.LEVEL - 1);
+        EtcdClient etcd = cluster.etcd(leader);
+        etcd.put("short", "x".repeat(Value.MAX_BYTES_FOR_ALL));
+        String longest = "x".repeat(Value.MAX_BYTES);
+        assertThatThrownBy(() -> etcd.put("long", longest)).hasMessageContaining("too large");
+
+        cluster.addresses().pretendAdmin("n1", learner.adminUri().getPort());
+        cluster.nodes().forEach(FeatureLevelTest::awaitHighest);
+        etcd.put("long", longest);
+        assertThat(etcd.get("long").getFirst().getValue().size()).isEqualTo(Value.MAX_BYTES);
+      } finally {
+        older.stop(0);
+      }
+    }
+  }
+
+  /** As during a change of RAFT_HISTORY_REVISIONS, member by member. */
+  @Test
+  void allMembersKeepAsMuchHistoryAsTheLeaderIsSetTo(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.of(directory, 1, keeping(1_000))) {
+      TestNode learner = cluster.start("n1", keeping(5));
+      cluster.addLearner("n1");
+      awaitHighest(learner);
+      for (int i = 0; i < 20; i++) {
+        assertThat(Http.put(cluster.leader().api().resolve("/kv/k"), "v").statusCode())
+            .isEqualTo(200);
+      }
+      awaitRead(learner, 200);
+
+      cluster.stop("n0");
+      TestNode leader = cluster.start("n0", keeping(5));
+      awaitRead(leader, 410);
+      awaitRead(learner, 410);
+    }
+  }
+
+  private static void awaitHighest(TestNode node) {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(level(node)).contains(new FeatureLevel(HIGHEST, HIGHEST)));
+  }
+
+  /** Reads the third of twenty revisions until it is answered so. */
+  private static void awaitRead(TestNode node, int status) {
+    URI old = node.api().resolve("/kv?consistency=local&revision=3");
+    await().atMost(PATIENCE).until(() -> Http.get(old).statusCode() == status);
+  }
+
+  private static MemberOptions keeping(long revisions) {
+    return options(new HistoryLimits(revisions, 1 << 20), Duration.ofMillis(100));
+  }
+
+  /** Leaders look at the members so rarely that the level stays what it is. */
+  private static MemberOptions withoutLooking() {
+    return options(TestNode.options().state(), Duration.ofHours(1));
+  }
+
+  private static MemberOptions options(HistoryLimits history, Duration interval) {
+    MemberOptions options = TestNode.options();
+    return new MemberOptions(
+        options.core(),
+        options.storage(),
+        history,
+        options.snapshotInterval(),
+        options.snapshotLogBytes(),
+        options.stateBytes(),
+        options.queuedRequests(),
+        options.queuedMessages(),
+        interval);
+  }
+
+  private static Optional<FeatureLevel> level(TestNode node) {
+    return ok(node.admin().status(false)).featureLevel();
+  }
+
+  /** The status of a node as an earlier release would give it. */
+  private static HttpServer olderRelease(
+      TestNode node, AtomicInteger asked, Consumer<ObjectNode> change) throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+    server.createContext(
+        "/admin/status",
+        exchange -> {
+          try (exchange) {
+            NodeStatus status = ok(node.admin().status(false));
+            ObjectNode answer = Json.MAPPER.valueToTree(status);
+            change.accept(answer);
+            byte[] body = answer.toString().getBytes(UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            asked.incrementAndGet();
+          }
+        });
+    server.start();
+    return server;
+  }
+}

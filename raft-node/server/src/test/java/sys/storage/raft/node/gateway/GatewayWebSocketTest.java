@@ -1,0 +1,171 @@
+package sys.storage.raft.node.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.testing.EtcdClient;
+import sys.storage.raft.node.testing.GatewaySocket;
+import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.TestCluster;
+
+/** Calls of the etcd API over WebSockets, as browsers and Vitastor make them. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class GatewayWebSocketTest {
+
+  private Optional<TestCluster> started = Optional.empty();
+
+  @BeforeAll
+  void start(@TempDir Path directory) throws IOException {
+    started = Optional.of(TestCluster.withEtcd(directory, 1));
+  }
+
+  @AfterAll
+  void stop() throws IOException {
+    started.orElseThrow().close();
+  }
+
+  private TestCluster cluster() {
+    return started.orElseThrow();
+  }
+
+  private GatewaySocket open(String path) {
+    return GatewaySocket.open(cluster().leader().etcd(), path);
+  }
+
+  private EtcdClient client() {
+    return cluster().etcd(cluster().leader());
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String watch(String key) {
+    return "{\"create_request\":{\"key\":\"%s\"}}".formatted(base64(key));
+  }
+
+  /** The three sizes need the three forms of a frame's length. */
+  @Test
+  void aPageOfAnotherOriginGetsEachEventAsOneMessage() {
+    String uri = "ws://" + cluster().leader().etcd() + "/v3/watch";
+    try (var socket =
+        GatewaySocket.open(TestNode.HTTP, uri, it -> it.header("Origin", "http://page.example"))) {
+      socket.send(watch("sizes"));
+      assertThat(socket.next()).contains("\"created\":true");
+
+      for (int size : List.of(1, 20_000, 900_000)) {
+        client().put("sizes", "v".repeat(size));
+
+        assertThat(socket.next())
+            .startsWith("{\"result\":")
+            .endsWith(base64("v".repeat(size)) + "\"}}]}}");
+      }
+    }
+  }
+
+  @Test
+  void manyRenewalsThatAreSentAtOnceAreAllAnswered() {
+    long lease = client().grant(1_000);
+    try (var socket = open("/v3/lease/keepalive")) {
+      IntStream.range(0, 500).forEach(_ -> socket.send("{\"ID\":\"%d\"}".formatted(lease)));
+
+      IntStream.range(0, 500).forEach(_ -> assertThat(socket.next()).contains("\"TTL\":\"1000\""));
+    }
+  }
+
+  @Test
+  void aMessageMayComeInFragmentsWithAPingBetweenThem() {
+    try (var socket = open("/v3beta/watch")) {
+      socket.socket().sendText(watch("k").substring(0, 9), false).join();
+      socket.socket().sendPing(ByteBuffer.allocate(3)).join();
+      socket.send(watch("k").substring(9));
+
+      assertThat(List.of(socket.next(), socket.next())).first().isEqualTo(GatewaySocket.PONG);
+    }
+  }
+
+  @Test
+  void aUnaryCallIsAnsweredAndClosed() {
+    try (var socket = open("/v3/kv/put")) {
+      socket.send("{\"key\":\"%s\"}".formatted(base64("unary")));
+
+      assertThat(socket.next()).startsWith("{\"header\":");
+      assertThat(socket.next()).isEqualTo(GatewaySocket.CLOSED);
+      assertThat(client().get("unary")).hasSize(1);
+    }
+  }
+
+  @Test
+  void aMalformedOrOversizedMessageEndsTheCallWithAnError() {
+    Map.of(
+            "{\"create_request\":5}",
+            "syntax error",
+            watch("k".repeat(13_000)),
+            "exceeds 16384 bytes")
+        .forEach(
+            (message, error) -> {
+              try (var socket = open("/v3/watch")) {
+                socket.send(message);
+
+                assertThat(socket.next()).startsWith("{\"error\":{\"code\":3").contains(error);
+                assertThat(socket.next()).isEqualTo(GatewaySocket.CLOSED);
+              }
+            });
+  }
+
+  @Test
+  void aClientThatDisconnectsLeavesTheQueueOfItsLock() {
+
+    long lease = client().grant(1_000);
+    String key = "lock/" + Long.toHexString(lease);
+    client().put("lock/holder", "");
+    try (var socket = open("/v3/lock/lock")) {
+      socket.send("{\"name\":\"%s\",\"lease\":\"%d\"}".formatted(base64("lock"), lease));
+      await().atMost(TestCluster.PATIENCE).until(() -> !client().get(key).isEmpty());
+    }
+
+    await().atMost(TestCluster.PATIENCE).until(() -> client().get(key).isEmpty());
+  }
+
+  @Test
+  void aBrowserSendsItsTokenAsAProtocol(@TempDir Path directory) throws Exception {
+    try (TestCluster secured = TestCluster.withEtcd(directory, 1)) {
+      String auth = "http://" + secured.leader().etcd() + "/v3/auth/";
+      String root = "{\"name\":\"root\",\"password\":\"r\",\"user\":\"root\",\"role\":\"root\"}";
+      for (String step : List.of("user/add", "user/grant", "enable")) {
+        assertThat(Http.send(URI.create(auth + step), "POST", root).statusCode()).isEqualTo(200);
+      }
+      String token =
+          Http.send(URI.create(auth + "authenticate"), "POST", root)
+              .body()
+              .replaceAll(".*\"token\":\"([^\"]+).*", "$1");
+      String uri = "ws://" + secured.leader().etcd() + "/v3/watch";
+
+      try (var user =
+              GatewaySocket.open(TestNode.HTTP, uri, it -> it.subprotocols("Bearer", token));
+          var stranger = GatewaySocket.open(secured.leader().etcd(), "/v3/watch")) {
+        user.send(watch("k"));
+        stranger.send(watch("k"));
+
+        assertThat(user.next()).contains("created").doesNotContain("canceled");
+        assertThat(stranger.next()).contains("user name is empty");
+      }
+    }
+  }
+}

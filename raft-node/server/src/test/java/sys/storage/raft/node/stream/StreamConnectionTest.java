@@ -1,0 +1,189 @@
+package sys.storage.raft.node.stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static sys.storage.harness.patience.Eventually.await;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import org.eclipse.jetty.util.thread.Invocable;
+import org.eclipse.jetty.websocket.api.Callback;
+import org.eclipse.jetty.websocket.api.Session;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.client.stream.StreamCodec;
+import sys.storage.raft.client.stream.StreamReply;
+import sys.storage.raft.client.stream.StreamRequest;
+import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryPool;
+import sys.storage.raft.node.memory.TestAccounts;
+import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.store.LeaderAccess;
+import sys.storage.raft.node.store.Store;
+import sys.storage.raft.node.telemetry.StreamMetrics;
+import sys.storage.raft.node.transport.PeerAddresses;
+
+/** A blank node answers each request at once; here the client takes the answers when it likes. */
+class StreamConnectionTest {
+
+  private static final int LARGE = 400_000;
+
+  /** Requests have 750 KiB with this heap, so only one large value fits at a time. */
+  private final MemoryAccount account = TestAccounts.withHeap(8_000 << 10);
+
+  private final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
+  private final AtomicBoolean disconnected = new AtomicBoolean();
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private final AtomicBoolean mayDemand = new AtomicBoolean(true);
+  private final Session session = proxy(Session.class, this::called);
+  private final KeyValueState state = new KeyValueState(HistoryLimits.DEFAULTS);
+
+  /** A frame on its way, and who waits until the client has taken it. */
+  private record Sent(List<Long> ids, Callback taken) {}
+
+  @AfterEach
+  void close() {
+    state.close();
+  }
+
+  @Test
+  void whatWouldHaveToWaitForMemoryIsLeftToTheCaller(@TempDir Path directory) throws Exception {
+    try (RaftNode node = blankNode(directory)) {
+      StreamConnection connection = connection(node);
+
+      assertThat(connection.acceptAtOnce(List.of(put(1, LARGE), put(2, LARGE), put(3, LARGE))))
+          .extracting(StreamRequest::id)
+          .containsExactly(2L, 3L);
+
+      nextFrame().taken().succeed();
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(connection.acceptAtOnce(List.of(put(2, LARGE), put(3, LARGE))))
+                      .extracting(StreamRequest::id)
+                      .containsExactly(3L));
+
+      nextFrame().taken().fail(new IOException("the client is gone"));
+      await().until(disconnected::get);
+      await().until(() -> connection.acceptAtOnce(List.of(put(3, LARGE))).isEmpty());
+    }
+  }
+
+  @Test
+  void whatIsAnsweredWhileAFrameIsWrittenGoesIntoTheNextOne(@TempDir Path directory)
+      throws Exception {
+    try (RaftNode node = blankNode(directory)) {
+      StreamConnection connection = connection(node);
+
+      assertThat(connection.acceptAtOnce(List.of(put(1, 1)))).isEmpty();
+      Sent first = nextFrame();
+      assertThat(connection.acceptAtOnce(List.of(put(2, 1), put(3, 1)))).isEmpty();
+      assertThat(sent).isEmpty();
+
+      first.taken().succeed();
+      assertThat(nextFrame().ids()).containsExactly(2L, 3L);
+    }
+  }
+
+  /** What a thread does not catch ends the node. */
+  @Test
+  void aConnectionThatEndsWithinALargeFrameEndsNothingElse(@TempDir Path directory)
+      throws Exception {
+    try (RaftNode node = blankNode(directory)) {
+      var socket =
+          new StreamWebSocketListener(
+              _ -> connection(node), account, new StreamMetrics(new SimpleMeterRegistry()));
+      socket.onWebSocketOpen(session);
+      mayDemand.set(false);
+
+      var taken = new Callback.Completable();
+      ByteBuffer part = ByteBuffer.allocate(MemoryPool.SMALL_BYTES + 1);
+      Invocable.invokeNonBlocking(() -> socket.onWebSocketPartialBinary(part, false, taken));
+
+      taken.get();
+      await().until(closed::get);
+    }
+  }
+
+  private Sent nextFrame() throws InterruptedException {
+    return sent.take();
+  }
+
+  private static RaftNode blankNode(Path directory) throws IOException {
+    return new RaftNode(
+        DataDirectory.open(directory, "m"), MemberOptions.of(300, Duration.ofHours(1), 1_000));
+  }
+
+  private StreamConnection connection(RaftNode node) {
+    StreamAuthenticator user;
+    try {
+      user = new StreamAuthenticator(state, () -> Caller.ANONYMOUS);
+    } catch (EtcdFailure impossible) {
+      throw new AssertionError(impossible);
+    }
+    return new StreamConnection(
+        node,
+        state,
+        new StreamRouter.Redirecting(
+            new Store(
+                node, proxy(LeaderAccess.class, (_, _) -> fail("a blank node knows no leader")))),
+        proxy(PeerAddresses.class, (_, _) -> fail("a blank node knows no others")),
+        account,
+        user,
+        new StreamMetrics(new SimpleMeterRegistry()),
+        session);
+  }
+
+  private @Nullable Object called(String method, List<Object> arguments) {
+    switch (method) {
+      case "sendBinary" ->
+          sent.add(
+              new Sent(
+                  StreamCodec.decodeReplies((ByteBuffer) arguments.getFirst()).stream()
+                      .map(StreamReply::id)
+                      .toList(),
+                  (Callback) arguments.getLast()));
+      case "disconnect" -> disconnected.set(true);
+      case "close" -> closed.set(true);
+      case "demand" -> {
+        if (!mayDemand.get()) {
+          throw new IllegalStateException("the connection has ended");
+        }
+      }
+      default -> fail("a stream calls %s", method);
+    }
+    return null;
+  }
+
+  private static <T> T proxy(
+      Class<T> type, BiFunction<String, List<Object>, @Nullable Object> calls) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (_, method, arguments) ->
+                calls.apply(method.getName(), arguments == null ? List.of() : List.of(arguments))));
+  }
+
+  private static StreamRequest put(long id, int valueBytes) {
+    return new StreamRequest.Put(id, new UUID(0, 0), 0, new byte[] {'k'}, new byte[valueBytes]);
+  }
+}
