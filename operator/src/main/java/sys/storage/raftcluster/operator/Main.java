@@ -25,6 +25,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.client.settings.SettingLimits;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.clients.HttpAdminClients;
+import sys.storage.raftcluster.operator.clients.KubeClients;
 
 /** The operator's command line. */
 @Command(

@@ -34,7 +34,7 @@ import sys.storage.harness.kubernetes.resource.ResourceType;
 import sys.storage.harness.kubernetes.resource.ResourceTypes;
 import sys.storage.harness.kubernetes.store.ObjectStore;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.RaftClusterReconciler;
+import sys.storage.raftcluster.operator.loop.RaftClusterReconciler;
 import sys.storage.raftcluster.operator.model.Members;
 import sys.storage.raftcluster.operator.observe.AdminClients;
 

@@ -20,7 +20,7 @@ import sys.storage.harness.scenarios.cluster.ForwardedReach;
 import sys.storage.harness.scenarios.cluster.NodeReach;
 import sys.storage.harness.scenarios.cluster.PodProcesses;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.KubeClients;
+import sys.storage.raftcluster.operator.clients.KubeClients;
 
 /**
  * An environment for running RaftClusters: a Kubernetes API with the CRDs installed, and an

@@ -24,10 +24,10 @@ import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminSecrets;
 import sys.storage.raft.client.admin.StandbyApi;
-import sys.storage.raftcluster.operator.HttpAdminClients;
-import sys.storage.raftcluster.operator.KubeClients;
 import sys.storage.raftcluster.operator.OperatorOptions;
 import sys.storage.raftcluster.operator.RaftOperator;
+import sys.storage.raftcluster.operator.clients.HttpAdminClients;
+import sys.storage.raftcluster.operator.clients.KubeClients;
 import sys.storage.raftcluster.operator.observe.AdminClients;
 
 /**

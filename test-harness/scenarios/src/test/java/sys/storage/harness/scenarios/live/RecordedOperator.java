@@ -4,10 +4,10 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.util.Set;
-import sys.storage.raftcluster.operator.HttpAdminClients;
-import sys.storage.raftcluster.operator.KubeClients;
 import sys.storage.raftcluster.operator.OperatorOptions;
 import sys.storage.raftcluster.operator.RaftOperator;
+import sys.storage.raftcluster.operator.clients.HttpAdminClients;
+import sys.storage.raftcluster.operator.clients.KubeClients;
 
 /**
  * The operator as a process of its own, because one that loses its Lease ends its JVM. It acts on

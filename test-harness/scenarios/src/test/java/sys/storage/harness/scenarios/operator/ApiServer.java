@@ -21,7 +21,7 @@ import sys.storage.harness.patience.Eventually;
 import sys.storage.harness.scenarios.laboratory.Programs;
 import sys.storage.harness.scenarios.laboratory.ResourceDefinition;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.KubeClients;
+import sys.storage.raftcluster.operator.clients.KubeClients;
 
 /** A Kubernetes API under test, with the RaftCluster resource installed. */
 record ApiServer(String name, KubernetesClient client) {

@@ -9,12 +9,12 @@ import java.util.UUID;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.cluster.SimulatedCluster;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.PassResult;
-import sys.storage.raftcluster.operator.Reconciliation;
 import sys.storage.raftcluster.operator.act.ActionExecutor;
+import sys.storage.raftcluster.operator.loop.Reconciliation;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
 import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.report.PassResult;
 
 /**
  * One operator process, which runs the real passes: observe, plan, act and report. Each call takes

@@ -1,0 +1,251 @@
+package sys.storage.raftcluster.operator.loop;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.observe.CreationFailures;
+import sys.storage.raftcluster.operator.observe.KubernetesObjects;
+import sys.storage.raftcluster.operator.observe.OperatorCaches;
+import sys.storage.raftcluster.operator.observe.PodEvents;
+import sys.storage.raftcluster.operator.observe.PrimarySecret;
+import sys.storage.raftcluster.operator.tls.TlsObjects;
+import sys.storage.raftcluster.operator.workload.Labels;
+import sys.storage.raftcluster.operator.workload.ManagedObject;
+import sys.storage.raftcluster.operator.workload.Names;
+
+/** Reads the Kubernetes objects that make up a cluster. */
+record ClusterObjectReader(
+    RaftCluster cluster, Context<RaftCluster> context, OperatorCaches memory, InstantSource clock) {
+
+  /** Returns the objects from the informer caches. */
+  KubernetesObjects cached() {
+    Collection<Pod> pods = context.getSecondaryResources(Pod.class);
+    return KubernetesObjects.of(
+        cluster,
+        pieces(this::cached),
+        pods,
+        withUnlabelled(context.getSecondaryResources(PersistentVolumeClaim.class), pods),
+        List.of(),
+        memory,
+        clock.instant());
+  }
+
+  /**
+   * Reads the objects that decisions depend on from the API server. These are the pods, their
+   * claims and the disruption budget. The budget is among them because its {@code maxUnavailable}
+   * must be low enough before a joint-consensus change begins.
+   *
+   * <p>The other objects may come from the cache. They are written with the cached resource
+   * version, so a stale write is rejected. An object that is missing from the cache is read from
+   * the API server, because it may exist without the labels that the watches select.
+   */
+  KubernetesObjects fresh() {
+    Map<ManagedObject, HasMetadata> pieces = pieces(this::read);
+    memory
+        .certificates()
+        .saw(cluster.getMetadata().getUid(), TlsObjects.read(context.getClient(), cluster));
+    readPrimaryAccess();
+    Collection<Pod> pods = listed(Pod.class);
+    return KubernetesObjects.of(
+        cluster,
+        pieces,
+        withMissing(pods, pieces),
+        withUnlabelled(listed(PersistentVolumeClaim.class), pods),
+        events(pieces, pods),
+        memory,
+        clock.instant());
+  }
+
+  private void readPrimaryAccess() {
+    Optional<Secret> secret =
+        Optional.of(cluster.getSpec().replicaOf().secretName())
+            .filter(name -> !name.isEmpty())
+            .flatMap(name -> get(Secret.class, name));
+    memory
+        .primaries()
+        .saw(
+            cluster.getMetadata().getUid(),
+            cluster.getMetadata().getGeneration(),
+            PrimarySecret.access(cluster, secret));
+  }
+
+  /** Reads the cluster's objects, except pods and claims, from the API server. */
+  Collection<HasMetadata> carrying() {
+    return pieces((type, name) -> get(type, name)).values();
+  }
+
+  /** Adds claims whose label a user has removed. They are found through the pods that use them. */
+  private Collection<PersistentVolumeClaim> withUnlabelled(
+      Collection<PersistentVolumeClaim> labelled, Collection<Pod> pods) {
+    var names = new Names(cluster.getMetadata().getName());
+    Set<String> known =
+        labelled.stream().map(claim -> claim.getMetadata().getName()).collect(toSet());
+    var all = new ArrayList<>(labelled);
+    pods.stream()
+        .map(pod -> names.ordinal(pod.getMetadata().getName()))
+        .flatMapToInt(OptionalInt::stream)
+        .mapToObj(names::claim)
+        .filter(claim -> !known.contains(claim))
+        .map(claim -> read(PersistentVolumeClaim.class, claim))
+        .flatMap(Optional::stream)
+        .map(PersistentVolumeClaim.class::cast)
+        .forEach(all::add);
+    return all;
+  }
+
+  /** Adds pods that the StatefulSet is missing but that exist without the cluster's label. */
+  private Collection<Pod> withMissing(
+      Collection<Pod> pods, Map<ManagedObject, HasMetadata> pieces) {
+    var names = new Names(cluster.getMetadata().getName());
+    Optional<StatefulSet> set = statefulSet(pieces);
+    if (!CreationFailures.arePossible(set, Labels.withoutReadReplicas(names, pods))) {
+      return pods;
+    }
+    Set<String> known = pods.stream().map(pod -> pod.getMetadata().getName()).collect(toSet());
+    var all = new ArrayList<>(pods);
+    IntStream.range(0, set.orElseThrow().getSpec().getReplicas())
+        .mapToObj(names::pod)
+        .filter(name -> !known.contains(name))
+        .forEach(
+            name ->
+                all.addAll(
+                    context
+                        .getClient()
+                        .pods()
+                        .inNamespace(cluster.getMetadata().getNamespace())
+                        .withField("metadata.name", name)
+                        .list()
+                        .getItems()));
+    return all;
+  }
+
+  private static Optional<StatefulSet> statefulSet(Map<ManagedObject, HasMetadata> pieces) {
+    return pieces.get(ManagedObject.STATEFUL_SET) instanceof StatefulSet found
+        ? Optional.of(found)
+        : Optional.empty();
+  }
+
+  private List<Event> events(Map<ManagedObject, HasMetadata> pieces, Collection<Pod> pods) {
+    var names = new Names(cluster.getMetadata().getName());
+    var found = new ArrayList<Event>();
+    Optional<StatefulSet> set = statefulSet(pieces);
+    if (CreationFailures.arePossible(set, Labels.withoutReadReplicas(names, pods))) {
+      found.addAll(events("uid", set.orElseThrow().getMetadata().getUid()));
+    }
+    for (Pod pod : pods) {
+      if (PodEvents.mayTell(cluster, pod, clock.instant())) {
+        String name = pod.getMetadata().getName();
+        found.addAll(events("name", name));
+        names
+            .ordinal(name)
+            .ifPresent(ordinal -> found.addAll(events("name", names.claim(ordinal))));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Lists the events about an object.
+   *
+   * @param field the field of the involved object to match
+   */
+  private List<Event> events(String field, String value) {
+    return context
+        .getClient()
+        .v1()
+        .events()
+        .inNamespace(cluster.getMetadata().getNamespace())
+        .withField("involvedObject." + field, value)
+        .list()
+        .getItems();
+  }
+
+  private interface Finder {
+    Optional<? extends HasMetadata> find(Class<? extends HasMetadata> type, String name);
+  }
+
+  private Map<ManagedObject, HasMetadata> pieces(Finder finder) {
+    var names = new Names(cluster.getMetadata().getName());
+    Map<ManagedObject, HasMetadata> pieces = new EnumMap<>(ManagedObject.class);
+    for (ManagedObject piece : ManagedObject.values()) {
+      // Most clusters have no read replicas, so avoid asking the API server for those objects. If
+      // any are left over from an earlier spec, they appear in the cache soon enough.
+      boolean leftOver = piece.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
+      Finder how = leftOver ? this::cached : finder;
+      how.find(typeOf(piece), names.of(piece)).ifPresent(object -> pieces.put(piece, object));
+    }
+    return pieces;
+  }
+
+  private static Class<? extends HasMetadata> typeOf(ManagedObject piece) {
+    return switch (piece) {
+      case ADMIN_SECRET -> Secret.class;
+      case PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE -> Service.class;
+      case STATEFUL_SET, READ_REPLICAS -> StatefulSet.class;
+      case DISRUPTION_BUDGET -> PodDisruptionBudget.class;
+    };
+  }
+
+  /**
+   * Finds a cached object. Secrets are not watched, so the operator needs no right to list them.
+   */
+  private Optional<? extends HasMetadata> cached(Class<? extends HasMetadata> type, String name) {
+    if (type == Secret.class) {
+      return memory.secrets().last(cluster.getMetadata().getUid());
+    }
+    return context
+        .getSecondaryResourcesAsStream(type)
+        .filter(object -> object.getMetadata().getName().equals(name))
+        .findFirst();
+  }
+
+  private Optional<? extends HasMetadata> read(Class<? extends HasMetadata> type, String name) {
+    if (type == Secret.class) {
+      Optional<Secret> secret = get(Secret.class, name);
+      memory.secrets().saw(cluster.getMetadata().getUid(), secret);
+      return secret;
+    }
+    Optional<? extends HasMetadata> shown =
+        type == PodDisruptionBudget.class ? Optional.empty() : cached(type, name);
+    return shown.isPresent() ? shown : get(type, name);
+  }
+
+  private <R extends HasMetadata> Optional<R> get(Class<R> type, String name) {
+    return Optional.ofNullable(
+        context
+            .getClient()
+            .resources(type)
+            .inNamespace(cluster.getMetadata().getNamespace())
+            .withName(name)
+            .get());
+  }
+
+  private <R extends HasMetadata> Collection<R> listed(Class<R> type) {
+    return context
+        .getClient()
+        .resources(type)
+        .inNamespace(cluster.getMetadata().getNamespace())
+        .withLabel(Labels.CLUSTER, cluster.getMetadata().getName())
+        .list()
+        .getItems();
+  }
+}

@@ -1,0 +1,54 @@
+package sys.storage.raftcluster.operator.loop;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import sys.storage.raftcluster.api.Annotations;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.api.RaftClusterSpec;
+import sys.storage.raftcluster.operator.plan.AnnotationRequests;
+import sys.storage.raftcluster.operator.plan.DesiredState;
+import sys.storage.raftcluster.operator.plan.RateLimit;
+import sys.storage.raftcluster.operator.workload.Names;
+
+/** Reads the desired state from a resource's spec and annotations. */
+final class SpecReader {
+
+  private SpecReader() {}
+
+  private static AnnotationRequests requests(RaftCluster cluster) {
+    Map<String, String> annotations =
+        Optional.ofNullable(cluster.getMetadata().getAnnotations()).orElse(Map.of());
+    return new AnnotationRequests(
+        Optional.ofNullable(annotations.get(Annotations.REPLACE_MEMBER)),
+        Optional.ofNullable(annotations.get(Annotations.REPLACEMENT)),
+        DeclaredAnnotations.isDeclared(cluster.getMetadata(), Annotations.REPLACE_MEMBER),
+        Optional.ofNullable(annotations.get(Annotations.FORCE_NEW_CLUSTER)));
+  }
+
+  /**
+   * Returns the desired state of a cluster.
+   *
+   * @throws IllegalArgumentException when the spec has a value that the API server should have
+   *     rejected
+   */
+  static DesiredState of(RaftCluster cluster) {
+    RaftClusterSpec spec = cluster.getSpec();
+    Duration spread = RateLimit.parse(spec.reconfig().rateLimit()).interval();
+    Duration cooldown = Duration.ofSeconds(spec.reconfig().cooldownSeconds());
+    return new DesiredState(
+        new Names(cluster.getMetadata().getName()),
+        spec.replicas(),
+        spec.safetyMode(),
+        spec.reconfig().maxParallel(),
+        spread.compareTo(cooldown) > 0 ? spread : cooldown,
+        Quantity.parse(spec.storageSize()).getNumericalAmount().longValue(),
+        spec.paused(),
+        spec.retainStorage(),
+        spec.restoreFrom().asked(),
+        requests(cluster),
+        spec.readReplicas(),
+        spec.replicaOf().asked());
+  }
+}

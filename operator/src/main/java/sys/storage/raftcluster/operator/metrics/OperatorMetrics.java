@@ -1,0 +1,56 @@
+package sys.storage.raftcluster.operator.metrics;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.concurrent.TimeUnit;
+import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.report.ActionDescriptions;
+import sys.storage.raftcluster.operator.report.PassResult;
+
+/** What the operator did, for Prometheus. Labels take a small fixed set of values. */
+public final class OperatorMetrics {
+
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final Timer passes =
+      Timer.builder("raftcluster_operator_pass")
+          .description("Duration of one reconciliation of one cluster")
+          .register(registry);
+
+  private final BackupMetrics backups = new BackupMetrics(registry, System::nanoTime);
+
+  /** Returns the metrics in the Prometheus text format. */
+  public String scrape() {
+    backups.forgetDeleted();
+    return registry.scrape();
+  }
+
+  public BackupMetrics backups() {
+    return backups;
+  }
+
+  public void record(PassResult passed, long nanos) {
+    passes.record(nanos, TimeUnit.NANOSECONDS);
+    if (passed.action() instanceof Action.Settled) {
+      return;
+    }
+    Counter.builder("raftcluster_operator_actions")
+        .description("Number of actions by kind and of holds by reason, with their outcome")
+        .tag("action", ActionDescriptions.reason(passed.action()))
+        .tag("outcome", name(passed.outcome()))
+        .register(registry)
+        .increment();
+  }
+
+  private static String name(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Pending _ -> "held";
+      case Outcome.Done _ -> "done";
+      case Outcome.TryAgain _ -> "try-again";
+      case Outcome.Failed _ -> "failed";
+    };
+  }
+}

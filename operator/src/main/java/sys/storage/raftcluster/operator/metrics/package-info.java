@@ -1,0 +1,5 @@
+/** The metrics that the operator exports. */
+@NullMarked
+package sys.storage.raftcluster.operator.metrics;
+
+import org.jspecify.annotations.NullMarked;

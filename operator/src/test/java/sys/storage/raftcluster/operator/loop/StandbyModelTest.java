@@ -1,0 +1,13 @@
+package sys.storage.raftcluster.operator.loop;
+
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import sys.storage.raftcluster.operator.model.Switches;
+
+class StandbyModelTest {
+
+  @Test
+  void theRulesHoldAndAClusterThatIsLeftAloneReachesItsRole() {
+    LongStream.rangeClosed(1, 200).forEach(seed -> new Switches(seed).play());
+  }
+}

@@ -1,0 +1,43 @@
+package sys.storage.raftcluster.operator.loop;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import sys.storage.harness.kubernetes.resource.ResourceTypes;
+import sys.storage.raftcluster.operator.act.ActionExecutor;
+import sys.storage.raftcluster.operator.act.KubernetesWrites;
+import sys.storage.raftcluster.operator.deletion.ClusterFinalizer;
+import sys.storage.raftcluster.operator.edits.EditedCluster;
+import sys.storage.raftcluster.operator.metrics.OperatorMetrics;
+import sys.storage.raftcluster.operator.observe.AdminClients;
+import sys.storage.raftcluster.operator.observe.NodeObserver;
+
+/** The operator without threads and sockets, and the resource as an API server serves it. */
+final class TestOperator {
+
+  private TestOperator() {}
+
+  static RaftClusterReconciler of(KubernetesWrites writes, AdminClients nodes, Clock clock) {
+    var drawn = new AtomicLong();
+    return new RaftClusterReconciler(
+        new Reconciliation(
+            new NodeObserver(nodes, Runnable::run),
+            new ActionExecutor(writes, nodes, () -> 1),
+            writes,
+            clock,
+            () -> new UUID(1, drawn.incrementAndGet())),
+        new ClusterFinalizer(writes, clock),
+        new OperatorMetrics(),
+        clock);
+  }
+
+  static ResourceTypes types() throws IOException {
+    return EditedCluster.types(
+        new ObjectMapper(new YAMLFactory())
+            .readTree(Path.of("../manifests/crd/raftclusters.storage.sys.yaml").toFile()));
+  }
+}

@@ -1,0 +1,36 @@
+package sys.storage.raftcluster.operator.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
+
+class BackupMetricsTest {
+
+  @Test
+  void theBackupsOfADeletedClusterAreForgotten() {
+    var registry = new SimpleMeterRegistry();
+    var clock = new AtomicLong();
+    var backups = new BackupMetrics(registry, clock::get);
+    backups.set("default", "demo", Figure.NEWEST_BACKUP, 7);
+    backups.set("default", "demo", Figure.NEWEST_BACKUP, 8);
+    backups.set("default", "gone", Figure.NEWEST_BACKUP, 9);
+    clock.addAndGet(Duration.ofMinutes(20).toNanos());
+    backups.set("default", "demo", Figure.NEWEST_BACKUP, 10);
+    clock.addAndGet(Duration.ofMinutes(20).toNanos());
+
+    backups.forgetDeleted();
+
+    assertThat(registry.getMeters()).hasSize(1);
+    assertThat(
+            registry
+                .get("raftcluster_newest_backup_timestamp_seconds")
+                .tag("raftcluster", "demo")
+                .gauge()
+                .value())
+        .isEqualTo(10);
+  }
+}

@@ -1,0 +1,44 @@
+package sys.storage.raftcluster.operator.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.report.PassResult;
+import sys.storage.raftcluster.operator.workload.ManagedObject;
+
+/** Each metric that alerts and dashboards ask for is one that the operator has. */
+class OperatorMetricsTest {
+
+  private static final Path MONITORING =
+      Path.of(System.getProperty("project.root", ".."), "manifests/monitoring");
+  private static final Pattern METRIC = Pattern.compile("\\braftcluster_operator_[a-z_]+");
+
+  @Test
+  void whatIsAskedForIsThere() throws IOException {
+    var metrics = new OperatorMetrics();
+    metrics.record(
+        new PassResult(
+            new Action.Apply(ManagedObject.STATEFUL_SET, 3, 1),
+            new Outcome.Failed("KubernetesRefuses", "forbidden"),
+            Duration.ZERO),
+        1_000);
+    assertThat(metrics.scrape()).contains("outcome=\"failed\"");
+    for (String file : List.of("rules.yaml", "dashboards/operator.json")) {
+      String text = Files.readString(MONITORING.resolve(file));
+      assertThat(METRIC.matcher(text).results().map(MatchResult::group).toList())
+          .as(file)
+          .isNotEmpty()
+          .allSatisfy(
+              name -> assertThat(metrics.scrape()).containsPattern("(?m)^" + name + "[ {]"));
+    }
+  }
+}
