@@ -112,7 +112,7 @@ delete: ## delete the clusters that make deploy has created
 ##@ Develop
 .PHONY: build test lint conformance bench-checker test-api clean
 build: ## compile and package all modules, without tests
-	@[ -d test-harness/scenarios/target ] || echo "build: the first build fetches 290 MB of libraries, unless they are cached, and takes two to ten minutes"
+	@[ -d test-harness/lab/target ] || echo "build: the first build fetches 290 MB of libraries, unless they are cached, and takes two to ten minutes"
 	@$(MAVEN) build -T 1C package -Dmaven.test.skip=true
 	@bin/start-cache make
 
@@ -177,10 +177,10 @@ test-api: STEPS = 20
 test-api: ## run the Kubernetes API tests against a real API server, then delete and restore clusters in random order: E2E_KUBECONFIG=FILE, STEPS=n, SEED=x
 	@[ -n "$(E2E_KUBECONFIG)" ] || { echo "test-api: set E2E_KUBECONFIG to the kubeconfig of a cluster that the tests may modify" >&2; exit 2; }
 	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(MAVEN) test-api test -Dtest='*ContractTest,ResourceApiTest,OperatorApiTest,NodeFailureApiTest' -Dsurefire.failIfNoSpecifiedTests=false \
-	  -pl test-harness/local-kubernetes,test-harness/scenarios -am
+	  -pl test-harness/local-kubernetes,test-harness/lab -am
 	@bin/test-counts test-api
 	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(MAVEN) test-api-lifecycle test -Dtest=LifecycleApiTest -Dlifecycle.steps=$(STEPS) -Dlifecycle.seed=$(or $(SEED),1) \
-	  -Dsurefire.failIfNoSpecifiedTests=false -pl test-harness/scenarios -am
+	  -Dsurefire.failIfNoSpecifiedTests=false -pl test-harness/lab -am
 	@bin/test-counts test-api-lifecycle
 
 .PHONY: e2e test-crashes
@@ -189,24 +189,24 @@ e2e: build ## run the end-to-end tests on the real cluster in KUBECONFIG, which 
 
 test-crashes: build ## kill the operator in each step of a change, and fail each call and write once; uses the cluster in the kubeconfig like make e2e, or the local test cluster if there is no kubeconfig
 	@if [ -n "$${KUBECONFIG:-}" ] || [ -f "$$HOME/.kube/config" ]; then E2E_TESTS=OperatorKillTest,OperatorCrashTest bin/e2e; else \
-	   status=0; $(MAVEN) test-crashes test -pl test-harness/scenarios -am -Dtest='OperatorKillTest,OperatorCrashTest' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
+	   status=0; $(MAVEN) test-crashes test -pl test-harness/lab -am -Dtest='OperatorKillTest,OperatorCrashTest' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	   bin/test-counts test-crashes || status=1; exit $$status; fi
 
 .PHONY: test-slow
 test-slow: build ## run the tests that make test skips because each takes a minute: most end-to-end tests on the local test cluster, kill -9, interrupted commands
-	@status=0; $(MAVEN) test-slow test -pl test-harness/scenarios -am -Dgroups=slow -Dexcluded.groups='real | crowd | crashes' -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
+	@status=0; $(MAVEN) test-slow test -pl test-harness/lab -am -Dgroups=slow -Dexcluded.groups='real | crowd | crashes' -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	 bin/test-counts test-slow || status=1; exit $$status
 
 .PHONY: test-crowd
 test-crowd: build ## test thousands of concurrent connections, slow readers, watches and large values, killing a member during each test
-	@status=0; $(MAVEN) test-crowd test -pl test-harness/scenarios -am -Dtest=CrowdTest -Dgroups=crowd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
+	@status=0; $(MAVEN) test-crowd test -pl test-harness/lab -am -Dtest=CrowdTest -Dgroups=crowd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	 bin/test-counts test-crowd || status=1; exit $$status
 
 .PHONY: test-overload
 # DURATION has a default for make soak, which does not apply here.
 overload_duration = $(if $(filter file,$(origin DURATION)),,$(DURATION))
 test-overload: build ## send members more than their memory holds, with every route and RPC: SEED=x for one seed, DURATION=30m for fresh seeds
-	@status=0; $(MAVEN) test-overload test -pl test-harness/scenarios -am -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
+	@status=0; $(MAVEN) test-overload test -pl test-harness/lab -am -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dtest='OverloadTest$(if $(SEED)$(overload_duration),,$(comma)LargeRequestsTest)' \
 	  $(if $(SEED),-Doverload.seeds='$(SEED)',$(if $(overload_duration),-Doverload.duration='$(overload_duration)')) || status=$$?; \
 	 bin/test-counts test-overload || status=1; exit $$status
@@ -250,12 +250,12 @@ test-upgrade: build ## upgrade a cluster from an earlier release to this one und
 	@git rev-parse -q --verify '$(FROM)^{commit}' >/dev/null || { echo "test-upgrade: this clone has no revision $(FROM): set FROM to a commit or tag, and run git fetch --unshallow in a shallow clone" >&2; exit 2; }
 	@earlier=$$(mktemp -d) || exit 1; trap 'rm -rf "$$earlier"' EXIT; trap 'exit 130' INT TERM; \
 	 git archive '$(FROM)' | tar -x -C "$$earlier" && (cd "$$earlier" && make build) || exit 1; \
-	 status=0; $(MAVEN) test-upgrade test -pl test-harness/scenarios -am -Dtest=UpgradeTest -Dsurefire.failIfNoSpecifiedTests=false \
+	 status=0; $(MAVEN) test-upgrade test -pl test-harness/lab -am -Dtest=UpgradeTest -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dearlier.release="$$earlier" || status=$$?; bin/test-counts test-upgrade || status=1; exit $$status
 
 test-monitoring: build ## check that each alert fires when it should and that Prometheus has data for each panel; needs prometheus and promtool
 	@bin/monitoring check
-	@status=0; $(MAVEN) test-monitoring test -pl test-harness/scenarios -am -Dtest=MonitoringTest -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
+	@status=0; $(MAVEN) test-monitoring test -pl test-harness/lab -am -Dtest=MonitoringTest -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
 	 bin/test-counts test-monitoring || status=1; exit $$status
 
 SEEDS ?= 200
@@ -277,7 +277,7 @@ simulate-coverage: build ## measure the simulation's branch coverage of the prot
 ROUNDS ?= 200
 .PHONY: torture
 torture: build ## kill -9 one, two or all three members at once under load: ROUNDS=n, TORTURE_SEED=x
-	@status=0; $(MAVEN) torture test -pl test-harness/scenarios -am -Dtest=TortureTest -Dsurefire.failIfNoSpecifiedTests=false \
+	@status=0; $(MAVEN) torture test -pl test-harness/lab -am -Dtest=TortureTest -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dexcluded.groups=real -Dtorture.rounds=$(ROUNDS) -Dtorture.seed=$(or $(TORTURE_SEED),$(SEED),1) || status=$$?; \
 	 grep '^kill -9: ' target/torture.log || status=1; exit $$status
 

@@ -27,7 +27,7 @@
     <module>test-harness/linearizability</module>
     <module>test-harness/local-kubernetes</module>
     <module>test-harness/simulation</module>
-    <module>test-harness/scenarios</module>
+    <module>test-harness/lab</module>
   </modules>
 
   <properties>
@@ -300,7 +300,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- make e2e runs only the tests of the scenarios module. -->
+      <!-- make e2e runs only the tests of the lab module. -->
       <id>e2e</id>
       <activation><property><name>e2e</name></property></activation>
       <properties><maven.test.skip>true</maven.test.skip></properties>

@@ -2,9 +2,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import sys.storage.raft.client.Consistency;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.Condition;
-import sys.storage.raft.client.Consistency;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
 import sys.storage.raft.client.kv.KvReply;
@@ -14,7 +14,9 @@ import sys.storage.raft.client.kv.Outcome;
  * Increments a counter safely, even if many clients do so at once. The program reads the counter,
  * and then writes it on the condition that no other client has written it since. Run it with
  *
- * <pre>java -cp "$(cat test-harness/scenarios/target/classpath)" examples/client/Counter.java http://127.1.0.1:8080 …</pre>
+ * <pre>
+ * java -cp "$(cat test-harness/lab/target/classpath)" examples/client/Counter.java http://127.1.0.1:8080 …
+ * </pre>
  */
 public final class Counter {
 

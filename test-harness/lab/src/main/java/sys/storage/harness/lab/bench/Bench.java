@@ -1,0 +1,159 @@
+package sys.storage.harness.lab.bench;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import sys.storage.harness.lab.bench.BenchOptions.Part;
+import sys.storage.harness.lab.cluster.Cluster;
+import sys.storage.harness.lab.cluster.Members;
+import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.lab.compare.NewClusters;
+import sys.storage.harness.lab.compare.Rivals;
+import sys.storage.harness.lab.compare.StorePairs;
+import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.lab.laboratory.LaboratoryException;
+import sys.storage.harness.lab.terminal.Ink;
+import sys.storage.harness.lab.terminal.Terminal;
+
+/** Runs the selected benchmarks one after another, on newly created clusters of three members. */
+public final class Bench {
+
+  static final String NAMESPACE = "default";
+  static final String NAME = "demo";
+  static final Duration READY_WITHIN = Duration.ofMinutes(2);
+
+  private final Laboratory laboratory;
+  private final Path projectRoot;
+  private final Terminal terminal;
+  private final BenchOptions options;
+  private final Optional<NewClusters> newClusters;
+  private final Optional<Rivals> rivals;
+  private final Optional<StorePairs> pairs;
+  private final OwnClusters ownClusters;
+
+  /**
+   * Prepares the benchmarks.
+   *
+   * @param projectRoot where the programs are; the result files state its Git revision
+   * @throws LaboratoryException if a program that a comparison needs is not installed
+   */
+  public Bench(Laboratory laboratory, Path projectRoot, Terminal terminal, BenchOptions options)
+      throws IOException {
+    this.laboratory = laboratory;
+    this.terminal = terminal;
+    this.options = options;
+    this.projectRoot = projectRoot;
+    this.ownClusters = new OwnClusters(laboratory, options.resource());
+    Path stores = laboratory.home().directory().resolve("compare");
+    this.pairs =
+        options.parts().contains(Part.WORKLOADS)
+            ? Optional.of(new StorePairs(projectRoot, stores))
+            : Optional.empty();
+    this.newClusters =
+        options.parts().contains(Part.ORDINARY)
+            ? Optional.of(new NewClusters(projectRoot, stores))
+            : Optional.empty();
+    this.rivals =
+        options.parts().contains(Part.COMPARE)
+            ? Optional.of(new Rivals(projectRoot, stores))
+            : Optional.empty();
+  }
+
+  /**
+   * Runs the benchmarks, and saves each result as soon as it is measured.
+   *
+   * @throws StepFailed if a step of a measurement does not complete
+   */
+  public void run() throws IOException, InterruptedException {
+    var environment = Environment.of(projectRoot);
+    terminal.line(
+        terminal.paint(Ink.STRONG, "RaftCluster bench")
+            + ": three members and their clients on %d processors"
+                .formatted(environment.processors()));
+    var results = new Results(options.directory(), environment, options.quick());
+    if (pairs.isPresent()) {
+      begin(Part.WORKLOADS);
+      new Workloads(pairs.get(), terminal, results, options).run();
+    }
+    if (newClusters.isPresent()) {
+      begin(Part.ORDINARY);
+      new Ordinary(newClusters.get(), terminal, results).run(options);
+    }
+    if (rivals.isPresent()) {
+      begin(Part.COMPARE);
+      new Comparison(rivals.get(), terminal, results).run(options);
+    }
+    List<Part> parts = new ArrayList<>(options.parts());
+    parts.removeAll(List.of(Part.WORKLOADS, Part.COMPARE, Part.ORDINARY));
+    if (!parts.isEmpty()) {
+      laboratory.start(_ -> {});
+    }
+    // These two come first, because the cluster of the other parts would compete for the CPU.
+    if (parts.removeAll(List.of(Part.REPLICAS))) {
+      begin(Part.REPLICAS);
+      new Replicas(laboratory, terminal, results, options).run(ownClusters);
+      ownClusters.deleteAll();
+    }
+    if (parts.removeAll(List.of(Part.STANDBY))) {
+      begin(Part.STANDBY);
+      new Standby(laboratory.processes(), terminal, results, options).run(ownClusters);
+      ownClusters.deleteAll();
+    }
+    if (!parts.isEmpty()) {
+      measureCluster(parts, results);
+    }
+    terminal.line();
+    terminal.line("results: " + options.directory().resolve(Results.PAGE));
+  }
+
+  private void begin(Part part) {
+    terminal.line();
+    terminal.line(terminal.paint(Ink.STRONG, part.toString()));
+  }
+
+  private void measureCluster(List<Part> parts, Results results)
+      throws IOException, InterruptedException {
+    var cluster = new Cluster(laboratory.kubernetes(), NAMESPACE, NAME);
+    cluster.create(laboratory.text(options.resource()));
+    cluster.awaitReady(3, READY_WITHIN);
+    try (var members = new Members(cluster, laboratory.reach(), laboratory.processes())) {
+      for (Part part : parts) {
+        begin(part);
+        switch (part) {
+          case STEADY_STATE -> new SteadyState(members, terminal, results, options).run();
+          case FAILOVER ->
+              new Failover(laboratory, cluster, members, terminal, results).run(options);
+          case RECONFIGURATION ->
+              new Reconfiguration(cluster, members, terminal, results).run(options);
+          case SNAPSHOT ->
+              new Snapshots(laboratory, cluster, members, terminal, results).run(options);
+          case BACKUP -> new Backups(laboratory, members, terminal, results).run(options);
+          case SCALE -> new Scale(cluster, members, terminal, results, options).run();
+          case WORKLOADS, ORDINARY, COMPARE, REPLICAS, STANDBY ->
+              throw new IllegalArgumentException(part + " does not use this cluster");
+        }
+      }
+    }
+  }
+
+  /** Stops everything that the benchmarks have started. Thread-safe. */
+  public void stop() {
+    pairs.ifPresent(StorePairs::close);
+    newClusters.ifPresent(NewClusters::close);
+    rivals.ifPresent(Rivals::close);
+    try {
+      // The local test cluster is stopped as a whole, which keeps the logs of a failed run.
+      if (laboratory.ground() == Laboratory.Ground.CURRENT) {
+        ownClusters.deleteAll();
+      }
+    } catch (StepFailed | KubernetesClientException e) {
+      terminal.line("the benchmark's clusters may still exist: " + e.getMessage());
+    } finally {
+      laboratory.stop();
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package sys.storage.harness.lab.command;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import sys.storage.harness.kubernetes.machine.DirectoryLock;
+import sys.storage.harness.lab.bench.Bench;
+import sys.storage.harness.lab.bench.BenchOptions;
+import sys.storage.harness.lab.bench.BenchOptions.Part;
+import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.lab.compare.Rivals;
+import sys.storage.harness.lab.compare.StorePairs;
+import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.lab.terminal.Terminal;
+
+/** Benchmarks a cluster on this machine. */
+@Command(
+    name = "bench",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Starts a separate local test cluster and benchmarks a cluster of three members. Measures"
+          + " throughput, latency, the write pause after the leader is killed, the effect of"
+          + " scaling on clients, and snapshots. Members and clients share this machine.",
+      "'scale' measures with values of up to 1 MiB, up to 5,000 connections and up to nine"
+          + " members.",
+      "'backup' measures write latency with and without a backup in progress.",
+      "'replicas' measures what four read replicas and 10,000 watches cost the voters. It then"
+          + " checks that reads at the replicas stay linearizable under faults.",
+      "'standby' measures what a standby cluster costs its primary. It then checks planned"
+          + " switches, and the loss and return of the primary.",
+      "'replicas' and 'standby' run once, whatever --runs says. With --cluster=current, this"
+          + " machine must reach the pod addresses. For 'standby', the pods must also reach this"
+          + " machine.",
+      "'workloads' compares the CPU time per operation with etcd's, under six workloads of etcd's"
+          + " benchmark program, also with TLS and users. It then adds idle clients, leases and keys."
+          + " It needs etcd (or ETCD_BIN), and Go (or ETCD_BENCHMARK_BIN).",
+      "'ordinary' compares with etcd on new clusters under light load, which is what users see"
+          + " first. 'compare' compares peak write and read throughput with etcd. Both need etcd"
+          + " (or ETCD_BIN); 'compare' also needs h2load.",
+      "Each result is saved as soon as it is measured, so Ctrl-C keeps the results so far."
+    })
+final class BenchCommand implements Callable<Integer> {
+
+  private static final int MOST_KEYS = 100_000_000;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private Place place = new Place();
+
+  @Parameters(
+      paramLabel = "PART",
+      arity = "0..*",
+      description =
+          "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except scale, backup,"
+              + " replicas and standby. By default, workloads, ordinary and compare run only if"
+              + " their programs are installed and --quick is not set.")
+  private List<Part> parts = List.of();
+
+  @Option(
+      names = "--quick",
+      description = "Run each measurement once and briefly. Takes a few minutes.")
+  private boolean quick;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "Number of runs of each measurement (default: 3, or 1 with --quick).")
+  private Optional<Integer> runs = Optional.empty();
+
+  @Option(
+      names = "--keys",
+      paramLabel = "N",
+      split = ",",
+      description =
+          "Key counts for the snapshot and backup benchmarks, in ascending order (default:"
+              + " 10000,50000, or 10000 with --quick). The RaftCluster must have enough capacity"
+              + " for them.")
+  private List<Integer> keys = List.of();
+
+  @Option(
+      names = "--value-bytes",
+      paramLabel = "N",
+      defaultValue = "1000",
+      description =
+          "Size of each value in the snapshot and backup benchmarks (default: ${DEFAULT-VALUE}).")
+  private int valueBytes;
+
+  @Option(
+      names = "--delay",
+      paramLabel = "DURATION",
+      defaultValue = "100ms",
+      converter = FaultOptions.DurationConverter.class,
+      description =
+          "Round-trip delay between the clusters of the standby benchmark, 1ms to 1s (default:"
+              + " ${DEFAULT-VALUE}).")
+  private Duration delay = Duration.ZERO;
+
+  @Option(
+      names = "--switches",
+      paramLabel = "N",
+      description =
+          "Number of planned switches to the standby and back in the standby benchmark (default:"
+              + " 10, or 2 with --quick).")
+  private Optional<Integer> switches = Optional.empty();
+
+  @Option(
+      names = "--output",
+      paramLabel = "DIR",
+      description = "Directory for the results (default: bench-results).")
+  private Optional<Path> output = Optional.empty();
+
+  @Option(
+      names = "--resource",
+      paramLabel = "FILE",
+      description =
+          "Manifest of the RaftCluster to measure, for example one with spec.tls. It must have"
+              + " three replicas (default: examples/raftcluster-safe.yaml).")
+  private Path resource = Place.EXAMPLE;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    within("--runs", runs.orElse(1), 1_000);
+    keys.forEach(count -> within("--keys", count, MOST_KEYS));
+    within("--value-bytes", valueBytes, 1 << 20);
+    within("--switches", switches.orElse(1), 100);
+    within("--delay in ms", (int) delay.toMillis(), 1_000);
+    var terminal = Terminal.standardOutput();
+    try (Laboratory laboratory = place.laboratory(".lab-bench");
+        DirectoryLock _ = laboratory.home().lock()) {
+      place.clear(laboratory, terminal);
+      return run(laboratory, terminal);
+    }
+  }
+
+  private void within(String option, int value, int most) {
+    if (value < 1 || value > most) {
+      throw new ParameterException(
+          spec.commandLine(), "%s %,d is outside 1..%,d".formatted(option, value, most));
+    }
+  }
+
+  private int run(Laboratory laboratory, Terminal terminal)
+      throws IOException, InterruptedException {
+    Path directory = output.orElse(Place.root().resolve("bench-results"));
+    var options =
+        new BenchOptions(
+            resource,
+            wanted(terminal),
+            quick,
+            runs.orElse(quick ? 1 : 3),
+            states(),
+            directory,
+            delay,
+            switches.orElse(quick ? 2 : 10));
+    var bench = new Bench(laboratory, Place.root(), terminal, options);
+    try (Interruption _ = Interruption.during(terminal, bench::stop)) {
+      bench.run();
+      bench.stop();
+      if (place.home.isEmpty()) {
+        laboratory.home().remove();
+      }
+      return 0;
+    } catch (StepFailed e) {
+      bench.stop();
+      terminal.line(
+          "%s; logs and data are kept in %s until the next bench"
+              .formatted(e.reason(), laboratory.home().directory()));
+      return 1;
+    } catch (RuntimeException | IOException | InterruptedException e) {
+      bench.stop();
+      throw e;
+    }
+  }
+
+  private List<BenchOptions.State> states() {
+    List<Integer> usual = quick ? List.of(10_000) : List.of(10_000, 50_000);
+    return (keys.isEmpty() ? usual : keys)
+        .stream().map(count -> new BenchOptions.State(count, valueBytes)).toList();
+  }
+
+  private List<Part> wanted(Terminal terminal) {
+    if (!parts.isEmpty()) {
+      return parts;
+    }
+    boolean compares = !quick && Rivals.areInstalled();
+    if (!quick && !compares) {
+      terminal.line("skipping ordinary and compare: etcd or h2load is not installed");
+    }
+    boolean workloads = !quick && StorePairs.areAvailable(Place.root());
+    if (!quick && !workloads) {
+      terminal.line("skipping workloads: etcd or its benchmark program is missing");
+    }
+    return Stream.of(Part.values())
+        .filter(part -> workloads || part != Part.WORKLOADS)
+        .filter(part -> part != Part.SCALE && part != Part.BACKUP)
+        .filter(part -> part != Part.REPLICAS && part != Part.STANDBY)
+        .filter(part -> compares || (part != Part.ORDINARY && part != Part.COMPARE))
+        .toList();
+  }
+}

@@ -1,0 +1,30 @@
+package sys.storage.harness.lab.compare;
+
+import java.net.URI;
+import java.util.List;
+import sys.storage.harness.lab.cluster.ResidentMemory;
+import sys.storage.harness.lab.laboratory.BackgroundProcess;
+
+/**
+ * The members of a store that serves the etcd API.
+ *
+ * @param store the name of the store
+ * @param addresses the addresses of the members' etcd API, with the leader first
+ * @param httpPut a write to the leader that does not use gRPC
+ */
+record EtcdMembers(
+    String store, List<URI> addresses, HttpPut httpPut, List<BackgroundProcess> processes) {
+
+  /** Returns the total CPU time of all members since they started. */
+  long processorNanos() {
+    return processes.stream().mapToLong(Metrics::processorNanos).sum();
+  }
+
+  /** Returns the highest resident memory of any member. */
+  long residentBytes() {
+    return processes.stream()
+        .flatMapToLong(process -> ResidentMemory.bytesOf(process.pid()).stream())
+        .max()
+        .orElse(0);
+  }
+}

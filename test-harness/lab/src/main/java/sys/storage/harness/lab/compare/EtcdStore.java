@@ -1,0 +1,216 @@
+package sys.storage.harness.lab.compare;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import sys.storage.harness.lab.laboratory.BackgroundProcess;
+import sys.storage.harness.lab.laboratory.FreePorts;
+import sys.storage.harness.lab.laboratory.LabHome;
+import sys.storage.harness.lab.laboratory.Launcher;
+import sys.storage.harness.lab.laboratory.LoopbackCertificate;
+import sys.storage.harness.lab.laboratory.Waiting;
+import sys.storage.raft.client.tls.TlsFiles;
+import sys.storage.raft.etcd.api.PutRequest;
+import sys.storage.raft.etcd.api.RangeRequest;
+
+/** An etcd cluster with default settings, accessed through gRPC, which is its native protocol. */
+final class EtcdStore implements HttpStore {
+
+  private static final int MEMBERS = 3;
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  private record Member(BackgroundProcess process, URI client) {}
+
+  private final Path program;
+  private final LabHome home;
+  private final Launcher launcher;
+  private final Optional<LoopbackCertificate> certificate;
+  private final HttpClient http;
+  private final Metrics metrics = new Metrics();
+  private final List<Member> members = new ArrayList<>();
+  private Optional<Member> leader = Optional.empty();
+  private String version = "";
+
+  EtcdStore(Path program, LabHome home, Optional<LoopbackCertificate> certificate) {
+    this.certificate = certificate;
+    this.http = LoopbackCertificate.httpClient(certificate);
+    this.program = program;
+    this.home = home;
+    this.launcher = new Launcher(home);
+  }
+
+  @Override
+  public void start() throws IOException {
+    home.create();
+    List<Integer> ports = IntStream.range(0, 2 * MEMBERS).mapToObj(_ -> FreePorts.next()).toList();
+    List<String> peers = ports.subList(MEMBERS, 2 * MEMBERS).stream().map(this::address).toList();
+    String cluster =
+        IntStream.range(0, MEMBERS)
+            .mapToObj(number -> name(number) + "=" + peers.get(number))
+            .collect(Collectors.joining(","));
+    for (int number = 0; number < MEMBERS; number++) {
+      members.add(start(number, address(ports.get(number)), peers.get(number), cluster));
+    }
+    for (Member member : members) {
+      Waiting.until("member of etcd", member.process(), LIMIT, () -> findLeader(member));
+    }
+  }
+
+  private Member start(int number, String client, String peer, String cluster) {
+    var command = new ArrayList<String>();
+    Collections.addAll(
+        command,
+        program.toString(),
+        "--name=" + name(number),
+        "--data-dir=" + home.directory().resolve(name(number)),
+        "--log-level=error",
+        "--listen-client-urls=" + client,
+        "--advertise-client-urls=" + client,
+        "--listen-peer-urls=" + peer,
+        "--initial-advertise-peer-urls=" + peer,
+        "--initial-cluster=" + cluster);
+    certificate.ifPresent(it -> command.addAll(tlsFlags(it.directory())));
+    return new Member(launcher.start(name(number), command, Map.of()), URI.create(client));
+  }
+
+  /** Members present certificates to each other, and clients need none, as in a RaftCluster. */
+  private static List<String> tlsFlags(Path files) {
+    return List.of(
+        "--cert-file=" + files.resolve(TlsFiles.CERTIFICATE),
+        "--key-file=" + files.resolve(TlsFiles.KEY),
+        "--peer-cert-file=" + files.resolve(TlsFiles.CERTIFICATE),
+        "--peer-key-file=" + files.resolve(TlsFiles.KEY),
+        "--peer-trusted-ca-file=" + files.resolve(TlsFiles.AUTHORITY),
+        "--peer-client-cert-auth");
+  }
+
+  /** Returns whether the member knows a leader. Records the member if it is the leader itself. */
+  private boolean findLeader(Member member) {
+    HttpRequest request =
+        HttpRequest.newBuilder(member.client().resolve("/v3/maintenance/status"))
+            .timeout(LIMIT)
+            .POST(HttpRequest.BodyPublishers.ofString("{}"))
+            .build();
+    try {
+      JsonNode status =
+          new ObjectMapper().readTree(http.send(request, BodyHandlers.ofString()).body());
+      String leading = status.path("leader").asText("0");
+      if (leading.equals(status.at("/header/member_id").asText())) {
+        leader = Optional.of(member);
+        version = status.path("version").asText();
+      }
+      return !leading.equals("0");
+    } catch (IOException e) {
+      return false; // The member is not listening yet.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return true;
+    }
+  }
+
+  @Override
+  public EtcdMembers members() {
+    List<Member> leaderFirst = new ArrayList<>(members);
+    leaderFirst.sort(Comparator.comparing(member -> !leader.filter(member::equals).isPresent()));
+    return new EtcdMembers(
+        name(),
+        leaderFirst.stream().map(Member::client).toList(),
+        new HttpPut(
+            "POST",
+            leaderFirst.getFirst().client().resolve("/v3/kv/put"),
+            "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(KEY), base64(VALUE))),
+        leaderFirst.stream().map(Member::process).toList());
+  }
+
+  @Override
+  public String name() {
+    return "etcd " + version;
+  }
+
+  /** Returns one gRPC message: an uncompressed flag (1 byte), a length (4 bytes), the request. */
+  @Override
+  public byte[] body(Access access) {
+    ByteString key = ByteString.copyFromUtf8(KEY);
+    MessageLite request =
+        access == Access.WRITE
+            ? PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFromUtf8(VALUE)).build()
+            : RangeRequest.newBuilder()
+                .setKey(key)
+                .setSerializable(access == Access.LOCAL_READ)
+                .build();
+    int length = request.getSerializedSize();
+    return ByteBuffer.allocate(1 + Integer.BYTES + length)
+        .put((byte) 0)
+        .putInt(length)
+        .put(request.toByteArray())
+        .array();
+  }
+
+  @Override
+  public List<String> request(Access access, Path body) {
+    return List.of(
+        "-H",
+        "content-type: application/grpc",
+        "-H",
+        "te: trailers",
+        "-d",
+        body.toString(),
+        "%s/etcdserverpb.KV/%s"
+            .formatted(leader.orElseThrow().client(), access == Access.WRITE ? "Put" : "Range"));
+  }
+
+  @Override
+  public Usage usage() {
+    return new Usage(
+        metrics.read(leader.orElseThrow().client(), "etcd_debugging_mvcc_current_revision"),
+        members.stream()
+            .mapToLong(
+                member ->
+                    metrics.read(member.client(), "etcd_disk_wal_fsync_duration_seconds_count"))
+            .sum(),
+        members.stream().mapToLong(member -> Metrics.processorNanos(member.process())).sum());
+  }
+
+  @Override
+  public void close() {
+    launcher.close();
+    for (int number = 0; number < MEMBERS; number++) {
+      BackgroundProcess.find(home.directory(), name(number)).ifPresent(BackgroundProcess::kill);
+    }
+    metrics.close();
+    http.shutdownNow();
+    home.remove();
+  }
+
+  private static String name(int number) {
+    return "etcd-" + number;
+  }
+
+  private String address(int port) {
+    return (certificate.isPresent() ? "https" : "http") + "://127.0.0.1:" + port;
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+  }
+}

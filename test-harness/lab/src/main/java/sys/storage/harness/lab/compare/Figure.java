@@ -1,0 +1,9 @@
+package sys.storage.harness.lab.compare;
+
+/**
+ * A single measured value.
+ *
+ * @param name what was measured
+ * @param unit empty for a plain number
+ */
+public record Figure(String store, String name, String unit, double value) {}

@@ -1,0 +1,24 @@
+package sys.storage.harness.lab.compare;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A store that {@link H2load} can use. */
+interface HttpStore extends Store {
+
+  /** Returns the request body, which is empty for a request without one. */
+  byte[] body(Access access);
+
+  /**
+   * Returns the {@code h2load} arguments for a request to the leader, with the address last.
+   *
+   * @param body the file that holds the request body
+   */
+  List<String> request(Access access, Path body);
+
+  /** Starts the members, and returns once a leader is elected. */
+  void start() throws IOException;
+
+  EtcdMembers members();
+}

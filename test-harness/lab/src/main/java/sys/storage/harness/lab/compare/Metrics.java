@@ -1,0 +1,57 @@
+package sys.storage.harness.lab.compare;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import sys.storage.harness.lab.laboratory.BackgroundProcess;
+import sys.storage.harness.lab.laboratory.LaboratoryException;
+
+/** Reads the Prometheus metrics that members export at {@code /metrics}. */
+public final class Metrics implements AutoCloseable {
+
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+
+  private final HttpClient http = HttpClient.newHttpClient();
+
+  /**
+   * Returns the current value of a metric.
+   *
+   * @param name the name of a metric without labels
+   * @throws LaboratoryException if the member does not export the metric
+   */
+  public long read(URI member, String name) {
+    HttpRequest request = HttpRequest.newBuilder(member.resolve("/metrics")).timeout(LIMIT).build();
+    try {
+      return http.send(request, BodyHandlers.ofString())
+          .body()
+          .lines()
+          .filter(line -> line.startsWith(name + " "))
+          .map(line -> (long) Double.parseDouble(line.substring(name.length() + 1)))
+          .findFirst()
+          .orElseThrow(
+              () -> new LaboratoryException(member + " does not export the metric " + name));
+    } catch (IOException e) {
+      throw new UncheckedIOException(member + " does not serve its metrics", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new LaboratoryException("interrupted while " + member + " was asked", e);
+    }
+  }
+
+  /** Returns the CPU time of a running process. */
+  static long processorNanos(BackgroundProcess process) {
+    return ProcessHandle.of(process.pid())
+        .flatMap(handle -> handle.info().totalCpuDuration())
+        .orElseThrow(() -> new LaboratoryException("a member has exited: see " + process.log()))
+        .toNanos();
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}

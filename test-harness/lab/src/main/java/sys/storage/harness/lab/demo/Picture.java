@@ -1,0 +1,125 @@
+package sys.storage.harness.lab.demo;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import sys.storage.harness.lab.figures.Throughput;
+import sys.storage.harness.lab.figures.Window;
+import sys.storage.harness.lab.picture.Chart;
+import sys.storage.harness.linearizability.picture.Svg;
+
+/**
+ * Draws a run as an SVG chart: acknowledged writes per second over time, with the steps below. The
+ * SVG is self-contained, and follows the viewer's light or dark colour scheme.
+ */
+public final class Picture {
+
+  private static final int WIDTH = 960;
+  private static final int LEFT = 56;
+  private static final int RIGHT = 16;
+  private static final int TOP = 24;
+  private static final int CHART = 170;
+  private static final int ROW = 20;
+  private static final int BUCKETS = 220;
+  private static final String CSS =
+      """
+      .writes { fill: var(--good) } .step { fill: var(--panel); stroke: var(--blue) }
+      """;
+
+  private final Window load;
+  private final double[] series;
+  private final List<Step> steps;
+  private final int clients;
+
+  /** A note on the CPU usage of other processes; empty unless the machine was busy. */
+  private final String others;
+
+  /** Returns the SVG, or empty if the run did not complete its load phase. */
+  public static Optional<String> of(DemoResult result) {
+    return result.measured().load().map(load -> new Picture(result, load).svg());
+  }
+
+  private Picture(DemoResult result, Window load) {
+    this.load = load;
+    this.series = Throughput.series(result.operations(), load, BUCKETS);
+    this.steps =
+        result.steps().stream().filter(step -> load.contains(step.window().fromNanos())).toList();
+    this.clients = result.measured().clients();
+    this.others =
+        result
+            .measured()
+            .processor()
+            .filter(_ -> result.machineWasBusy())
+            .map(it -> "; others used %.0f %% of the processor".formatted(it.othersShare() * 100))
+            .orElse("");
+  }
+
+  private String svg() {
+    int height = TOP + CHART + 28 + ROW * steps.size() + 8;
+    double highest = Math.max(1, Arrays.stream(series).max().orElse(1));
+    var svg =
+        new Svg(
+            WIDTH,
+            height,
+            "Acknowledged writes per second while a cluster is scaled and killed",
+            Chart.CSS + CSS);
+    svg.text(
+        "faint",
+        LEFT,
+        TOP - 10,
+        "acknowledged writes per second, %d clients that send requests back to back%s"
+            .formatted(clients, others));
+    svg.text("faint", 4, TOP + 4, String.format(Locale.ROOT, "%,.0f", highest));
+    svg.text("faint", 4, TOP + CHART, "0");
+    svg.line("line", LEFT, TOP + CHART, WIDTH - RIGHT, TOP + CHART);
+    svg.raw("<path class=\"writes\" d=\"%s\"/>".formatted(area(highest)));
+    seconds(svg);
+    for (int i = 0; i < steps.size(); i++) {
+      step(svg, steps.get(i), TOP + CHART + 28 + ROW * i);
+    }
+    return svg.end();
+  }
+
+  private String area(double highest) {
+    String tops =
+        IntStream.range(0, BUCKETS)
+            .mapToObj(
+                i -> {
+                  double from = LEFT + (double) plotWidth() * i / BUCKETS;
+                  double to = LEFT + (double) plotWidth() * (i + 1) / BUCKETS;
+                  double y = TOP + CHART * (1 - series[i] / highest);
+                  return String.format(Locale.ROOT, "L%.1f %.1fL%.1f %.1f", from, y, to, y);
+                })
+            .collect(Collectors.joining());
+    return "M%d %d%sL%d %dZ".formatted(LEFT, TOP + CHART, tops, WIDTH - RIGHT, TOP + CHART);
+  }
+
+  private void seconds(Svg svg) {
+    long length = load.nanos() / 1_000_000_000;
+    for (long second = 0; second <= length; second += 10) {
+      int x = x(load.fromNanos() + second * 1_000_000_000);
+      svg.line("line", x, TOP + CHART, x, TOP + CHART + 4);
+      svg.text("faint", x + 3, TOP + CHART + 14, second + " s");
+    }
+  }
+
+  private void step(Svg svg, Step step, int y) {
+    int from = x(step.window().fromNanos());
+    int to = Math.max(from + 2, x(Math.min(step.window().toNanos(), load.toNanos())));
+    svg.rect("step", from, y, to - from, ROW - 6);
+    String label = step.name() + ", " + Narrator.seconds(step.window().nanos());
+    boolean left = to > WIDTH / 2;
+    svg.text(left ? "end" : "", left ? from - 6 : to + 6, y + ROW - 9, label);
+  }
+
+  private int x(long atNanos) {
+    return (int) (LEFT + plotWidth() * (double) (atNanos - load.fromNanos()) / load.nanos());
+  }
+
+  private static int plotWidth() {
+    return WIDTH - LEFT - RIGHT;
+  }
+}

@@ -1,0 +1,76 @@
+package sys.storage.harness.lab.laboratory;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import sys.storage.harness.patience.Patience;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.Member;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.admin.AdminApi;
+import sys.storage.raft.client.admin.AdminRequest;
+
+/** Forms a new cluster from blank members, with the same steps as the operator. */
+public final class ClusterFormation {
+
+  static final long EPOCH = 1;
+
+  /** How long one call waits for the learners to catch up before the call is repeated. */
+  private static final long CATCH_UP_MILLIS = 5_000;
+
+  private ClusterFormation() {}
+
+  /**
+   * Forms the cluster, and blocks until all members are voters.
+   *
+   * @param founder the admin API of the first member, which is the leader throughout
+   * @param limit the time allowed for the learners to catch up
+   * @throws LaboratoryException if a step fails
+   */
+  public static void form(UUID cluster, AdminApi founder, List<Member> members, Duration limit) {
+    done(founder.bootstrap(new AdminRequest.Bootstrap(cluster, EPOCH, members.getFirst())));
+    if (members.size() == 1) {
+      return;
+    }
+    addLearners(cluster, founder, members.subList(1, members.size()), limit);
+    done(founder.enterJoint(new AdminRequest.EnterJoint(cluster, EPOCH, index(founder), members)));
+    done(founder.commitNew(new AdminRequest.CommitNew(cluster, EPOCH, index(founder))));
+  }
+
+  /**
+   * Adds learners, and blocks until they have caught up.
+   *
+   * @param founder the admin API of the leader
+   * @param limit the time allowed for the learners to catch up
+   * @throws LaboratoryException if a step fails
+   */
+  public static void addLearners(
+      UUID cluster, AdminApi founder, List<Member> learners, Duration limit) {
+    for (Member learner : learners) {
+      done(
+          founder.addLearner(new AdminRequest.AddLearner(cluster, EPOCH, index(founder), learner)));
+    }
+    Patience patience = Patience.of(limit);
+    var catchUp = new AdminRequest.CatchUp(cluster, EPOCH, CATCH_UP_MILLIS);
+    while (!done(founder.catchUp(catchUp)).caughtUp()) {
+      if (patience.isExhausted()) {
+        throw new LaboratoryException("the learners have not caught up within " + patience);
+      }
+    }
+  }
+
+  private static long index(AdminApi leader) {
+    return done(leader.status(true)).configuration().index();
+  }
+
+  /** Returns the result of an admin call that must succeed. */
+  static <T> T done(Answer<T> answer) {
+    return switch (answer) {
+      case Answer.Ok<T>(T value) -> value;
+      case Answer.Refused<T>(Problem problem) ->
+          throw new LaboratoryException("a member refused a required step: " + problem.detail());
+      case Answer.Unreachable<T>(String reason) ->
+          throw new LaboratoryException("a member did not respond to a step: " + reason);
+    };
+  }
+}

@@ -1,0 +1,148 @@
+package sys.storage.harness.lab.laboratory;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.Member;
+import sys.storage.raft.client.admin.AdminClient;
+import sys.storage.raft.client.admin.NodeStatus;
+
+/**
+ * A cluster on loopback addresses that runs without an operator. It has three members, or one if
+ * the machine has only one loopback address.
+ */
+public final class LocalMembers implements AutoCloseable {
+
+  static final UUID CLUSTER = new UUID(0, 1);
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
+  private static final int MEMBERS = 3;
+
+  /**
+   * One member.
+   *
+   * @param etcd the address of the member's etcd API
+   */
+  public record Node(BackgroundProcess process, URI api, URI etcd, AdminClient admin) {}
+
+  private final List<String> command;
+  private final LabHome home;
+  private final Launcher launcher;
+  private final Optional<LoopbackCertificate> certificate;
+  private final HttpClient http;
+  private final List<Node> nodes = new ArrayList<>();
+
+  /**
+   * Prepares the cluster without starting it.
+   *
+   * @param command the command that starts a member
+   * @param home the directory for data and logs, which {@link #close} removes
+   */
+  public LocalMembers(List<String> command, LabHome home) {
+    this(command, home, Optional.empty());
+  }
+
+  /** Prepares a cluster that uses TLS on all ports if a certificate is given. */
+  public LocalMembers(
+      List<String> command, LabHome home, Optional<LoopbackCertificate> certificate) {
+    this.certificate = certificate;
+    this.http = LoopbackCertificate.httpClient(certificate);
+    this.command = List.copyOf(command);
+    this.home = home;
+    this.launcher = new Launcher(home);
+  }
+
+  /**
+   * Starts the members. On return, all of them are voters and the first one is the leader.
+   *
+   * @param founder environment variables for the first member only
+   */
+  public List<Node> start(Map<String, String> founder) throws IOException {
+    home.create();
+    Ports ports = Ports.free();
+    int members = ports.areFreeOn(address(MEMBERS)) ? MEMBERS : 1;
+    for (int number = 1; number <= members; number++) {
+      nodes.add(node(number, ports, number == 1 ? founder : Map.of()));
+    }
+    List<Member> voters = nodes.stream().map(node -> awaitStatus(node).member()).toList();
+    ClusterFormation.form(CLUSTER, nodes.getFirst().admin(), voters, LIMIT);
+    return List.copyOf(nodes);
+  }
+
+  /** Kills the members with SIGKILL, and removes their data. Thread-safe. */
+  @Override
+  public void close() {
+    launcher.close();
+    for (int number = 1; number <= MEMBERS; number++) {
+      BackgroundProcess.find(home.directory(), name(number)).ifPresent(BackgroundProcess::kill);
+    }
+    http.shutdownNow();
+    home.remove();
+  }
+
+  private Node node(int number, Ports ports, Map<String, String> environment) {
+    String address = address(number);
+    var words = new ArrayList<>(command);
+    Collections.addAll(
+        words,
+        "--name=" + number,
+        "--peer-host=127.0.0.{name}",
+        "--bind-address=" + address,
+        "--data-dir=" + home.directory().resolve("data-" + number),
+        "--client-port=" + ports.api(),
+        "--etcd-port=" + ports.etcd(),
+        "--peer-port=" + ports.peers(),
+        "--admin-port=" + ports.admin());
+    certificate.ifPresent(it -> words.add("--tls-dir=" + it.directory()));
+    String host = (certificate.isPresent() ? "https://" : "http://") + address + ":";
+    return new Node(
+        launcher.start(name(number), words, environment),
+        URI.create(host + ports.api()),
+        URI.create(host + ports.etcd()),
+        new AdminClient(http, URI.create(host + ports.admin()), TIMEOUT));
+  }
+
+  private static NodeStatus awaitStatus(Node node) {
+    Waiting.until(
+        "node",
+        node.process(),
+        LIMIT,
+        () -> node.admin().status(false) instanceof Answer.Ok<NodeStatus>);
+    return ClusterFormation.done(node.admin().status(false));
+  }
+
+  private static String name(int number) {
+    return "node-" + number;
+  }
+
+  private static String address(int number) {
+    return "127.0.0." + number;
+  }
+
+  private record Ports(int api, int peers, int admin, int etcd) {
+
+    static Ports free() {
+      return new Ports(FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next());
+    }
+
+    /** Returns whether the machine has the address at all. macOS has only 127.0.0.1. */
+    boolean areFreeOn(String address) {
+      try (var socket = new ServerSocket()) {
+        socket.bind(new InetSocketAddress(address, api));
+        return true;
+      } catch (IOException _) {
+        return false;
+      }
+    }
+  }
+}

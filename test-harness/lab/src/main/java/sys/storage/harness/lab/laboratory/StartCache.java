@@ -1,0 +1,103 @@
+package sys.storage.harness.lab.laboratory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Creates the members' start cache, which holds loaded and linked classes and method profiles (JEP
+ * 483 and 515). The cache is recorded in a training run by the founder of a small cluster, first as
+ * the leader and then as a follower. {@code bin/raft-node} uses the cache if it exists, and so does
+ * the image.
+ *
+ * <p>With the cache, a member starts in half the time, and needs half the CPU time for its first
+ * few thousand requests. That matters when several JVMs start at once on a small machine.
+ */
+public final class StartCache {
+
+  private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
+
+  /** A fixed wall-clock limit: a build must not wait longer, however busy the machine is. */
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  /**
+   * Lowers the compile thresholds to a tenth, and keeps profiling while the compilers are busy, so
+   * that a short run records complete profiles.
+   */
+  private static final String RECORD =
+      "-XX:CompileThresholdScaling=0.1 -XX:Tier3DelayOn=1000 -XX:AOTCacheOutput=";
+
+  private final TrainingCluster cluster;
+
+  /**
+   * Prepares the training run.
+   *
+   * @param command the command that starts a member; the cache is valid for its JVM options and
+   *     class path
+   */
+  public StartCache(List<String> command) throws IOException {
+    this.cluster =
+        new TrainingCluster(command, new LabHome(Files.createTempDirectory("raft-node-training-")));
+  }
+
+  /**
+   * Writes the cache to {@code file}, replacing an existing one.
+   *
+   * @throws LaboratoryException if the training run fails, or takes longer than three minutes
+   */
+  public void write(Path file) throws IOException {
+    Files.deleteIfExists(file);
+    var run = new CompletableFuture<Void>();
+    Thread.ofPlatform()
+        .daemon()
+        .name("training")
+        .start(
+            () -> {
+              try {
+                train(file);
+                run.complete(null);
+              } catch (IOException | RuntimeException e) {
+                run.completeExceptionally(e);
+              }
+            });
+    try {
+      run.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      throw new LaboratoryException(
+          "the training run took longer than %d s".formatted(LIMIT.toSeconds()), e);
+    } catch (ExecutionException e) {
+      throw new LaboratoryException(
+          "the training run failed: " + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new LaboratoryException("the training run was interrupted", e);
+    } finally {
+      abandon();
+    }
+  }
+
+  private void train(Path file) throws IOException {
+    // Quoted, since the JVM splits the variable at spaces.
+    BackgroundProcess founder =
+        cluster.start(Map.of("JDK_JAVA_OPTIONS", "%s\"%s\"".formatted(RECORD, file)));
+    cluster.exercise();
+    founder.stop(STOP_LIMIT);
+    if (!Files.exists(file)) {
+      throw new LaboratoryException("it wrote no %s:\n%s".formatted(file, founder.logTail(15)));
+    }
+  }
+
+  /** Stops the training run and removes its temporary files. Thread-safe. */
+  public void abandon() {
+    cluster.close();
+  }
+}

@@ -1,0 +1,133 @@
+package sys.storage.harness.lab.laboratory;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import sys.storage.raft.client.Consistency;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.kv.Condition;
+import sys.storage.raft.client.kv.KvClient;
+import sys.storage.raft.client.kv.KvClientOptions;
+import sys.storage.raft.client.kv.Outcome;
+import sys.storage.raft.client.tls.Authorities;
+import sys.storage.raft.client.tls.TlsFiles;
+import sys.storage.raft.client.tls.TlsMode;
+
+/** A cluster that runs a typical workload for a few seconds, so that one JVM can record it. */
+final class TrainingCluster implements AutoCloseable {
+
+  private static final int CLIENTS = 8;
+
+  /** Enough writes to get the request path compiled, both on the leader and on a follower. */
+  private static final int WRITES_PER_CLIENT = 200;
+
+  /** Enough writes to load all the classes that TLS needs. */
+  private static final int WRITES_OVER_TLS = 50;
+
+  /** The host name in the founder's certificate. */
+  private static final String FOUNDER = "localhost";
+
+  private final LocalMembers members;
+  private final Path files;
+  private List<LocalMembers.Node> nodes = List.of();
+
+  /**
+   * Prepares the cluster without starting it.
+   *
+   * @param command the command that starts a member
+   */
+  TrainingCluster(List<String> command, LabHome scratch) {
+    this.members = new LocalMembers(command, scratch);
+    this.files = scratch.directory().resolve("tls");
+    scratch.create();
+  }
+
+  /**
+   * Starts the members and returns the founder. Only the founder gets {@code environment}, and it
+   * accepts both TLS and plain text.
+   */
+  BackgroundProcess start(Map<String, String> environment) throws IOException {
+    var founder = new HashMap<>(environment);
+    founder.put(
+        "RAFT_TLS_DIR", LoopbackCertificate.write(files, TlsMode.BOTH).directory().toString());
+    nodes = members.start(founder);
+    return nodes.getFirst().process();
+  }
+
+  /** Writes and reads with several clients, then transfers leadership and repeats the load. */
+  void exercise() throws IOException {
+    load();
+    loadOverTls();
+    if (nodes.size() > 1) {
+      ClusterFormation.done(
+          nodes
+              .getFirst()
+              .admin()
+              .transferLeader(
+                  new AdminRequest.TransferLeader(
+                      LocalMembers.CLUSTER, ClusterFormation.EPOCH, Optional.empty())));
+      load();
+    }
+  }
+
+  @Override
+  public void close() {
+    members.close();
+  }
+
+  private void loadOverTls() throws IOException {
+    URI founder = URI.create("https://%s:%d".formatted(FOUNDER, nodes.getFirst().api().getPort()));
+    try (var kv =
+        new KvClient(
+            KvClientOptions.of(List.of(founder)),
+            Authorities.trust(files.resolve(TlsFiles.AUTHORITY)))) {
+      write(kv, "key-tls", WRITES_OVER_TLS);
+    }
+  }
+
+  /** Uses each API on each member, so that the founder both forwards and receives requests. */
+  private void load() {
+    loadByStream();
+    for (LocalMembers.Node node : nodes) {
+      EtcdTraffic.send(node.etcd());
+      HttpTraffic.send(node.api());
+    }
+  }
+
+  private void loadByStream() {
+    try (var kv =
+            new KvClient(KvClientOptions.of(nodes.stream().map(LocalMembers.Node::api).toList()));
+        var clients = Executors.newVirtualThreadPerTaskExecutor()) {
+      CompletableFuture.allOf(
+              IntStream.range(0, CLIENTS)
+                  .mapToObj(
+                      client ->
+                          CompletableFuture.runAsync(
+                              () -> write(kv, "key-" + client, WRITES_PER_CLIENT), clients))
+                  .toArray(CompletableFuture[]::new))
+          .join();
+    }
+  }
+
+  private static void write(KvClient kv, String key, int writes) {
+    byte[] value = "value".repeat(20).getBytes(StandardCharsets.UTF_8);
+    for (int i = 0; i < writes; i++) {
+      Outcome<?> written = kv.put(key, value);
+      if (!(written instanceof Outcome.Done<?>)) {
+        throw new LaboratoryException("a write of the training run failed: " + written);
+      }
+      if (i % 10 == 0) {
+        kv.put(key, value, new Condition.Absent());
+        kv.get(key, Consistency.LINEARIZABLE);
+      }
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package sys.storage.harness.lab.robustness;
+
+import java.io.IOException;
+import sys.storage.harness.lab.history.HistoryRecorder;
+import sys.storage.harness.lab.soak.ScalingUnderFaults;
+
+/** An ordinary run: a safe cluster is scaled under the faults that a seed chooses. */
+record RandomFaults(long seed) implements Story {
+
+  /** The faults wait for this much traffic, so that the first one meets requests under way. */
+  private static final long CALM_REVISIONS = 100;
+
+  @Override
+  public String name() {
+    return "seed-" + seed;
+  }
+
+  @Override
+  public String title() {
+    return "seed " + seed;
+  }
+
+  @Override
+  public Traffic traffic() {
+    return Traffic.of(seed);
+  }
+
+  @Override
+  public Expectation expectation() {
+    return Expectation.ACCEPTED;
+  }
+
+  @Override
+  public String play(Stage stage) throws IOException {
+    stage.awaitRevision(0, CALM_REVISIONS);
+    try (var journal = new HistoryRecorder(stage.journal())) {
+      return new ScalingUnderFaults(
+              stage.laboratory(), stage.cluster(), stage.members(), journal, stage.terminal())
+          .run(seed);
+    }
+  }
+}

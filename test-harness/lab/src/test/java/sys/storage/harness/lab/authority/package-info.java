@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.harness.lab.authority;
+
+import org.jspecify.annotations.NullMarked;

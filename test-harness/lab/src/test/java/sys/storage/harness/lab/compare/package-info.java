@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.harness.lab.compare;
+
+import org.jspecify.annotations.NullMarked;

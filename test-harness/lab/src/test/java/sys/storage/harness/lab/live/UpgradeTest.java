@@ -1,0 +1,322 @@
+package sys.storage.harness.lab.live;
+
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Isolated;
+import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.lab.laboratory.Programs;
+import sys.storage.harness.lab.load.StateReader;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.api.ReconfigStep;
+
+/** A cluster that an earlier release has made goes on under this one: {@code make test-upgrade}. */
+@Live
+@Isolated("the operator is everybody's")
+@EnabledIfSystemProperty(named = Programs.EARLIER_RELEASE, matches = ".+")
+class UpgradeTest {
+
+  /** Three members, one after the other. */
+  private static final Duration ROLL_OUT = Duration.ofMinutes(2);
+
+  private static final String DEFINITION = "manifests/crd/raftclusters.storage.sys.yaml";
+
+  @Test
+  void aClusterOfAnEarlierReleaseIsTakenOverUnderLoad(Laboratory laboratory, Clusters clusters)
+      throws IOException {
+    Process formerOperator = formerOperator(laboratory, clusters);
+    TestCluster test = create("older", laboratory, clusters);
+    var incarnations = new Incarnations();
+    var alarms = new Alarms();
+    try (var _ = laboratory.kubernetes().pods().inNamespace("default").watch(incarnations);
+        FollowingLoad _ = test.startLoad()) {
+      test.awaitWrites(100);
+      formerOperator.destroy(); // as Kubernetes does
+      formerOperator.onExit().join();
+      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      try (var _ =
+          laboratory
+              .kubernetes()
+              .resources(RaftCluster.class)
+              .inNamespace("default")
+              .watch(alarms)) {
+        laboratory.startOperator();
+        test.awaitThat("the disks belong to the RaftCluster", () -> ownsItsDisks(laboratory));
+        test.awaitThat(
+            "the new operator is content", () -> isTakenOver(laboratory) && test.atRest(3));
+        test.awaitWrites(100);
+      }
+      assertThat(alarms.reasons()).as("what the new operator has reported").isEmpty();
+      assertThat(incarnations.most()).as("pods of one name, with the new operator").isEqualTo(1);
+
+      upgrade(test, 3);
+      assertThat(incarnations.most()).as("pods of one name, with the new image").isEqualTo(2);
+      test.awaitWrites(100);
+      test.scale(5);
+      test.awaitWrites(100);
+    }
+    assertThat(test.failedOperations()).as("operations that failed at the client").isEmpty();
+    test.assertNothingLost();
+  }
+
+  @Test
+  void aMembershipChangeThatAnEarlierReleaseHasBegunIsCompleted(
+      Laboratory laboratory, Clusters clusters) throws IOException {
+    Process formerOperator = formerOperator(laboratory, clusters);
+    TestCluster test = create("halfway", laboratory, clusters);
+    var incarnations = new Incarnations();
+    try (var _ = laboratory.kubernetes().pods().inNamespace("default").watch(incarnations);
+        FollowingLoad _ = test.startLoad()) {
+      test.awaitWrites(100);
+      test.cluster().scale(5);
+      test.awaitThat(
+          "members are being changed",
+          () -> test.cluster().status().currentReconfigStep() != ReconfigStep.NONE);
+      formerOperator.destroyForcibly().onExit().join();
+      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      laboratory.startOperator();
+      test.awaitReady(5);
+      test.awaitWrites(100);
+    }
+    assertThat(incarnations.most()).as("pods of one name").isEqualTo(1);
+    assertThat(test.failedOperations()).as("operations that failed at the client").isEmpty();
+    test.assertNothingLost();
+  }
+
+  @Test
+  void anArchiveAndAStandbyContinueAcrossTheUpgrade(Laboratory laboratory, Clusters clusters)
+      throws IOException {
+    assumeTrue(
+        Files.readString(earlier().resolve(DEFINITION)).contains("replicaOf"),
+        "the earlier release has no standbys");
+    Process formerOperator = formerOperator(laboratory, clusters);
+    var archive = new BackupVolume(laboratory, clusters, "archived");
+    TestCluster primary =
+        create(
+            "archived",
+            3,
+            "  backup: {archive: true, destination: %s}\n".formatted(archive.destination()),
+            laboratory,
+            clusters);
+    TestCluster standby =
+        create(
+            "following",
+            1,
+            "  replicaOf: {endpoints: [\"http://archived-0.archived-peers.default.svc:8080\"]}\n",
+            laboratory,
+            clusters);
+    try (FollowingLoad _ = primary.startLoad()) {
+      primary.awaitWrites(100);
+      archive.awaitCopyOf(primary);
+      standby.awaitThat("the standby follows", () -> standby.reports("Replicating", "Following"));
+      formerOperator.destroy();
+      formerOperator.onExit().join();
+      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      laboratory.startOperator();
+      upgrade(standby, 1);
+      upgrade(primary, 3);
+      primary.awaitThat(
+          "the new archiver works", ROLL_OUT, () -> primary.reports("LogArchived", "Archiving"));
+      primary.awaitWrites(100);
+    }
+    primary.assertNothingLost();
+    archive.awaitCopyOf(primary);
+    long revision = primary.leader().revision();
+
+    assertThat(archive.backups())
+        .as("the earlier release's backup, which the log continues without a gap")
+        .hasSize(1);
+    var restored = new TestCluster(laboratory, "replayed");
+    clusters.afterwards(restored::close);
+    String source =
+        "  restoreFrom: {revision: %d, name: archived-%s, destination: %s}\n"
+            .formatted(
+                revision,
+                primary.cluster().status().clusterId().substring(0, 8),
+                archive.destination());
+    restored
+        .cluster()
+        .create(laboratory.parse(Definition.of("replayed", 1, Definition.NO_TLS) + source));
+    restored.awaitReady(1);
+    assertThat(keys(restored)).isEqualTo(keys(primary));
+
+    standby.cluster().patch("{\"spec\":{\"replicaOf\":null}}");
+    standby.awaitThat("the standby has taken over", () -> standby.reports("Promoted", "Lossless"));
+    assertThat(keys(standby)).isEqualTo(keys(restored));
+  }
+
+  private static Object keys(TestCluster test) {
+    return StateReader.ofCluster(test.tls(), test.apiAddresses()).entries();
+  }
+
+  private static void upgrade(TestCluster test, int replicas) {
+    test.cluster().patch("{\"spec\":{\"image\":\"%s\"}}".formatted(Programs.NODE_IMAGE));
+    test.awaitThat(
+        "the members run this release",
+        ROLL_OUT,
+        () ->
+            test.atRest(replicas)
+                && templates(test).size() == 1
+                && images(test).equals(Set.of(Programs.NODE_IMAGE)));
+  }
+
+  private static Path earlier() {
+    return Path.of(System.getProperty(Programs.EARLIER_RELEASE));
+  }
+
+  private static Process formerOperator(Laboratory laboratory, Clusters clusters)
+      throws IOException {
+    laboratory.stopOperator();
+    applyDefinition(laboratory, earlier());
+    Process operator = operator(earlier(), laboratory);
+    clusters.afterwards(operator::destroyForcibly);
+    return operator;
+  }
+
+  /** Three members of the earlier release. */
+  private static TestCluster create(String name, Laboratory laboratory, Clusters clusters) {
+    return create(name, 3, "", laboratory, clusters);
+  }
+
+  private static TestCluster create(
+      String name, int replicas, String moreSpec, Laboratory laboratory, Clusters clusters) {
+    var test = new TestCluster(laboratory, name);
+    clusters.afterwards(test::close);
+    String yaml =
+        Definition.of(name, replicas, Definition.NO_TLS)
+            .replaceAll("image: \\S+", "image: " + Programs.EARLIER_IMAGE);
+    test.cluster().create(laboratory.parse(yaml + moreSpec));
+    test.awaitReady(replicas);
+    return test;
+  }
+
+  private static void applyDefinition(Laboratory laboratory, Path checkout) throws IOException {
+    try (var text = Files.newInputStream(checkout.resolve(DEFINITION))) {
+      laboratory.kubernetes().load(text).forceConflicts().serverSideApply();
+    }
+  }
+
+  private static Process operator(Path checkout, Laboratory laboratory) throws IOException {
+    var builder =
+        new ProcessBuilder(
+                checkout.resolve("bin/raft-operator").toString(),
+                "--health-port=0",
+                "--leader-election=false")
+            .redirectErrorStream(true)
+            .redirectOutput(laboratory.home().directory().resolve("earlier-operator.log").toFile());
+    builder.environment().put("KUBECONFIG", laboratory.home().kubeconfig().toString());
+    builder.environment().put("RAFT_JAVA_HOME", System.getProperty("java.home"));
+    return builder.start();
+  }
+
+  private static boolean ownsItsDisks(Laboratory laboratory) {
+    List<PersistentVolumeClaim> claims =
+        laboratory
+            .kubernetes()
+            .persistentVolumeClaims()
+            .inNamespace("default")
+            .withLabel("storage.sys/cluster", "older")
+            .list()
+            .getItems();
+    return claims.stream()
+        .map(PersistentVolumeClaim::getMetadata)
+        .allMatch(
+            claim ->
+                claim.getOwnerReferences().isEmpty()
+                    && claim.getAnnotations().containsKey("storage.sys/raftcluster-uid"));
+  }
+
+  private static boolean isTakenOver(Laboratory laboratory) {
+    return laboratory
+        .kubernetes()
+        .apps()
+        .statefulSets()
+        .inNamespace("default")
+        .withName("older")
+        .get()
+        .getMetadata()
+        .getAnnotations()
+        .containsKey("storage.sys/pod-template-wish");
+  }
+
+  /** What the pods were made from. */
+  private static Set<String> templates(TestCluster test) {
+    return test.cluster().pods().stream()
+        .map(pod -> pod.getMetadata().getLabels().get("controller-revision-hash"))
+        .collect(toSet());
+  }
+
+  private static Set<String> images(TestCluster test) {
+    return test.cluster().pods().stream()
+        .map(pod -> pod.getSpec().getContainers().getFirst().getImage())
+        .collect(toSet());
+  }
+
+  /** What the status has said that is not so: the members serve all the time. */
+  private static final class Alarms implements Watcher<RaftCluster> {
+
+    private static final Set<String> FALSE = Set.of("QuorumLost", "FormerObjects", "PodsNotReady");
+
+    private final Set<String> reasons = ConcurrentHashMap.newKeySet();
+
+    @Override
+    public void eventReceived(Action action, RaftCluster cluster) {
+      if (action == Action.MODIFIED && cluster.getStatus() != null) {
+        cluster.getStatus().conditions().stream()
+            .map(Condition::getReason)
+            .filter(FALSE::contains)
+            .forEach(reasons::add);
+      }
+    }
+
+    @Override
+    public void onClose(WatcherException cause) {
+      throw new KubernetesClientException("the watch of the clusters ended", cause);
+    }
+
+    Set<String> reasons() {
+      return reasons;
+    }
+  }
+
+  /** How many pods of each name there have been. */
+  private static final class Incarnations implements Watcher<Pod> {
+
+    private final Map<String, Set<String>> uids = new ConcurrentHashMap<>();
+
+    @Override
+    public void eventReceived(Action action, Pod pod) {
+      if (action == Action.BOOKMARK) {
+        return; // It is about the watch, not about a pod.
+      }
+      uids.computeIfAbsent(pod.getMetadata().getName(), _ -> ConcurrentHashMap.newKeySet())
+          .add(pod.getMetadata().getUid());
+    }
+
+    @Override
+    public void onClose(WatcherException cause) {
+      throw new KubernetesClientException("the watch of the pods ended", cause);
+    }
+
+    int most() {
+      return uids.values().stream().mapToInt(Set::size).max().orElse(0);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package sys.storage.harness.lab.livepage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.lab.cluster.Cluster;
+import sys.storage.harness.lab.cluster.MemberView;
+import sys.storage.harness.lab.cluster.Members;
+import sys.storage.harness.lab.laboratory.LabHome;
+import sys.storage.harness.lab.laboratory.Laboratory;
+import sys.storage.harness.lab.laboratory.Laboratory.Ground;
+import sys.storage.harness.lab.page.Browser;
+import sys.storage.harness.patience.Eventually;
+
+/** The buttons of a cluster whose members are processes, by what the members say themselves. */
+@Tag("slow")
+class RealPageTest {
+
+  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Path ROOT = Path.of(System.getProperty("project.root", "../.."));
+
+  @Test
+  void aRealClusterIsWrittenToScaledCutHealedAndLosesItsLeader(@TempDir Path directory)
+      throws IOException {
+    try (var laboratory =
+        new Laboratory(new LabHome(directory.resolve("lab")), ROOT, Ground.EMBEDDED)) {
+      try {
+        laboratory.startForFaults(_ -> {});
+        var cluster = new Cluster(laboratory.kubernetes(), "default", "demo");
+        cluster.create(laboratory.read(Path.of("examples/raftcluster-safe.yaml")));
+        cluster.awaitReady(3, LIMIT);
+        try (var server = new PageServer(0, new RealShow(laboratory, cluster));
+            var browser = Browser.start();
+            var members = new Members(cluster, laboratory.reach(), laboratory.processes())) {
+          browser.look(1280, 1000, false);
+          browser.open(server.address());
+          play(browser, members);
+          browser.assertQuiet();
+        }
+      } finally {
+        laboratory.stop();
+      }
+    }
+  }
+
+  private static void play(Browser browser, Members members) throws IOException {
+    await(browser, ".reached .count", "✓ 3 of 3 members: a majority");
+    press(browser, "write");
+    await(browser, "#message", "k = a is written");
+    await(browser, ".entry.value", "k = a");
+
+    press(browser, "scale 5");
+    await(browser, ".reached .count", "✓ 5 of 5 members: a majority");
+    MemberView leader = members.leader().orElseThrow();
+    await(browser, ".member.leader", "term " + leader.term());
+    assertThat(leader.name()).endsWith(browser.element(".member.leader b").getText());
+
+    press(browser, "cut 2");
+    await(browser, ".reached .count", "✓ 3 of 5 members: a majority");
+    await(browser, ".missed .count", "✗ 2 of 5 members: needs 3");
+    browser.keepScreenshot("real-cut");
+    press(browser, "cut");
+    await(browser, ".reached .count", "✓ 5 of 5 members: a majority");
+
+    long term = members.leader().orElseThrow().term();
+    press(browser, "kill-leader");
+    await(browser, "#message", "Killed: demo-");
+    Eventually.await("another member leads")
+        .atMost(LIMIT)
+        .until(() -> members.leader().filter(it -> it.term() > term).isPresent());
+    await(browser, ".reached .count", "✓ 5 of 5 members: a majority");
+  }
+
+  private static void press(Browser browser, String button) {
+    browser.element("[data-press='%s']".formatted(button)).click();
+  }
+
+  /** The page may draw anew between two questions: it is asked once. */
+  private static void await(Browser browser, String selector, String text) {
+    Eventually.await(selector + " says " + text)
+        .atMost(LIMIT)
+        .until(
+            () ->
+                (Boolean)
+                    browser.run(
+                        "return [...document.querySelectorAll(arguments[0])].some(it =>"
+                            + " it.textContent.includes(arguments[1]))",
+                        selector,
+                        text));
+  }
+}

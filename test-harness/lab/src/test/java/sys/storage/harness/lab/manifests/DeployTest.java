@@ -1,0 +1,158 @@
+package sys.storage.harness.lab.manifests;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * {@code make deploy-operator deploy} with a kubectl and a kind that only say what they are asked.
+ */
+class DeployTest {
+
+  private static final Path ROOT = Path.of(System.getProperty("project.root"));
+
+  @TempDir private Path folder = Path.of("");
+
+  @BeforeEach
+  void copyTheScript() throws IOException {
+    for (String directory : List.of("bin", "tools", "target/images", "manifests")) {
+      Files.createDirectories(folder.resolve(directory));
+    }
+    Files.copy(ROOT.resolve("bin/deploy"), folder.resolve("bin/deploy"));
+    Files.writeString(folder.resolve("cluster.yaml"), "kind: RaftCluster");
+  }
+
+  @Test
+  void withoutKubectlItSaysSo() throws Exception {
+    for (String needed : List.of("sh", "dirname")) {
+      Files.createSymbolicLink(folder.resolve("tools/" + needed), program(needed));
+    }
+    assertThat(deploy(folder.resolve("tools").toString(), "operator"))
+        .isEqualTo(
+            "2 deploy: kubectl is not installed (https://kubernetes.io/docs/tasks/tools)."
+                + " make demo needs neither kubectl nor a cluster\n");
+  }
+
+  @Test
+  void withoutAClusterItNamesTheKubeconfig() throws Exception {
+    tool("kubectl", "exit 1");
+    assertThat(deploy("operator"))
+        .startsWith("2 deploy: there is no cluster in the kubeconfig (")
+        .contains("make setup-kind");
+  }
+
+  @Test
+  void aClusterThatDoesNotAnswerIsNamed() throws Exception {
+    tool(
+        "kubectl",
+        "case $1 in config) echo far-away ;; *) echo 'no route to host' >&2; exit 1 ;; esac");
+    assertThat(deploy("cluster.yaml"))
+        .isEqualTo(
+            "2 deploy: the cluster of the context far-away does not answer: no route to host\n");
+  }
+
+  @Test
+  void onKindItLoadsTheImageFirst() throws Exception {
+    tool("kubectl", "case $1 in config) echo kind-lab ;; *) echo \"kubectl $*\" ;; esac");
+    tool("kind", "echo \"kind $*\"");
+    assertThat(deploy("operator")).contains("make docker-build writes it").startsWith("2 ");
+
+    Files.createFile(folder.resolve("target/images/raft-operator.tar"));
+    assertThat(deploy("operator"))
+        .startsWith("0 ")
+        .containsSubsequence(
+            "kind load image-archive target/images/raft-operator.tar --name lab",
+            "kubectl apply --server-side --force-conflicts -k manifests",
+            "rollout status");
+  }
+
+  @Test
+  void onKindARunningOperatorIsRestartedWithTheLoadedImage() throws Exception {
+    Files.createFile(folder.resolve("target/images/raft-operator.tar"));
+    tool("kind", "true");
+    String kubectl =
+        """
+        case "$*" in
+          config*) echo %s ;;
+          *"get deployment"*) echo %s ;;
+          *) echo "kubectl $*" ;;
+        esac""";
+    tool("kubectl", kubectl.formatted("kind-lab", "deployment.apps/raftcluster-operator"));
+    assertThat(deploy("operator"))
+        .startsWith("0 ")
+        .containsSubsequence("kubectl apply", "rollout restart", "rollout status");
+
+    tool("kubectl", kubectl.formatted("kind-lab", ""));
+    assertThat(deploy("operator")).as("first install").startsWith("0 ").doesNotContain("restart");
+
+    tool("kubectl", kubectl.formatted("production", "deployment.apps/raftcluster-operator"));
+    assertThat(deploy("operator")).as("no image loaded").startsWith("0 ").doesNotContain("restart");
+  }
+
+  @Test
+  void anImageThatTheClusterDoesNotHaveIsNamed() throws Exception {
+    tool(
+        "kubectl",
+        """
+        case "$*" in
+          config*) echo elsewhere ;;
+          *rollout*) exit 1 ;;
+          "get pods"*) echo 'ImagePullBackOff local/raft-operator:latest' ;;
+        esac""");
+    assertThat(deploy("operator"))
+        .startsWith("2 ")
+        .contains(
+            "the cluster does not have the image local/raft-operator:latest: make docker-build");
+  }
+
+  @Test
+  void onlyAClusterThatTheScriptHasCreatedIsDeleted() throws Exception {
+    String label = "storage.sys/created-by=make-deploy";
+    String kubectl = "case $1 in get) echo %s ;; *) echo \"kubectl $*\" ;; esac";
+
+    tool("kubectl", kubectl.formatted(""));
+    assertThat(deploy("cluster.yaml")).startsWith("0 ").contains(label);
+
+    tool("kubectl", kubectl.formatted("raftcluster.storage.sys/production"));
+    assertThat(deploy("cluster.yaml")).startsWith("0 ").doesNotContain(label);
+    assertThat(deploy("delete"))
+        .startsWith("0 kubectl delete raftclusters -l " + label + "\n")
+        .contains("keeping production");
+  }
+
+  private static Path program(String name) {
+    return List.of("/bin", "/usr/bin").stream()
+        .map(directory -> Path.of(directory, name))
+        .filter(Files::exists)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void tool(String name, String script) throws IOException {
+    Path file = folder.resolve("tools").resolve(name);
+    Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+  }
+
+  private String deploy(String what) throws Exception {
+    return deploy(folder.resolve("tools") + ":" + System.getenv("PATH"), what);
+  }
+
+  /** Exit code and output. */
+  private String deploy(String path, String what) throws Exception {
+    var builder =
+        new ProcessBuilder("/bin/sh", folder.resolve("bin/deploy").toString(), what)
+            .redirectErrorStream(true);
+    builder.environment().put("PATH", path);
+    Process process = builder.start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    return process.waitFor() + " " + output;
+  }
+}

@@ -1,5 +1,0 @@
-/** The subcommands of {@code bin/lab}. Each parses its options and returns an exit code. */
-@NullMarked
-package sys.storage.harness.scenarios.command;
-
-import org.jspecify.annotations.NullMarked;

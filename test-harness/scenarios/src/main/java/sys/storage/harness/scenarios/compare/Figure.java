@@ -1,9 +1,0 @@
-package sys.storage.harness.scenarios.compare;
-
-/**
- * A single measured value.
- *
- * @param name what was measured
- * @param unit empty for a plain number
- */
-public record Figure(String store, String name, String unit, double value) {}

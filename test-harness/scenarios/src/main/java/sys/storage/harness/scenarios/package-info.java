@@ -1,8 +1,0 @@
-/**
- * The entry point of the command-line laboratory. The subpackages hold the programs that drive a
- * live cluster. Nothing here is needed to run the product.
- */
-@NullMarked
-package sys.storage.harness.scenarios;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package sys.storage.harness.scenarios.soak;
-
-/**
- * A fault that has taken effect.
- *
- * @param text describes the affected members, for the output
- * @param end removes the fault, and returns once its effect is over
- */
-record ActiveFault(String text, Runnable end) {}

@@ -1,8 +1,0 @@
-/**
- * The soak test: minutes of mixed load on a live cluster in safe mode, with random faults of all
- * kinds and continuous scaling. The linearizability checker then checks the clients' history.
- */
-@NullMarked
-package sys.storage.harness.scenarios.soak;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package sys.storage.harness.scenarios.authority;
-
-import org.jspecify.annotations.NullMarked;
