@@ -64,8 +64,8 @@ public final class ActionExecutor {
   public Outcome execute(RaftCluster cluster, ObservedWorkload read, Action action) {
     return switch (action) {
       case Action.Settled _, Action.Hold _, Action.RecordClusterId _ -> new Outcome.Pending();
-      case Action.Apply(ManagedObject piece, int replicas, int maxUnavailable) ->
-          apply(cluster, read, piece, replicas, maxUnavailable);
+      case Action.Apply(ManagedObject managedObject, int replicas, int maxUnavailable) ->
+          apply(cluster, read, managedObject, replicas, maxUnavailable);
       case Action.KeepCertificates(TlsSecret secret, TlsStage stage) ->
           write(
               () ->
@@ -204,11 +204,13 @@ public final class ActionExecutor {
   private Outcome apply(
       RaftCluster cluster,
       ObservedWorkload read,
-      ManagedObject piece,
+      ManagedObject managedObject,
       int replicas,
       int maxUnavailable) {
     return write(
-        () -> kubernetes.apply(cluster, piece, replicas, maxUnavailable, read.version(piece)));
+        () ->
+            kubernetes.apply(
+                cluster, managedObject, replicas, maxUnavailable, read.version(managedObject)));
   }
 
   /**

@@ -82,7 +82,7 @@ public final class ApiServerWrites implements KubernetesWrites {
   @Override
   public void apply(
       RaftCluster cluster,
-      ManagedObject piece,
+      ManagedObject managedObject,
       int replicas,
       int maxUnavailable,
       Optional<String> version) {
@@ -94,19 +94,20 @@ public final class ApiServerWrites implements KubernetesWrites {
                 .inNamespace(cluster.getMetadata().getNamespace())
                 .withName(cluster.getMetadata().getName())
                 .get());
-    boolean hasPods = piece == ManagedObject.STATEFUL_SET || piece == ManagedObject.READ_REPLICAS;
+    boolean hasPods =
+        managedObject == ManagedObject.STATEFUL_SET || managedObject == ManagedObject.READ_REPLICAS;
     var objects = new DesiredObjects(cluster, set, hasPods && givesCertificates(cluster));
     HasMetadata wanted =
-        piece == ManagedObject.ADMIN_SECRET
+        managedObject == ManagedObject.ADMIN_SECRET
             ? objects.adminSecret(adminSecret(cluster), clock.instant())
-            : objects.build(piece, replicas, maxUnavailable);
-    if (piece == ManagedObject.STATEFUL_SET) {
+            : objects.build(managedObject, replicas, maxUnavailable);
+    if (managedObject == ManagedObject.STATEFUL_SET) {
       wanted
           .getMetadata()
           .getAnnotations()
           .put(DesiredObjects.WRITTEN, clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
     }
-    if (piece.isForReadReplicas() && cluster.getSpec().readReplicas() == 0) {
+    if (managedObject.isForReadReplicas() && cluster.getSpec().readReplicas() == 0) {
       version.ifPresent(found -> delete(wanted, found, "Background"));
       return;
     }

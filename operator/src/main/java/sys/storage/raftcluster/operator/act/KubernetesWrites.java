@@ -30,7 +30,7 @@ public interface KubernetesWrites {
    */
   void apply(
       RaftCluster cluster,
-      ManagedObject piece,
+      ManagedObject managedObject,
       int replicas,
       int maxUnavailable,
       Optional<String> version);

@@ -126,7 +126,7 @@ record BackupScheduler(
   }
 
   private static boolean hasMembers(RaftCluster cluster) {
-    return cluster.getSpec().replicas() > 0 && ScheduledBackups.isBorn(cluster);
+    return cluster.getSpec().replicas() > 0 && ScheduledBackups.isCreated(cluster);
   }
 
   private static boolean isBusy(BackupHistory history) {

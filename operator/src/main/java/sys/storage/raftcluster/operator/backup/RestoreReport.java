@@ -36,7 +36,7 @@ record RestoreReport(
    * @return when to reconcile again; empty if there is nothing to wait for
    */
   Optional<Instant> work(RaftCluster cluster) {
-    if (!cluster.getSpec().restoreFrom().asked() || !ScheduledBackups.isBorn(cluster)) {
+    if (!cluster.getSpec().restoreFrom().asked() || !ScheduledBackups.isCreated(cluster)) {
       return Optional.empty(); // The birth triggers a pass.
     }
     Optional<Pod> pod = pods.own(cluster, BackupPods.nameFor(cluster));

@@ -83,14 +83,14 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   public static boolean isConcerned(RaftCluster now, RaftCluster before) {
     return !Objects.equals(now.getMetadata().getGeneration(), before.getMetadata().getGeneration())
         || !clusterId(now).equals(clusterId(before))
-        || isBorn(now) != isBorn(before);
+        || isCreated(now) != isCreated(before);
   }
 
   static String clusterId(RaftCluster cluster) {
     return cluster.getStatus() == null ? "" : cluster.getStatus().clusterId();
   }
 
-  static boolean isBorn(RaftCluster cluster) {
+  static boolean isCreated(RaftCluster cluster) {
     return cluster.getStatus() != null && StatusReader.of(cluster.getStatus()).born();
   }
 

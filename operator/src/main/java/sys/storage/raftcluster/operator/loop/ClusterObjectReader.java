@@ -186,18 +186,19 @@ record ClusterObjectReader(
   private Map<ManagedObject, HasMetadata> pieces(Finder finder) {
     var names = new Names(cluster.getMetadata().getName());
     Map<ManagedObject, HasMetadata> pieces = new EnumMap<>(ManagedObject.class);
-    for (ManagedObject piece : ManagedObject.values()) {
+    for (ManagedObject managedObject : ManagedObject.values()) {
       // Most clusters have no read replicas, so avoid asking the API server for those objects. If
       // any are left over from an earlier spec, they appear in the cache soon enough.
-      boolean leftOver = piece.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
+      boolean leftOver = managedObject.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
       Finder how = leftOver ? this::cached : finder;
-      how.find(typeOf(piece), names.of(piece)).ifPresent(object -> pieces.put(piece, object));
+      how.find(typeOf(managedObject), names.of(managedObject))
+          .ifPresent(object -> pieces.put(managedObject, object));
     }
     return pieces;
   }
 
-  private static Class<? extends HasMetadata> typeOf(ManagedObject piece) {
-    return switch (piece) {
+  private static Class<? extends HasMetadata> typeOf(ManagedObject managedObject) {
+    return switch (managedObject) {
       case ADMIN_SECRET -> Secret.class;
       case PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE -> Service.class;
       case STATEFUL_SET, READ_REPLICAS -> StatefulSet.class;

@@ -176,8 +176,12 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
 
   private void remember(RaftCluster cluster, KubernetesObjects objects, PassResult passed) {
     switch (passed.action()) {
-      case Action.Apply(ManagedObject piece, int _, int _) ->
-          remember(cluster, piece, objects.workload().wrong().get(piece), passed.outcome());
+      case Action.Apply(ManagedObject managedObject, int _, int _) ->
+          remember(
+              cluster,
+              managedObject,
+              objects.workload().wrong().get(managedObject),
+              passed.outcome());
       case Action.KeepCertificates(TlsSecret secret, TlsStage _) ->
           remember(cluster, secret, objects.workload().tls().wrong().get(secret), passed.outcome());
       case Action.StandbyCall call -> remember(cluster, call, passed.outcome());
@@ -203,7 +207,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
    * @param difference the drift that was to be repaired; null when the object had none
    */
   private void remember(
-      RaftCluster cluster, Enum<?> piece, @Nullable String difference, Outcome outcome) {
+      RaftCluster cluster, Enum<?> managedObject, @Nullable String difference, Outcome outcome) {
     Optional<RepairPause> result =
         switch (outcome) {
           case Outcome.Done _ ->
@@ -218,7 +222,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
                 .tried(
                     cluster.getMetadata().getUid(),
                     cluster.getMetadata().getGeneration(),
-                    piece,
+                    managedObject,
                     it,
                     clock.instant()));
   }

@@ -85,11 +85,11 @@ public record KubernetesObjects(
     Map<ManagedObject, HasMetadata> pieces = new EnumMap<>(ManagedObject.class);
     Map<ManagedObject, String> taken = new EnumMap<>(ManagedObject.class);
     found.forEach(
-        (piece, object) -> {
+        (managedObject, object) -> {
           if (Ownership.isForeign(cluster, object)) {
-            taken.put(piece, object.getKind() + " " + object.getMetadata().getName());
+            taken.put(managedObject, object.getKind() + " " + object.getMetadata().getName());
           } else {
-            pieces.put(piece, object);
+            pieces.put(managedObject, object);
           }
         });
     Optional<StatefulSet> set = statefulSet(pieces, ManagedObject.STATEFUL_SET);
@@ -143,19 +143,23 @@ public record KubernetesObjects(
     boolean certified = tls.stage().givesCertificates();
     var objects = new DesiredObjects(cluster, set, certified);
     var versions = new EnumMap<ManagedObject, String>(ManagedObject.class);
-    pieces.forEach((piece, found) -> versions.put(piece, found.getMetadata().getResourceVersion()));
+    pieces.forEach(
+        (managedObject, found) ->
+            versions.put(managedObject, found.getMetadata().getResourceVersion()));
     Map<ManagedObject, String> wrong = new EnumMap<>(ManagedObject.class);
     Map<ManagedObject, RepairPause> givenUp = new EnumMap<>(ManagedObject.class);
     long generation = cluster.getMetadata().getGeneration();
-    for (ManagedObject piece : ManagedObject.values()) {
-      boolean wantedNoMore = piece.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
-      if (taken.containsKey(piece) || (wantedNoMore && !pieces.containsKey(piece))) {
+    for (ManagedObject managedObject : ManagedObject.values()) {
+      boolean wantedNoMore =
+          managedObject.isForReadReplicas() && cluster.getSpec().readReplicas() == 0;
+      if (taken.containsKey(managedObject)
+          || (wantedNoMore && !pieces.containsKey(managedObject))) {
         continue;
       }
       Supplier<HasMetadata> wanted =
-          () -> objects.build(piece, replicas.orElse(0), maxUnavailable.orElse(0));
+          () -> objects.build(managedObject, replicas.orElse(0), maxUnavailable.orElse(0));
       Optional<String> difference =
-          Optional.ofNullable(pieces.get(piece))
+          Optional.ofNullable(pieces.get(managedObject))
               .map(
                   found ->
                       wantedNoMore
@@ -166,7 +170,7 @@ public record KubernetesObjects(
                                   .comparisons()
                                   .difference(
                                       cluster,
-                                      piece,
+                                      managedObject,
                                       found,
                                       set,
                                       certified,
@@ -175,9 +179,10 @@ public record KubernetesObjects(
       if (difference.isPresent()) {
         memory
             .repairs()
-            .givenUp(uid, generation, piece, now)
+            .givenUp(uid, generation, managedObject, now)
             .ifPresentOrElse(
-                reason -> givenUp.put(piece, reason), () -> wrong.put(piece, difference.get()));
+                reason -> givenUp.put(managedObject, reason),
+                () -> wrong.put(managedObject, difference.get()));
       }
     }
     if (notCreated.isPresent()
@@ -233,9 +238,9 @@ public record KubernetesObjects(
     var result = new TreeSet<String>();
     var carrying = new ArrayList<HasMetadata>(pieces.values());
     carrying.addAll(memory.certificates().last(cluster.getMetadata().getUid()).own());
-    for (HasMetadata piece : carrying) {
-      if (Ownership.isOfAnother(piece, cluster.getKind(), cluster.getMetadata().getUid())) {
-        result.add(piece.getKind() + " " + piece.getMetadata().getName());
+    for (HasMetadata managedObject : carrying) {
+      if (Ownership.isOfAnother(managedObject, cluster.getKind(), cluster.getMetadata().getUid())) {
+        result.add(managedObject.getKind() + " " + managedObject.getMetadata().getName());
       }
     }
     String set =

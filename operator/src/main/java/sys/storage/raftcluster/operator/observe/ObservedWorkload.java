@@ -80,8 +80,8 @@ public record ObservedWorkload(
   }
 
   /** Which version of an object was read; empty when there was none. */
-  public Optional<String> version(ManagedObject piece) {
-    return Optional.ofNullable(versions.get(piece));
+  public Optional<String> version(ManagedObject managedObject) {
+    return Optional.ofNullable(versions.get(managedObject));
   }
 
   /** Returns access to the members with this cluster's TLS settings and admin secrets. */

@@ -186,21 +186,23 @@ public final class Planner {
     return Stream.of(
             ManagedObject.STATEFUL_SET, ManagedObject.ADMIN_SECRET, ManagedObject.PEER_SERVICE)
         .filter(taken::containsKey)
-        .filter(piece -> piece != ManagedObject.PEER_SERVICE || !seen.recorded().born())
+        .filter(
+            managedObject -> managedObject != ManagedObject.PEER_SERVICE || !seen.recorded().born())
         .findFirst()
         .map(
-            piece ->
+            managedObject ->
                 Action.Hold.asBefore(
-                    HoldReason.NAME_TAKEN, HoldReason.nameTaken(List.of(taken.get(piece)))));
+                    HoldReason.NAME_TAKEN,
+                    HoldReason.nameTaken(List.of(taken.get(managedObject)))));
   }
 
   private static Optional<Action> objects(DesiredState desired, Observation seen) {
     ObservedWorkload workload = seen.workload();
-    for (ManagedObject piece : ManagedObject.values()) {
-      if (workload.wrong().containsKey(piece)) {
+    for (ManagedObject managedObject : ManagedObject.values()) {
+      if (workload.wrong().containsKey(managedObject)) {
         return Optional.of(
             new Action.Apply(
-                piece,
+                managedObject,
                 workload.replicas().orElse(desired.replicas()),
                 workload.maxUnavailable().orElse(0)));
       }

@@ -55,7 +55,8 @@ public final class ActionDescriptions {
       case Action.Settled _ -> "the cluster matches the spec";
       case Action.Hold(var _, String text, var _) -> text;
       case Action.RecordClusterId _ -> "record the ID of the Raft cluster";
-      case Action.Apply(ManagedObject piece, int _, int _) -> "create or repair the " + kind(piece);
+      case Action.Apply(ManagedObject managedObject, int _, int _) ->
+          "create or repair the " + kind(managedObject);
       case Action.KeepCertificates(TlsSecret secret, TlsStage stage) -> text(secret, stage);
       case Action.Scale(int from, int to) ->
           "scale the StatefulSet from %d to %d pods".formatted(from, to);
@@ -141,8 +142,8 @@ public final class ActionDescriptions {
     };
   }
 
-  static String kind(ManagedObject piece) {
-    return switch (piece) {
+  static String kind(ManagedObject managedObject) {
+    return switch (managedObject) {
       case ADMIN_SECRET -> "secret of the admin API";
       case PEER_SERVICE -> "service for peers";
       case CLIENT_SERVICE -> "service for clients";

@@ -156,8 +156,8 @@ final class HealthDiagnosis {
   private static Optional<Map.Entry<String, String>> refusedNow(ReportInputs it) {
     return it.outcome() instanceof Outcome.Failed(String _, String why)
         ? switch (it.action()) {
-          case Action.Apply(ManagedObject piece, int _, int _) ->
-              Optional.of(Map.entry(ActionDescriptions.kind(piece), why));
+          case Action.Apply(ManagedObject managedObject, int _, int _) ->
+              Optional.of(Map.entry(ActionDescriptions.kind(managedObject), why));
           case Action.KeepCertificates(TlsSecret secret, TlsStage _) ->
               Optional.of(Map.entry(ActionDescriptions.kind(secret), why));
           case Action _ -> Optional.empty();

@@ -66,13 +66,13 @@ public final class DesiredObjects {
   }
 
   /** The object as it should be, with its digest. */
-  public HasMetadata build(ManagedObject piece, int replicas, int maxUnavailable) {
-    HasMetadata object = plain(piece, replicas, maxUnavailable);
-    String digest = Digest.of(plain(piece, 0, 0));
+  public HasMetadata build(ManagedObject managedObject, int replicas, int maxUnavailable) {
+    HasMetadata object = plain(managedObject, replicas, maxUnavailable);
+    String digest = Digest.of(plain(managedObject, 0, 0));
     // Sorted, because the written object is compared as text.
     var annotations = new TreeMap<>(cluster.getSpec().annotations());
     annotations.put(DIGEST, digest);
-    if (piece == ManagedObject.STATEFUL_SET) {
+    if (managedObject == ManagedObject.STATEFUL_SET) {
       annotations.put(GENERATION, String.valueOf(cluster.getMetadata().getGeneration()));
       annotations.putAll(rolled().annotations());
     }
@@ -108,8 +108,8 @@ public final class DesiredObjects {
     return new SecretBuilder().withMetadata(metadata(name)).withType("Opaque").build();
   }
 
-  private HasMetadata plain(ManagedObject piece, int replicas, int maxUnavailable) {
-    return switch (piece) {
+  private HasMetadata plain(ManagedObject managedObject, int replicas, int maxUnavailable) {
+    return switch (managedObject) {
       case ADMIN_SECRET -> plain(names.adminSecret());
       case PEER_SERVICE -> peerService();
       case CLIENT_SERVICE -> serviceForClients(names.clientService(), Labels.voters(cluster));

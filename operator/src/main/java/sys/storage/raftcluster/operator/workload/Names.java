@@ -47,8 +47,8 @@ public record Names(String cluster) {
     return cluster + "-raft-authority";
   }
 
-  public String of(ManagedObject piece) {
-    return switch (piece) {
+  public String of(ManagedObject managedObject) {
+    return switch (managedObject) {
       case ADMIN_SECRET -> adminSecret();
       case PEER_SERVICE -> peerService();
       case CLIENT_SERVICE -> clientService();

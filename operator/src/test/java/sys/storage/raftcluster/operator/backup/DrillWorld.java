@@ -40,7 +40,7 @@ import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupSpec;
 import sys.storage.raftcluster.api.RaftBackupStatus;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.edits.CallBlows;
+import sys.storage.raftcluster.operator.edits.ApiCallFaults;
 import sys.storage.raftcluster.operator.edits.InProcessHttp;
 import sys.storage.raftcluster.operator.edits.RecordedGauges;
 import sys.storage.raftcluster.operator.observe.MemberReports;
@@ -64,13 +64,13 @@ final class DrillWorld {
   final RecordedGauges gauges = new RecordedGauges();
   final Map<String, Long> figures = gauges.values;
   private final Set<String> stamped = new HashSet<>();
-  final CallBlows blows = new CallBlows();
+  final ApiCallFaults incidents = new ApiCallFaults();
   private final ResourceApi api = new ResourceApi(new ObjectStore(10), TYPES);
 
   /** That of the operator, which may be killed. */
-  private final KubernetesClient operators = InProcessHttp.client(api, blows);
+  private final KubernetesClient operators = InProcessHttp.client(api, incidents);
 
-  private final KubernetesClient client = InProcessHttp.client(api, new CallBlows());
+  private final KubernetesClient client = InProcessHttp.client(api, new ApiCallFaults());
   private Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
   DrillWorld() {

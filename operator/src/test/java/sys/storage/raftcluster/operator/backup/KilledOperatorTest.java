@@ -18,16 +18,16 @@ class KilledOperatorTest {
   /** Lets operators look at a backup; the first of them has so many calls. */
   private boolean isKilled(String backup, int calls) {
     boolean killed = false;
-    world.blows.killAfter(calls);
+    world.incidents.killAfter(calls);
     for (int pass = 0; pass < PASSES; pass++) {
       try {
         world.backupPass(backup);
       } catch (KubernetesClientException e) {
         killed = true;
-        world.blows.killAfter(Integer.MAX_VALUE);
+        world.incidents.killAfter(Integer.MAX_VALUE);
       }
     }
-    world.blows.killAfter(Integer.MAX_VALUE);
+    world.incidents.killAfter(Integer.MAX_VALUE);
     return killed;
   }
 

@@ -192,14 +192,14 @@ class RestoreDrillsTest {
   }
 
   private boolean isKilledAfter(int calls) {
-    world.blows.killAfter(calls);
+    world.incidents.killAfter(calls);
     try {
       world.pass(DEMO);
       return false;
     } catch (KubernetesClientException e) {
       return true;
     } finally {
-      world.blows.killAfter(Integer.MAX_VALUE);
+      world.incidents.killAfter(Integer.MAX_VALUE);
     }
   }
 

@@ -62,7 +62,8 @@ final class BackupWorld {
   /** The pods that were refused in the last step. */
   final Set<String> refused = new TreeSet<>();
 
-  final KubernetesClient client = InProcessHttp.client(store.api, new CallBlows(), this::refusal);
+  final KubernetesClient client =
+      InProcessHttp.client(store.api, new ApiCallFaults(), this::refusal);
   BackupKubelet kubelet = new BackupKubelet(this);
   String validSecret = "";
   int featureLevel;

@@ -47,7 +47,7 @@ public final class EditedCluster {
   private static final WriteOptions SDK = WriteOptions.by("operator-sdk");
 
   final ResourceApi api;
-  final CallBlows blows = new CallBlows();
+  final ApiCallFaults incidents = new ApiCallFaults();
   final Members members = new Members();
   final ResourceType clusters;
   private final ControlPlane plane;
@@ -91,7 +91,7 @@ public final class EditedCluster {
     files = new MountedFiles(api);
     additions = new Additions(api);
     clusters = api.types().ofKind("storage.sys/v1", "RaftCluster").orElseThrow();
-    client = InProcessHttp.client(api, blows);
+    client = InProcessHttp.client(api, incidents);
     this.operators = operators;
     installOperator();
   }

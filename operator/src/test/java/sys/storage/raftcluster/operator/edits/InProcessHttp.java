@@ -33,7 +33,7 @@ import sys.storage.raftcluster.operator.clients.KubeClients;
 public final class InProcessHttp implements HttpClient.Factory {
 
   private final InProcessApi api;
-  private final CallBlows blows;
+  private final ApiCallFaults incidents;
 
   private final Gate gate;
 
@@ -44,18 +44,18 @@ public final class InProcessHttp implements HttpClient.Factory {
     Optional<String> refusal(String method, String path, String body);
   }
 
-  InProcessHttp(InProcessApi api, CallBlows blows, Gate gate) {
+  InProcessHttp(InProcessApi api, ApiCallFaults incidents, Gate gate) {
     this.gate = gate;
     this.api = api;
-    this.blows = blows;
+    this.incidents = incidents;
   }
 
   /** Makes a client of an API server in this process. */
-  public static KubernetesClient client(ResourceApi api, CallBlows blows) {
-    return client(api, blows, (_, _, _) -> Optional.empty());
+  public static KubernetesClient client(ResourceApi api, ApiCallFaults incidents) {
+    return client(api, incidents, (_, _, _) -> Optional.empty());
   }
 
-  static KubernetesClient client(ResourceApi api, CallBlows blows, Gate gate) {
+  static KubernetesClient client(ResourceApi api, ApiCallFaults incidents, Gate gate) {
     Config config =
         new ConfigBuilder(Config.empty())
             .withMasterUrl("http://in-process")
@@ -63,7 +63,7 @@ public final class InProcessHttp implements HttpClient.Factory {
             .withRequestRetryBackoffLimit(0)
             .build();
     return KubeClients.builder(config)
-        .withHttpClientFactory(new InProcessHttp(new InProcessApi(api), blows, gate))
+        .withHttpClientFactory(new InProcessHttp(new InProcessApi(api), incidents, gate))
         .build();
   }
 
@@ -104,7 +104,7 @@ public final class InProcessHttp implements HttpClient.Factory {
     public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
         StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
       try {
-        Answer answer = factory.blows.around(() -> factory.answer(request));
+        Answer answer = factory.incidents.around(() -> factory.answer(request));
         return CompletableFuture.completedFuture(
             new Response(
                 request, answer.code(), new Body(answer.body().getBytes(UTF_8), consumer)));
@@ -130,7 +130,7 @@ public final class InProcessHttp implements HttpClient.Factory {
     Optional<String> refusal =
         gate.refusal(request.method(), request.uri().getPath(), body == null ? "" : body);
     if (refusal.isPresent()) {
-      return CallBlows.refusal(403, "Forbidden", refusal.get());
+      return ApiCallFaults.refusal(403, "Forbidden", refusal.get());
     }
     return api.answer(
         request.method(),

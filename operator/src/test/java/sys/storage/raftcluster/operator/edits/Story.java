@@ -29,7 +29,7 @@ public final class Story {
 
   private final EditedCluster cluster;
   private final SplittableRandom random;
-  private final Hands hands;
+  private final OtherWriters otherWriters;
   private final List<String> told = new ArrayList<>();
   private int replicas = 3;
   private int gibibytes = 1;
@@ -37,7 +37,7 @@ public final class Story {
   public Story(EditedCluster cluster, long seed) {
     this.cluster = cluster;
     this.random = new SplittableRandom(seed);
-    this.hands = new Hands(cluster.api, cluster.members, random);
+    this.otherWriters = new OtherWriters(cluster.api, cluster.members, random);
   }
 
   /** A user applies the manifest, and the cluster is born. */
@@ -74,16 +74,16 @@ public final class Story {
         }
         case 1 -> {
           told.add("calls fail");
-          cluster.blows.begin(random);
+          cluster.incidents.begin(random);
         }
-        default -> hands.touch().ifPresent(told::add);
+        default -> otherWriters.touch().ifPresent(told::add);
       }
       int passes = random.nextInt(4);
       for (int pass = 0; pass < passes; pass++) {
         cluster.pass();
       }
     }
-    cluster.blows.end();
+    cluster.incidents.end();
     settle();
   }
 

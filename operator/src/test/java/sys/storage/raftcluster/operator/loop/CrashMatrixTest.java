@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.ReconfigStep;
-import sys.storage.raftcluster.operator.model.Mishap;
+import sys.storage.raftcluster.operator.model.CallFault;
 import sys.storage.raftcluster.operator.model.Run;
 import sys.storage.raftcluster.operator.model.World;
 
@@ -70,7 +70,7 @@ class CrashMatrixTest {
                     cell.toString(),
                     () -> {
                       var change = new Change(0, 3);
-                      change.run.mishaps.plan(cell.call, cell.mishap);
+                      change.run.callFaults.plan(cell.call, cell.callFault);
                       change.run.untilSettled(LIMIT);
                       assertThat(
                               change.world.effects().stream()
@@ -96,7 +96,7 @@ class CrashMatrixTest {
   private static void check(
       int from, int to, List<String> effects, List<ReconfigStep> steps, Cell cell) {
     var change = new Change(from, to);
-    change.run.mishaps.plan(cell.call, cell.mishap);
+    change.run.callFaults.plan(cell.call, cell.callFault);
     change.run.untilSettled(LIMIT);
     assertThat(change.world.effects()).isEqualTo(effects);
     assertThat(change.world.writes.shownSteps()).containsSubsequence(steps);
@@ -108,14 +108,14 @@ class CrashMatrixTest {
   private static Stream<Cell> each(int calls) {
     var cells = new ArrayList<Cell>();
     for (int call = 1; call <= calls; call++) {
-      for (Mishap mishap : Mishap.values()) {
-        cells.add(new Cell(call, mishap));
+      for (CallFault callFault : CallFault.values()) {
+        cells.add(new Cell(call, callFault));
       }
     }
     return cells.stream();
   }
 
-  private record Cell(int call, Mishap mishap) {}
+  private record Cell(int call, CallFault callFault) {}
 
   /** A cluster at rest that has just been asked for another size. */
   private static final class Change {
@@ -135,9 +135,9 @@ class CrashMatrixTest {
     }
 
     int undisturbed() {
-      int before = run.mishaps.calls();
+      int before = run.callFaults.calls();
       run.untilSettled(LIMIT);
-      return run.mishaps.calls() - before;
+      return run.callFaults.calls() - before;
     }
   }
 }

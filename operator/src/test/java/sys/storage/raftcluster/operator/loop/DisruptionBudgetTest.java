@@ -52,10 +52,10 @@ class DisruptionBudgetTest {
     walk(from, to, world -> world.annotate(Annotations.REPLACE_MEMBER, Optional.of("demo-0")));
   }
 
-  private static void walk(int from, int to, Consumer<World> blow) {
+  private static void walk(int from, int to, Consumer<World> incident) {
     Run run = new Run(new World(Specs.replicas(from))).untilSettled(LIMIT);
     World world = run.world;
-    blow.accept(world);
+    incident.accept(world);
     world.specify(Specs.replicas(to));
     for (int i = 0; i < PASSES; i++) {
       run.pass();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.Phase;
-import sys.storage.raftcluster.operator.model.Mishap;
+import sys.storage.raftcluster.operator.model.CallFault;
 import sys.storage.raftcluster.operator.model.Run;
 import sys.storage.raftcluster.operator.model.World;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
@@ -46,20 +46,20 @@ class HibernationMatrixTest {
     var tests = new ArrayList<DynamicTest>();
     for (int passes = 0; passes < 14; passes++) {
       for (int call = 1; call < 6; call++) {
-        for (Mishap mishap : Mishap.values()) {
+        for (CallFault callFault : CallFault.values()) {
           int before = passes;
           int number = call;
           tests.add(
               dynamicTest(
-                  "%d passes, then call %d %s".formatted(passes, call, mishap),
-                  () -> sleepsAndWakes(before, number, mishap)));
+                  "%d passes, then call %d %s".formatted(passes, call, callFault),
+                  () -> sleepsAndWakes(before, number, callFault)));
         }
       }
     }
     return tests.stream();
   }
 
-  private static void sleepsAndWakes(int passes, int call, Mishap mishap) {
+  private static void sleepsAndWakes(int passes, int call, CallFault callFault) {
     Run run = ofThree();
     World world = run.world;
     world.specify(Specs.replicas(5));
@@ -67,12 +67,12 @@ class HibernationMatrixTest {
       run.pass();
     }
     world.specify(Specs.replicas(0));
-    run.mishaps.plan(call, mishap);
+    run.callFaults.plan(call, callFault);
     untilAsleep(run);
     List<String> disks = world.disks();
     assertThat(world.isJoint()).isFalse();
     world.specify(Specs.replicas(4));
-    run.mishaps.plan(call, mishap);
+    run.callFaults.plan(call, callFault);
     run.untilSettled(LIMIT);
     assertThat(world.voters()).containsExactly("demo-0", "demo-1", "demo-2", "demo-3");
     assertThat(world.disks()).containsAll(disks.subList(0, 3));

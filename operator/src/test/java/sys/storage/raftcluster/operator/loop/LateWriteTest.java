@@ -23,7 +23,7 @@ class LateWriteTest {
     Run run = settled(5);
     run.world.specify(Specs.replicas(3));
     passUntilLast(run, Action.LeaveJoint.class);
-    run.mishaps.holdBackNext("apply");
+    run.callFaults.holdBackNext("apply");
     passUntilHeldBack(run);
     run.world.specify(Specs.replicas(5));
     passUntilLearners(run);
@@ -35,7 +35,7 @@ class LateWriteTest {
   void aLateRepairIsRefusedOnceTheClusterHasGrown() {
     Run run = settled(3);
     run.world.specify(Specs.replicas(3));
-    run.mishaps.holdBackNext("apply");
+    run.callFaults.holdBackNext("apply");
     passUntilHeldBack(run);
     run.world.specify(Specs.replicas(5));
     passUntilLearners(run);
@@ -47,7 +47,7 @@ class LateWriteTest {
   void aLateGrowthIsRefusedOnceTheClaimHasGrownFurther() {
     Run run = settled(3);
     run.world.specify(Specs.asked(3, 3, false, false));
-    run.mishaps.holdBackNext("growClaim");
+    run.callFaults.holdBackNext("growClaim");
     passUntilHeldBack(run);
     run.world.specify(Specs.asked(3, 4, false, false));
     run.untilSettled(LIMIT);
@@ -61,7 +61,7 @@ class LateWriteTest {
 
   private static void assertRefused(Run run) {
     assertThatExceptionOfType(KubernetesClientException.class)
-        .isThrownBy(run.mishaps::arrive)
+        .isThrownBy(run.callFaults::arrive)
         .withMessageContaining("modified");
     run.untilSettled(LIMIT);
   }
@@ -76,10 +76,10 @@ class LateWriteTest {
   }
 
   private static void passUntilHeldBack(Run run) {
-    for (int i = 0; i < LIMIT && !run.mishaps.hasUnderWay(); i++) {
+    for (int i = 0; i < LIMIT && !run.callFaults.hasUnderWay(); i++) {
       run.pass();
     }
-    assertThat(run.mishaps.hasUnderWay()).isTrue();
+    assertThat(run.callFaults.hasUnderWay()).isTrue();
   }
 
   private static void passUntilLearners(Run run) {

@@ -13,22 +13,23 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.lifecycle.AfterContainer;
-import sys.storage.raftcluster.operator.model.Blow;
-import sys.storage.raftcluster.operator.model.Blows;
+import sys.storage.raftcluster.operator.model.Incident;
+import sys.storage.raftcluster.operator.model.Incidents;
 import sys.storage.raftcluster.operator.model.Rare;
 import sys.storage.raftcluster.operator.model.Sequence;
 
 /**
  * Whatever users, machines, networks, killers and other operators do to a cluster, in whatever
  * order: the safety rules hold at each step, and once all leave it alone it becomes what was asked
- * for last. {@code make test-planner SEQUENCES=n} runs it at length, each time with other blows.
+ * for last. {@code make test-planner SEQUENCES=n} runs it at length, each time with other
+ * incidents.
  */
 class PlannerModelTest {
 
   /** So many sequences meet everything. */
   private static final long ENOUGH = 2_000;
 
-  /** What the blows are drawn from; jqwik's own seed, which is fixed, draws how many. */
+  /** What the incidents are drawn from; jqwik's own seed, which is fixed, draws how many. */
   private static final long SEED = Long.getLong("planner.seed", 1);
 
   private static final Map<Rare, Integer> MET = new EnumMap<>(Rare.class);
@@ -36,9 +37,10 @@ class PlannerModelTest {
   private static long passes;
 
   @Property(seed = "1")
-  void theRulesHoldAndAClusterThatIsLeftAloneSettles(@ForAll("blows") List<Blow> blows) {
+  void theRulesHoldAndAClusterThatIsLeftAloneSettles(
+      @ForAll("incidents") List<Incident> incidents) {
     var sequence = new Sequence();
-    sequence.play(blows);
+    sequence.play(incidents);
     sequences++;
     passes += sequence.passes();
     sequence.world().met().forEach((rare, times) -> MET.merge(rare, times, Integer::sum));
@@ -50,11 +52,11 @@ class PlannerModelTest {
     new Sequence()
         .play(
             List.of(
-                new Blow.Passes(5),
-                new Blow.DeleteClaimUnderPod(0),
-                new Blow.Passes(3),
-                new Blow.StaleClaims(5),
-                new Blow.Replicas(0)));
+                new Incident.Passes(5),
+                new Incident.DeleteClaimUnderPod(0),
+                new Incident.Passes(3),
+                new Incident.StaleClaims(5),
+                new Incident.Replicas(0)));
   }
 
   /** A call that begins a cluster and arrives late would found a second one on an empty disk. */
@@ -63,12 +65,12 @@ class PlannerModelTest {
     new Sequence()
         .play(
             List.of(
-                new Blow.Passes(3),
-                new Blow.NoRoom(2),
-                new Blow.Replace(0),
-                new Blow.Wipe(6),
-                new Blow.Overtaken(4, new Blow.Recover(), 11),
-                new Blow.Passes(4)));
+                new Incident.Passes(3),
+                new Incident.NoRoom(2),
+                new Incident.Replace(0),
+                new Incident.Wipe(6),
+                new Incident.Overtaken(4, new Incident.Recover(), 11),
+                new Incident.Passes(4)));
   }
 
   /**
@@ -79,13 +81,13 @@ class PlannerModelTest {
     new Sequence()
         .play(
             List.of(
-                new Blow.Passes(12),
-                new Blow.Wipe(1),
-                new Blow.Passes(2),
-                new Blow.NewTemplate(false),
-                new Blow.LosePod(1),
-                new Blow.Passes(2),
-                new Blow.DeleteClaimUnderPod(1)));
+                new Incident.Passes(12),
+                new Incident.Wipe(1),
+                new Incident.Passes(2),
+                new Incident.NewTemplate(false),
+                new Incident.LosePod(1),
+                new Incident.Passes(2),
+                new Incident.DeleteClaimUnderPod(1)));
   }
 
   /** An informer that is late would hide that only the pod keeps the claim alive. */
@@ -94,17 +96,17 @@ class PlannerModelTest {
     new Sequence()
         .play(
             List.of(
-                new Blow.Replicas(1),
-                new Blow.Passes(4),
-                new Blow.NewTemplate(false),
-                new Blow.StaleWorkload(8),
-                new Blow.StaleClaims(7),
-                new Blow.LosePod(2),
-                new Blow.DeleteClaimUnderPod(0),
-                new Blow.Drain(3, 1),
-                new Blow.Passes(1),
-                new Blow.Crash(3),
-                new Blow.Passes(2)));
+                new Incident.Replicas(1),
+                new Incident.Passes(4),
+                new Incident.NewTemplate(false),
+                new Incident.StaleWorkload(8),
+                new Incident.StaleClaims(7),
+                new Incident.LosePod(2),
+                new Incident.DeleteClaimUnderPod(0),
+                new Incident.Drain(3, 1),
+                new Incident.Passes(1),
+                new Incident.Crash(3),
+                new Incident.Passes(2)));
   }
 
   /** A new voter has not been ready yet when the leader goes, and the next template cannot run. */
@@ -113,13 +115,13 @@ class PlannerModelTest {
     new Sequence()
         .play(
             List.of(
-                new Blow.Passes(13),
-                new Blow.Silence(1),
-                new Blow.Passes(1),
-                new Blow.Crash(0),
-                new Blow.NewTemplate(false),
-                new Blow.Paused(false),
-                new Blow.Passes(5)));
+                new Incident.Passes(13),
+                new Incident.Silence(1),
+                new Incident.Passes(1),
+                new Incident.Crash(0),
+                new Incident.NewTemplate(false),
+                new Incident.Paused(false),
+                new Incident.Passes(5)));
   }
 
   /** A member that does not know that it was removed would found a second cluster. */
@@ -128,22 +130,22 @@ class PlannerModelTest {
     new Sequence()
         .play(
             List.of(
-                new Blow.Replicas(6),
-                new Blow.Overtaken(1, new Blow.Crash(4), 13),
-                new Blow.StaleClaims(2),
-                new Blow.Passes(4),
-                new Blow.Replicas(5),
-                new Blow.ScaleByHand(0),
-                new Blow.StaleWorkload(1),
-                new Blow.Passes(10),
-                new Blow.Replicas(1),
-                new Blow.LosePod(5),
-                new Blow.Passes(4),
-                new Blow.Replicas(7),
-                new Blow.ForceNewCluster(3, Blow.Others.SPLIT_OFF),
-                new Blow.Replicas(6),
-                new Blow.NoRoom(6),
-                new Blow.Passes(7)));
+                new Incident.Replicas(6),
+                new Incident.Overtaken(1, new Incident.Crash(4), 13),
+                new Incident.StaleClaims(2),
+                new Incident.Passes(4),
+                new Incident.Replicas(5),
+                new Incident.ScaleByHand(0),
+                new Incident.StaleWorkload(1),
+                new Incident.Passes(10),
+                new Incident.Replicas(1),
+                new Incident.LosePod(5),
+                new Incident.Passes(4),
+                new Incident.Replicas(7),
+                new Incident.ForceNewCluster(3, Incident.Others.SPLIT_OFF),
+                new Incident.Replicas(6),
+                new Incident.NoRoom(6),
+                new Incident.Passes(7)));
   }
 
   /** The only member that answers was removed before the pod's member became a voter. */
@@ -152,26 +154,26 @@ class PlannerModelTest {
     new Sequence()
         .play(
             List.of(
-                new Blow.Passes(6),
-                new Blow.StaleClaims(7),
-                new Blow.Meanwhile(4, new Blow.DeleteClaimUnderPod(1)),
-                new Blow.Passes(11),
-                new Blow.Replicas(2),
-                new Blow.Passes(5),
-                new Blow.Recover(),
-                new Blow.Crash(1),
-                new Blow.NewTemplate(true),
-                new Blow.Silence(0),
-                new Blow.Passes(6)));
+                new Incident.Passes(6),
+                new Incident.StaleClaims(7),
+                new Incident.Meanwhile(4, new Incident.DeleteClaimUnderPod(1)),
+                new Incident.Passes(11),
+                new Incident.Replicas(2),
+                new Incident.Passes(5),
+                new Incident.Recover(),
+                new Incident.Crash(1),
+                new Incident.NewTemplate(true),
+                new Incident.Silence(0),
+                new Incident.Passes(6)));
   }
 
   @Provide
-  Arbitrary<List<Blow>> blows() {
+  Arbitrary<List<Incident>> incidents() {
     return Arbitraries.randomValue(
-            random -> Blows.any(new SplittableRandom(SEED ^ random.nextLong())))
+            random -> Incidents.any(new SplittableRandom(SEED ^ random.nextLong())))
         .list()
-        .ofMinSize(Blows.FEWEST)
-        .ofMaxSize(Blows.MOST);
+        .ofMinSize(Incidents.FEWEST)
+        .ofMaxSize(Incidents.MOST);
   }
 
   @AfterContainer

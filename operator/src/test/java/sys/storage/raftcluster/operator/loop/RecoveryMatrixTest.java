@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.Phase;
-import sys.storage.raftcluster.operator.model.Mishap;
+import sys.storage.raftcluster.operator.model.CallFault;
 import sys.storage.raftcluster.operator.model.Run;
 import sys.storage.raftcluster.operator.model.World;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
@@ -39,29 +39,29 @@ class RecoveryMatrixTest {
   @TestFactory
   Stream<DynamicTest> itGoesOnAloneAndGrowsAgain() {
     Run undisturbed = oneIsLeft();
-    int before = undisturbed.mishaps.calls();
+    int before = undisturbed.callFaults.calls();
     order(undisturbed.world);
     undisturbed.untilSettled(LIMIT);
-    int calls = undisturbed.mishaps.calls() - before;
+    int calls = undisturbed.callFaults.calls() - before;
     assertThat(calls).isGreaterThan(12);
     var tests = new ArrayList<DynamicTest>();
     for (int call = 1; call <= calls; call++) {
-      for (Mishap mishap : Mishap.values()) {
+      for (CallFault callFault : CallFault.values()) {
         int number = call;
-        tests.add(dynamicTest("%d %s".formatted(call, mishap), () -> check(number, mishap)));
+        tests.add(dynamicTest("%d %s".formatted(call, callFault), () -> check(number, callFault)));
       }
     }
     return tests.stream();
   }
 
-  private static void check(int call, Mishap mishap) {
+  private static void check(int call, CallFault callFault) {
     Run run = oneIsLeft();
     World world = run.world;
     String former = world.status().clusterId();
     String survivor = world.disks().get(1);
     world.effects().clear();
     order(world);
-    run.mishaps.plan(call, mishap);
+    run.callFaults.plan(call, callFault);
     run.untilSettled(LIMIT);
     assertThat(world.effects().getFirst()).isEqualTo("ForceNewCluster demo-1");
     assertThat(world.effects()).filteredOn(it -> it.startsWith("Force")).hasSize(1);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.Annotations;
-import sys.storage.raftcluster.operator.model.Mishap;
+import sys.storage.raftcluster.operator.model.CallFault;
 import sys.storage.raftcluster.operator.model.Run;
 import sys.storage.raftcluster.operator.model.World;
 
@@ -93,35 +93,37 @@ class ReplacementMatrixTest {
     assertThat(calls(world -> world.deleteClaimUnderPod(1))).isGreaterThan(8);
   }
 
-  private static Stream<DynamicTest> matrix(Consumer<World> blow, List<String> effects) {
+  private static Stream<DynamicTest> matrix(Consumer<World> incident, List<String> effects) {
     var tests = new ArrayList<DynamicTest>();
-    int calls = calls(blow);
+    int calls = calls(incident);
     for (int call = 1; call <= calls; call++) {
-      for (Mishap mishap : Mishap.values()) {
+      for (CallFault callFault : CallFault.values()) {
         int number = call;
         tests.add(
             dynamicTest(
-                "%d %s".formatted(call, mishap), () -> check(blow, effects, number, mishap)));
+                "%d %s".formatted(call, callFault),
+                () -> check(incident, effects, number, callFault)));
       }
     }
     return tests.stream();
   }
 
-  private static int calls(Consumer<World> blow) {
+  private static int calls(Consumer<World> incident) {
     Run run = atRest();
-    int before = run.mishaps.calls();
-    blow.accept(run.world);
+    int before = run.callFaults.calls();
+    incident.accept(run.world);
     run.untilSettled(LIMIT);
-    return run.mishaps.calls() - before;
+    return run.callFaults.calls() - before;
   }
 
-  private static void check(Consumer<World> blow, List<String> effects, int call, Mishap mishap) {
+  private static void check(
+      Consumer<World> incident, List<String> effects, int call, CallFault callFault) {
     Run run = atRest();
     World world = run.world;
     List<String> before = world.disks();
-    blow.accept(world);
+    incident.accept(world);
     world.effects().clear();
-    run.mishaps.plan(call, mishap);
+    run.callFaults.plan(call, callFault);
     run.untilSettled(LIMIT);
     assertThat(world.effects()).isEqualTo(effects);
     assertThat(world.annotation(Annotations.REPLACE_MEMBER)).isEmpty();

@@ -37,8 +37,8 @@ final class FakePieces {
   }
 
   /** Empty when there is no such piece yet. */
-  Optional<String> version(ManagedObject piece) {
-    return Optional.ofNullable(versions.get(piece));
+  Optional<String> version(ManagedObject managedObject) {
+    return Optional.ofNullable(versions.get(managedObject));
   }
 
   void serviceIsWritten(ManagedObject service) {
@@ -64,7 +64,7 @@ final class FakePieces {
     }
   }
 
-  private void changed(ManagedObject piece) {
-    versions.put(piece, Integer.toString(++version));
+  private void changed(ManagedObject managedObject) {
+    versions.put(managedObject, Integer.toString(++version));
   }
 }

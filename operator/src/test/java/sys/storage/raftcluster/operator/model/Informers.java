@@ -61,9 +61,9 @@ final class Informers {
   private ObservedWorkload workload() {
     FakePieces.Facts facts = staleFacts.orElseGet(world.pieces::facts);
     Map<ManagedObject, String> wrong = new EnumMap<>(ManagedObject.class);
-    for (ManagedObject piece : ManagedObject.values()) {
-      if (!piece.isForReadReplicas() && !facts.versions().containsKey(piece)) {
-        wrong.put(piece, "missing");
+    for (ManagedObject managedObject : ManagedObject.values()) {
+      if (!managedObject.isForReadReplicas() && !facts.versions().containsKey(managedObject)) {
+        wrong.put(managedObject, "missing");
       }
     }
     if (world.pieces.maxUnavailable().isPresent()) {

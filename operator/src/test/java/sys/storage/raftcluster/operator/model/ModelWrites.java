@@ -59,16 +59,16 @@ public final class ModelWrites implements KubernetesWrites {
   @Override
   public void apply(
       RaftCluster owner,
-      ManagedObject piece,
+      ManagedObject managedObject,
       int wantedReplicas,
       int wantedUnavailable,
       Optional<String> read) {
-    world.rules.pausedIsLeftAlone("apply " + piece);
-    requireCurrent(read, world.pieces.version(piece));
+    world.rules.pausedIsLeftAlone("apply " + managedObject);
+    requireCurrent(read, world.pieces.version(managedObject));
     count++;
-    switch (piece) {
+    switch (managedObject) {
       case ADMIN_SECRET, PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE, READ_REPLICAS ->
-          world.pieces.serviceIsWritten(piece);
+          world.pieces.serviceIsWritten(managedObject);
       case DISRUPTION_BUDGET -> {
         world.pieces.budgetIsWritten(wantedUnavailable);
         world.rules.budgetIsWritten();

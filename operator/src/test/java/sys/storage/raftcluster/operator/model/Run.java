@@ -24,7 +24,7 @@ public final class Run {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   public final World world;
-  public final MishapSource mishaps = new MishapSource();
+  public final CallFaultInjector callFaults = new CallFaultInjector();
   public final List<Action> actions = new ArrayList<>();
 
   /** Raised when another operator takes over. */
@@ -40,15 +40,15 @@ public final class Run {
   /**
    * One pass of an operator that has just been started: it can not remember anything.
    *
-   * @return what it did; empty when a mishap ended the pass
+   * @return what it did; empty when a call fault ended the pass
    */
   public Optional<Action> pass() {
     now = now.plus(Duration.ofSeconds(1));
     long ownEpoch = epoch;
     world.newestEpoch = epoch;
     AdminClients nodes =
-        address -> mishaps.around(node(world.names.ordinal(address).orElseThrow()));
-    var writes = mishaps.around(world.writes);
+        address -> callFaults.around(node(world.names.ordinal(address).orElseThrow()));
+    var writes = callFaults.around(world.writes);
     var reconciliation =
         new Reconciliation(
             new NodeObserver(nodes, Runnable::run),
@@ -62,9 +62,9 @@ public final class Run {
       action =
           Optional.of(
               reconciliation.pass(world.resource.read(), world.informers.objects()).action());
-    } catch (Mishap.Killed | KubernetesClientException e) {
+    } catch (CallFault.Killed | KubernetesClientException e) {
       // The next pass is another operator's, or the same one's next attempt.
-      if (e instanceof Mishap.Killed) {
+      if (e instanceof CallFault.Killed) {
         world.met(Rare.KILLED);
       }
     } catch (InterruptedException e) {

@@ -13,9 +13,9 @@ import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 
 /**
- * One cluster from its birth, under blows, to the end: then everything is well again, nobody asks
- * for anything new, and it must become what was asked for last (eventually stable reconciliation,
- * the property of Anvil, OSDI 2024).
+ * One cluster from its birth, under incidents, to the end: then everything is well again, nobody
+ * asks for anything new, and it must become what was asked for last (eventually stable
+ * reconciliation, the property of Anvil, OSDI 2024).
  */
 public final class Sequence {
 
@@ -37,12 +37,12 @@ public final class Sequence {
   }
 
   /**
-   * Plays the blows and waits for peace.
+   * Plays the incidents and waits for peace.
    *
    * @throws Broken when a rule does not hold
    */
-  public void play(List<Blow> blows) {
-    blows.forEach(this::strike);
+  public void play(List<Incident> incidents) {
+    incidents.forEach(this::strike);
     makePeace();
     if (replicas == 0) {
       fallAsleep();
@@ -63,67 +63,67 @@ public final class Sequence {
     return passes;
   }
 
-  private void strike(Blow blow) {
-    switch (blow) {
-      case Blow.Passes(int count) -> pass(count);
-      case Blow.Replicas(int wanted) -> {
+  private void strike(Incident incident) {
+    switch (incident) {
+      case Incident.Passes(int count) -> pass(count);
+      case Incident.Replicas(int wanted) -> {
         replicas = wanted;
         specify();
       }
-      case Blow.Storage(int wanted) -> {
+      case Incident.Storage(int wanted) -> {
         if (wanted > gibibytes) { // the API server refuses to make it smaller
           world.met(Rare.STORAGE_GROWN);
           gibibytes = wanted;
           specify();
         }
       }
-      case Blow.Paused(boolean now) -> {
+      case Incident.Paused(boolean now) -> {
         if (now && world.isJoint()) {
           world.met(Rare.PAUSED_IN_JOINT);
         }
         paused = now;
         specify();
       }
-      case Blow.RetainStorage(boolean now) -> {
+      case Incident.RetainStorage(boolean now) -> {
         retain = now;
         specify();
       }
-      case Blow.NewTemplate(boolean runs) -> newTemplate(runs);
-      case Blow.Replace(int ordinal) -> {
+      case Incident.NewTemplate(boolean runs) -> newTemplate(runs);
+      case Incident.Replace(int ordinal) -> {
         world.met(Rare.REPLACED);
         world.annotate(REPLACE_MEMBER, Optional.of(world.names.pod(ordinal)));
       }
-      case Blow.ForceNewCluster(int ordinal, var others) -> forceNewCluster(ordinal, others);
-      case Blow.ScaleByHand(int count) -> disturbances.scaleByHand(count);
-      case Blow.Wipe(int ordinal) -> world.wipe(ordinal);
-      case Blow.DeleteClaimUnderPod(int ordinal) -> disturbances.deleteClaimUnderPod(ordinal);
-      case Blow.Drain(int ordinal, int pods) ->
+      case Incident.ForceNewCluster(int ordinal, var others) -> forceNewCluster(ordinal, others);
+      case Incident.ScaleByHand(int count) -> disturbances.scaleByHand(count);
+      case Incident.Wipe(int ordinal) -> world.wipe(ordinal);
+      case Incident.DeleteClaimUnderPod(int ordinal) -> disturbances.deleteClaimUnderPod(ordinal);
+      case Incident.Drain(int ordinal, int pods) ->
           IntStream.range(ordinal, ordinal + pods).forEach(disturbances::evict);
-      case Blow.Crash(int ordinal) -> disturbances.crash(ordinal);
-      case Blow.LosePod(int ordinal) -> disturbances.losePod(ordinal);
-      case Blow.NoRoom(int ordinal) -> world.unschedulable.add(ordinal);
-      case Blow.CutOff(int ordinal) -> disturbances.cutOff(ordinal);
-      case Blow.Silence(int ordinal) -> world.silence(ordinal);
-      case Blow.MoveLeader(int choice) -> world.moveLeader(choice);
-      case Blow.Recover _ -> world.recoverAll();
-      case Blow.StaleWorkload(int count) -> {
+      case Incident.Crash(int ordinal) -> disturbances.crash(ordinal);
+      case Incident.LosePod(int ordinal) -> disturbances.losePod(ordinal);
+      case Incident.NoRoom(int ordinal) -> world.unschedulable.add(ordinal);
+      case Incident.CutOff(int ordinal) -> disturbances.cutOff(ordinal);
+      case Incident.Silence(int ordinal) -> world.silence(ordinal);
+      case Incident.MoveLeader(int choice) -> world.moveLeader(choice);
+      case Incident.Recover _ -> world.recoverAll();
+      case Incident.StaleWorkload(int count) -> {
         world.informers.freezeWorkload();
         staleFor = Math.max(staleFor, count);
       }
-      case Blow.StaleClaims(int count) -> {
+      case Incident.StaleClaims(int count) -> {
         world.informers.freezeClaims();
         staleFor = Math.max(staleFor, count);
       }
-      case Blow.Trip(int call, Mishap mishap) -> run.mishaps.plan(call, mishap);
-      case Blow.Meanwhile(int call, Blow then) ->
-          run.mishaps.freeze(
+      case Incident.Trip(int call, CallFault callFault) -> run.callFaults.plan(call, callFault);
+      case Incident.Meanwhile(int call, Incident then) ->
+          run.callFaults.freeze(
               call,
               () -> {
                 world.met(Rare.WORLD_MOVED_ON);
                 strike(then);
               });
-      case Blow.Overtaken(int call, Blow then, int count) ->
-          run.mishaps.freeze(
+      case Incident.Overtaken(int call, Incident then, int count) ->
+          run.callFaults.freeze(
               call,
               () -> {
                 world.met(Rare.OVERTAKEN);
@@ -148,7 +148,7 @@ public final class Sequence {
     }
   }
 
-  private void forceNewCluster(int ordinal, Blow.Others others) {
+  private void forceNewCluster(int ordinal, Incident.Others others) {
     List<Integer> away = world.claims.keySet().stream().filter(it -> it != ordinal).toList();
     switch (others) {
       case AS_THEY_ARE -> {}
@@ -198,7 +198,7 @@ public final class Sequence {
 
   /** Nothing goes wrong any more, and what only a person can decide is decided. */
   private void makePeace() {
-    run.mishaps.calm();
+    run.callFaults.calm();
     world.recoverAll();
     if (world.hopeless.contains(world.revision())) {
       newTemplate(true);

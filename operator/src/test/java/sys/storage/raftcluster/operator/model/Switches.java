@@ -13,7 +13,7 @@ public final class Switches {
 
   private static final int BLOWS = 40;
   private static final int LIMIT = 250;
-  private static final List<Mishap> MISHAPS = List.of(Mishap.values());
+  private static final List<CallFault> CALL_FAULTS = List.of(CallFault.values());
 
   private final World world = new World(Specs.replicas(3));
   private final Run run = new Run(world);
@@ -31,13 +31,13 @@ public final class Switches {
   public void play() {
     standby = random.nextBoolean();
     specify();
-    for (int blow = 0; blow < BLOWS; blow++) {
+    for (int incident = 0; incident < BLOWS; incident++) {
       strike();
       for (int passes = random.nextInt(5); passes > 0; passes--) {
         run.pass();
       }
     }
-    run.mishaps.calm();
+    run.callFaults.calm();
     for (int round = 0; round < 2; round++) {
       world.standby.proceed(true);
       for (int pass = 0; pass < 15; pass++) {
@@ -64,7 +64,9 @@ public final class Switches {
         }
       }
       case 4 -> world.moveLeader(random.nextInt(5));
-      case 5 -> run.mishaps.plan(random.nextInt(1, 4), MISHAPS.get(random.nextInt(MISHAPS.size())));
+      case 5 ->
+          run.callFaults.plan(
+              random.nextInt(1, 4), CALL_FAULTS.get(random.nextInt(CALL_FAULTS.size())));
       default -> world.standby.proceed(random.nextBoolean());
     }
   }

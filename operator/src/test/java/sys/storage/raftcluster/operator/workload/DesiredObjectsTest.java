@@ -37,9 +37,9 @@ class DesiredObjectsTest {
 
   @ParameterizedTest
   @EnumSource(ManagedObject.class)
-  void anObjectIsAsWrittenDown(ManagedObject piece) throws IOException {
-    Path file = GOLDEN.resolve(piece.name().toLowerCase(Locale.ROOT) + ".yaml");
-    String text = yaml.asYaml(build(piece, 3, 1));
+  void anObjectIsAsWrittenDown(ManagedObject managedObject) throws IOException {
+    Path file = GOLDEN.resolve(managedObject.name().toLowerCase(Locale.ROOT) + ".yaml");
+    String text = yaml.asYaml(build(managedObject, 3, 1));
     if (Boolean.getBoolean("golden.write")) {
       Files.createDirectories(GOLDEN);
       Files.writeString(file, text);
@@ -49,8 +49,8 @@ class DesiredObjectsTest {
 
   @ParameterizedTest
   @EnumSource(ManagedObject.class)
-  void anObjectDoesNotDifferFromItself(ManagedObject piece) {
-    assertThat(Drift.between(build(piece, 3, 1), build(piece, 3, 1))).isEmpty();
+  void anObjectDoesNotDifferFromItself(ManagedObject managedObject) {
+    assertThat(Drift.between(build(managedObject, 3, 1), build(managedObject, 3, 1))).isEmpty();
   }
 
   /** Prometheus chooses by it how to ask. */
@@ -152,8 +152,9 @@ class DesiredObjectsTest {
         .hasValueSatisfying(text -> assertThat(text).contains("selector"));
   }
 
-  private static HasMetadata build(ManagedObject piece, int replicas, int maxUnavailable) {
-    return new DesiredObjects(cluster(), Optional.empty()).build(piece, replicas, maxUnavailable);
+  private static HasMetadata build(ManagedObject managedObject, int replicas, int maxUnavailable) {
+    return new DesiredObjects(cluster(), Optional.empty())
+        .build(managedObject, replicas, maxUnavailable);
   }
 
   private static String digest(HasMetadata object) {

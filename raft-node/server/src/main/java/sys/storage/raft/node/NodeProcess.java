@@ -198,8 +198,8 @@ public final class NodeProcess implements AutoCloseable {
     var violations = new SafetyViolations();
     metrics.watch(violations);
     var calls = new NodeHttpClient(tls);
-    var gate = new AdminAuthenticator(settings.adminSecrets());
-    var reports = new PeerAdminClient(addresses, calls, gate);
+    var authenticator = new AdminAuthenticator(settings.adminSecrets());
+    var reports = new PeerAdminClient(addresses, calls, authenticator);
     var levels =
         new FeatureLevelUpgrader(
             node, state, options.state(), reports, options.stateComparisonInterval());
@@ -277,7 +277,7 @@ public final class NodeProcess implements AutoCloseable {
         transport.listen(bind, settings.peerPort),
         new AdminPort(
             node,
-            gate,
+            authenticator,
             administration,
             new BackupRoutes(node, store),
             new LogRoutes(node, store, archive),

@@ -84,7 +84,7 @@ final class TrialMember implements AutoCloseable {
   /** Adopts {@link #arrivingBackup}. The next start creates a cluster from that backup. */
   void restore(UUID clusterId) throws IOException {
     RaftNode.BootstrapResult result = node.restore(clusterId, 0, node.self());
-    if (result != RaftNode.BootstrapResult.BORN) {
+    if (result != RaftNode.BootstrapResult.CREATED) {
       throw new IllegalStateException("a new directory is not blank: " + result);
     }
   }

@@ -33,19 +33,19 @@ public record AdminOperations(
       SafetyMode mode,
       Function<MemberId, String> addresses,
       Predicate<MemberId> reachable,
-      MemberStatusBuilder view) {
-    this(new AdminPreconditions(node, addresses), mode, reachable, view);
+      MemberStatusBuilder statusBuilder) {
+    this(new AdminPreconditions(node, addresses), mode, reachable, statusBuilder);
   }
 
   private AdminOperations(
-      AdminPreconditions access,
+      AdminPreconditions preconditions,
       SafetyMode mode,
       Predicate<MemberId> reachable,
-      MemberStatusBuilder view) {
+      MemberStatusBuilder statusBuilder) {
     this(
-        new MembershipOperations(access, mode),
-        new CatchUpOperation(access),
-        new LeaveJointOperation(access, reachable),
-        new MaintenanceOperations(access, mode, view));
+        new MembershipOperations(preconditions, mode),
+        new CatchUpOperation(preconditions),
+        new LeaveJointOperation(preconditions, reachable),
+        new MaintenanceOperations(preconditions, mode, statusBuilder));
   }
 }

@@ -15,18 +15,18 @@ import sys.storage.raft.node.member.RaftMember;
 /** The step before the joint configuration, which waits until the learners have the log. */
 public final class CatchUpOperation {
 
-  private final AdminPreconditions access;
+  private final AdminPreconditions preconditions;
 
-  CatchUpOperation(AdminPreconditions access) {
-    this.access = access;
+  CatchUpOperation(AdminPreconditions preconditions) {
+    this.preconditions = preconditions;
   }
 
   /** Completes when all learners have caught up. On a timeout, reports their progress so far. */
   public CompletableFuture<AdminResultEnvelope<AdminResult.CatchUpProgress>> run(
       AdminRequest.CatchUp request) {
     Duration patience = AdminPreconditions.patience(request.timeoutMillis());
-    RaftMember member = access.member(request.clusterId());
-    return access
+    RaftMember member = preconditions.member(request.clusterId());
+    return preconditions
         .leaderStatus(member, request)
         .thenCompose(
             _ ->
@@ -34,8 +34,8 @@ public final class CatchUpOperation {
                     core -> core.role() != Role.LEADER || catchUp(core).caughtUp(), patience))
         .thenApply(
             core -> {
-              access.checkLeads(core);
-              access.checkEpoch(core, request.operatorEpoch());
+              preconditions.checkLeads(core);
+              preconditions.checkEpoch(core, request.operatorEpoch());
               return new AdminResultEnvelope<>(catchUp(core), request.clusterId(), core);
             });
   }

@@ -23,14 +23,14 @@ import sys.storage.raft.node.problem.ProblemException;
  */
 public final class LeaveJointOperation {
 
-  private final AdminPreconditions access;
+  private final AdminPreconditions preconditions;
   private final Predicate<MemberId> reachable;
 
   /**
    * @param reachable whether there is a connection to the member
    */
-  LeaveJointOperation(AdminPreconditions access, Predicate<MemberId> reachable) {
-    this.access = access;
+  LeaveJointOperation(AdminPreconditions preconditions, Predicate<MemberId> reachable) {
+    this.preconditions = preconditions;
     this.reachable = reachable;
   }
 
@@ -42,10 +42,10 @@ public final class LeaveJointOperation {
   public CompletableFuture<AdminResultEnvelope<AdminResult.LeaveProgress>> run(
       AdminRequest.LeaveJoint request) {
     Duration patience = AdminPreconditions.patience(request.timeoutMillis());
-    RaftMember member = access.member(request.clusterId());
+    RaftMember member = preconditions.member(request.clusterId());
     var removed = new TreeSet<MemberId>();
     request.removed().forEach(gone -> removed.add(AdminPreconditions.id(gone)));
-    return access
+    return preconditions
         .leaderStatus(member, request)
         .thenCompose(
             found -> {
@@ -58,7 +58,7 @@ public final class LeaveJointOperation {
             })
         .thenApply(
             core -> {
-              access.checkLeads(core);
+              preconditions.checkLeads(core);
               return new AdminResultEnvelope<>(
                   left(core, member.self(), removed), request.clusterId(), core);
             });

@@ -27,18 +27,19 @@ import sys.storage.raft.node.snapshot.TransferThrottle;
  */
 public final class MaintenanceOperations {
 
-  private final AdminPreconditions access;
+  private final AdminPreconditions preconditions;
   private final SafetyMode mode;
-  private final MemberStatusBuilder view;
+  private final MemberStatusBuilder statusBuilder;
 
-  MaintenanceOperations(AdminPreconditions access, SafetyMode mode, MemberStatusBuilder view) {
-    this.access = access;
+  MaintenanceOperations(
+      AdminPreconditions preconditions, SafetyMode mode, MemberStatusBuilder statusBuilder) {
+    this.preconditions = preconditions;
     this.mode = mode;
-    this.view = view;
+    this.statusBuilder = statusBuilder;
   }
 
   public AdminPreconditions access() {
-    return access;
+    return preconditions;
   }
 
   /**
@@ -47,15 +48,15 @@ public final class MaintenanceOperations {
    * @param linearizable if true, the member answers only if a majority confirms it as the leader
    */
   public CompletableFuture<NodeStatus> status(boolean linearizable) {
-    RaftNode node = access.node();
+    RaftNode node = preconditions.node();
     if (node.member().isEmpty()) {
       if (linearizable) {
         throw ProblemException.conflict(
             Problem.BLANK_NODE,
-            access.whyNoMember(
+            preconditions.whyNoMember(
                 node.self().name() + " is blank: it is not the leader of any cluster"));
       }
-      return CompletableFuture.completedFuture(view.status());
+      return CompletableFuture.completedFuture(statusBuilder.status());
     }
     RaftMember member = node.member().get();
     CompletableFuture<CoreStatus> status =
@@ -65,23 +66,23 @@ public final class MaintenanceOperations {
                 .thenCompose(
                     reply -> {
                       if (reply instanceof Reply.Refused refused) {
-                        throw access.refused(refused.refusal());
+                        throw preconditions.refused(refused.refusal());
                       }
                       return member.freshStatus();
                     })
             : member.freshStatus();
-    return status.thenApply(core -> view.of(member, core));
+    return status.thenApply(core -> statusBuilder.of(member, core));
   }
 
   public CompletableFuture<AdminResultEnvelope<AdminResult.Transferred>> transferLeader(
       AdminRequest.TransferLeader request) {
-    RaftMember member = access.member(request.clusterId());
+    RaftMember member = preconditions.member(request.clusterId());
     Optional<MemberId> target = request.target().map(AdminPreconditions::id);
     return member
         .freshStatus()
         .thenCompose(
             core -> {
-              access.checkEpoch(core, request.operatorEpoch());
+              preconditions.checkEpoch(core, request.operatorEpoch());
               if (target.isPresent() && core.leader().equals(target)) {
                 return CompletableFuture.completedFuture(
                     new AdminResultEnvelope<>(
@@ -101,7 +102,7 @@ public final class MaintenanceOperations {
       case Reply.TransferDone(long _, MemberId leader) ->
           AdminPreconditions.report(
               member, _ -> new AdminResult.Transferred(false, Member.of(leader)));
-      case Reply.Refused refused -> throw access.refused(refused.refusal());
+      case Reply.Refused refused -> throw preconditions.refused(refused.refusal());
       case Reply.Proposed _, Reply.ReadReady _, Reply.MembershipDone _ ->
           throw new IllegalStateException("unexpected result of a leadership transfer: " + reply);
     };
@@ -109,12 +110,12 @@ public final class MaintenanceOperations {
 
   public CompletableFuture<AdminResultEnvelope<AdminResult.SnapshotTaken>> snapshot(
       AdminRequest.Snapshot request) {
-    RaftMember member = access.member(request.clusterId());
+    RaftMember member = preconditions.member(request.clusterId());
     return member
         .freshStatus()
         .thenCompose(
             core -> {
-              access.checkEpoch(core, request.operatorEpoch());
+              preconditions.checkEpoch(core, request.operatorEpoch());
               return member.takeSnapshot(TransferThrottle.UNLIMITED);
             })
         .thenCompose(
@@ -143,11 +144,12 @@ public final class MaintenanceOperations {
           "newClusterId equals clusterId %s: generate a different ID"
               .formatted(request.clusterId()));
     }
-    if (access.node().copy().isPresent()) {
-      return CompletableFuture.completedFuture(foundFromCopy(access.node().copy().get(), request));
+    if (preconditions.node().copy().isPresent()) {
+      return CompletableFuture.completedFuture(
+          foundFromCopy(preconditions.node().copy().get(), request));
     }
-    boolean done = access.node().clusterId().equals(Optional.of(request.newClusterId()));
-    RaftMember member = access.member(done ? request.newClusterId() : request.clusterId());
+    boolean done = preconditions.node().clusterId().equals(Optional.of(request.newClusterId()));
+    RaftMember member = preconditions.member(done ? request.newClusterId() : request.clusterId());
     return member
         .freshStatus()
         .thenApply(
@@ -169,8 +171,8 @@ public final class MaintenanceOperations {
    */
   private AdminResultEnvelope<AdminResult.NewCluster> foundFromCopy(
       CopiedDataDirectory copy, AdminRequest.ForceNewCluster request) {
-    access.checkCluster(copy.clusterId(), request.clusterId());
-    access.checkEpoch(copy.status(), request.operatorEpoch());
+    preconditions.checkCluster(copy.clusterId(), request.clusterId());
+    preconditions.checkEpoch(copy.status(), request.operatorEpoch());
     checkVoter(copy.status());
     return new AdminResultEnvelope<>(
         new AdminResult.NewCluster(
@@ -188,7 +190,7 @@ public final class MaintenanceOperations {
       return;
     }
     try {
-      access
+      preconditions
           .node()
           .forceNewCluster(
               new NewClusterDecision(
@@ -204,9 +206,9 @@ public final class MaintenanceOperations {
    * leader for an election timeout, so no leader lease depends on that voter.
    */
   private void checkAlone(CoreStatus core, AdminRequest.ForceNewCluster request) {
-    access.checkEpoch(core, request.operatorEpoch());
+    preconditions.checkEpoch(core, request.operatorEpoch());
     checkVoter(core);
-    MemberId self = access.node().self();
+    MemberId self = preconditions.node().self();
     boolean asksForVotes = core.role() == Role.PRE_CANDIDATE || core.role() == Role.CANDIDATE;
     if (!asksForVotes || core.leader().isPresent()) {
       throw ProblemException.conflict(
@@ -221,7 +223,7 @@ public final class MaintenanceOperations {
   }
 
   private void checkVoter(CoreStatus core) {
-    MemberId self = access.node().self();
+    MemberId self = preconditions.node().self();
     if (!core.configuration().isVoter(self)) {
       throw ProblemException.conflict(
           Problem.NOT_YET, self.name() + " is not a voter: choose one of the voters");

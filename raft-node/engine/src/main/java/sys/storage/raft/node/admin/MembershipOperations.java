@@ -32,11 +32,11 @@ public final class MembershipOperations {
 
   private static final Duration BIRTH_TIMEOUT = Duration.ofSeconds(10);
 
-  private final AdminPreconditions access;
+  private final AdminPreconditions preconditions;
   private final SafetyMode mode;
 
-  MembershipOperations(AdminPreconditions access, SafetyMode mode) {
-    this.access = access;
+  MembershipOperations(AdminPreconditions preconditions, SafetyMode mode) {
+    this.preconditions = preconditions;
     this.mode = mode;
   }
 
@@ -46,8 +46,8 @@ public final class MembershipOperations {
    */
   public CompletableFuture<AdminResultEnvelope<AdminResult.Changed>> bootstrap(
       AdminRequest.Bootstrap request) {
-    boolean alreadyDone = isBorn(request);
-    RaftMember member = access.member(request.clusterId());
+    boolean alreadyDone = isCreated(request);
+    RaftMember member = preconditions.member(request.clusterId());
     Duration patience = alreadyDone ? Duration.ZERO : BIRTH_TIMEOUT;
     return member
         .awaitStatus(MembershipOperations::lives, patience)
@@ -58,7 +58,7 @@ public final class MembershipOperations {
                     "the member is initialized but is not the leader of its cluster yet: check"
                         + " /admin/status");
               }
-              access.checkEpoch(core, request.operatorEpoch());
+              preconditions.checkEpoch(core, request.operatorEpoch());
               return new AdminResultEnvelope<>(
                   new AdminResult.Changed(
                       alreadyDone, core.term(), MemberStatusBuilder.configuration(core)),
@@ -72,10 +72,10 @@ public final class MembershipOperations {
   }
 
   /** Bootstraps the member. Returns true if the member already belonged to this cluster. */
-  private boolean isBorn(AdminRequest.Bootstrap request) {
-    RaftNode node = access.node();
+  private boolean isCreated(AdminRequest.Bootstrap request) {
+    RaftNode node = preconditions.node();
     return switch (bootstrapped(request)) {
-      case BORN -> false;
+      case CREATED -> false;
       case ALREADY_DONE -> true;
       case OTHER_CLUSTER ->
           throw ProblemException.conflict(
@@ -95,7 +95,7 @@ public final class MembershipOperations {
 
   private RaftNode.BootstrapResult bootstrapped(AdminRequest.Bootstrap request) {
     try {
-      return access
+      return preconditions
           .node()
           .bootstrap(request.clusterId(), request.operatorEpoch(), request.member().id());
     } catch (IOException e) {
@@ -136,7 +136,7 @@ public final class MembershipOperations {
    */
   private void refuseReadReplicas(AdminRequest.EnterJoint request) {
     Set<MemberId> voters = AdminPreconditions.voters(request.voters());
-    RaftMember member = access.member(request.clusterId());
+    RaftMember member = preconditions.member(request.clusterId());
     String cluster = member.self().name().replaceFirst("-[0-9]+$", "");
     for (MemberId learner : member.status().configuration().learners()) {
       if (voters.contains(learner)
@@ -165,7 +165,7 @@ public final class MembershipOperations {
 
   private CompletableFuture<AdminResultEnvelope<AdminResult.Changed>> change(
       AdminRequest request, long expectedIndex, MembershipChange change) {
-    RaftMember member = access.member(request.clusterId());
+    RaftMember member = preconditions.member(request.clusterId());
     return member
         .request(
             id -> new Event.ChangeMembership(id, change, expectedIndex, request.operatorEpoch()))
@@ -182,11 +182,11 @@ public final class MembershipOperations {
     var peers =
         new StaticPeers(AdminPreconditions.voters(request.voters()), request.operatorEpoch());
     try {
-      access.node().joinUncalled(request.clusterId());
+      preconditions.node().joinWithoutLeader(request.clusterId());
     } catch (IOException e) {
       throw AdminErrorMapper.diskFailed("the blank member could not be initialized", e);
     }
-    RaftMember member = access.member(request.clusterId());
+    RaftMember member = preconditions.member(request.clusterId());
     return member
         .request(id -> new Event.ImposePeers(id, peers))
         .thenCompose(reply -> changed(member, reply, false));
@@ -214,7 +214,7 @@ public final class MembershipOperations {
                       core.term(),
                       ConfigurationView.of(
                           index, committed || core.commitIndex() >= index, configuration)));
-      case Reply.Refused refused -> throw access.refused(refused.refusal());
+      case Reply.Refused refused -> throw preconditions.refused(refused.refusal());
       case Reply.Proposed _, Reply.ReadReady _, Reply.TransferDone _ ->
           throw new IllegalStateException("unexpected result of a membership change: " + reply);
     };

@@ -17,23 +17,23 @@ final class MemoryMonitor {
 
   private final String member;
   private final StateMachine state;
-  private final CapacityCheck room;
+  private final CapacityCheck capacity;
   private final long most;
   private boolean full;
 
   /**
    * @param most bytes that the state may take
    */
-  MemoryMonitor(String member, StateMachine state, CapacityCheck room, long most) {
+  MemoryMonitor(String member, StateMachine state, CapacityCheck capacity, long most) {
     this.member = member;
     this.state = state;
-    this.room = room;
+    this.capacity = capacity;
     this.most = most;
   }
 
   void look() {
     long left = MemoryLimit.fullAt(most) - state.memoryBytes();
-    room.measured(CapacityCheck.Resource.MEMORY, Math.max(0, left), Why.FULL, this::refusal);
+    capacity.measured(CapacityCheck.Resource.MEMORY, Math.max(0, left), Why.FULL, this::refusal);
     boolean nowFull = left <= 0;
     if (nowFull != full) {
       full = nowFull;

@@ -51,7 +51,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   private final LogWriter logWriter;
   private final CoreLoop turns;
   private final ReadIndexBatcher<Reply> readRounds = new ReadIndexBatcher<>(() -> readIndex(false));
-  private final CapacityCheck room = new CapacityCheck();
+  private final CapacityCheck capacity = new CapacityCheck();
   private final SnapshotScheduler snapshots;
   private final long memoryQuota;
   private final LongAdder proposals = new LongAdder();
@@ -135,8 +135,8 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
             dependencies.send(),
             dependencies.listener());
     memoryQuota = MemoryLimit.fullAt(options.stateBytes());
-    var volume = new DiskSpaceMonitor(self.name(), storage, mailbox, room);
-    var memory = new MemoryMonitor(self.name(), state, room, options.stateBytes());
+    var volume = new DiskSpaceMonitor(self.name(), storage, mailbox, capacity);
+    var memory = new MemoryMonitor(self.name(), state, capacity, options.stateBytes());
     snapshots =
         new SnapshotScheduler(
             snapshotLane, lanes, storage, state, volume, memory, mailbox, hashes, options);
@@ -169,17 +169,17 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
 
   @Override
   public Optional<String> full() {
-    return room.full();
+    return capacity.full();
   }
 
   /** Bytes of new data that the volume can still take; NaN before the first measurement. */
   public double volumeRoom() {
-    return room.left(CapacityCheck.Resource.VOLUME);
+    return capacity.left(CapacityCheck.Resource.VOLUME);
   }
 
   /** Bytes of new data that the memory can still take; NaN before the first measurement. */
   public double memoryRoom() {
-    return room.left(CapacityCheck.Resource.MEMORY);
+    return capacity.left(CapacityCheck.Resource.MEMORY);
   }
 
   @Override
@@ -227,7 +227,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
    */
   public CompletableFuture<ProposalResult> propose(byte[] payload) {
     Optional<NodeBusyException> refusal =
-        admission.refusalOf(payload).or(() -> room.refusal(payload));
+        admission.refusalOf(payload).or(() -> capacity.refusal(payload));
     return refusal.isPresent()
         ? CompletableFuture.failedFuture(refusal.get())
         : propose(Entry.Kind.COMMAND, payload, false);

@@ -51,7 +51,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
 
   /** The outcome of a bootstrap request. */
   public enum BootstrapResult {
-    BORN,
+    CREATED,
     ALREADY_DONE,
     /** The node belongs to another cluster. */
     OTHER_CLUSTER,
@@ -141,7 +141,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
   public synchronized BootstrapResult bootstrap(UUID clusterId, long operatorEpoch, MemberId seen)
       throws IOException {
     BootstrapResult possible = possible(clusterId, seen);
-    if (possible == BootstrapResult.BORN) {
+    if (possible == BootstrapResult.CREATED) {
       format(clusterId, List.of(Bootstrap.firstEntry(self, operatorEpoch)), Bootstrap.HARD_STATE);
       log.info("{} is the first voter of the new cluster {}", self, clusterId);
     }
@@ -155,7 +155,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
           ? BootstrapResult.ALREADY_DONE
           : BootstrapResult.OTHER_CLUSTER;
     }
-    return seen.equals(self) ? BootstrapResult.BORN : BootstrapResult.OTHER_MEMBER;
+    return seen.equals(self) ? BootstrapResult.CREATED : BootstrapResult.OTHER_MEMBER;
   }
 
   /** The file in which a blank node receives a backup. */
@@ -174,7 +174,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
   public synchronized BootstrapResult restore(UUID clusterId, long operatorEpoch, MemberId seen)
       throws IOException {
     BootstrapResult possible = possible(clusterId, seen);
-    if (possible == BootstrapResult.BORN) {
+    if (possible == BootstrapResult.CREATED) {
       takeOver(
           arrivingBackup(),
           new SnapshotRestoration(directory, clusterId, OptionalLong.of(operatorEpoch)));
@@ -203,7 +203,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
    *
    * @throws IOException when the directory cannot be written
    */
-  public synchronized void joinUncalled(UUID clusterId) throws IOException {
+  public synchronized void joinWithoutLeader(UUID clusterId) throws IOException {
     if (directory.clusterId().isEmpty()) {
       format(clusterId, List.of(), HardState.INITIAL);
       log.warn("{} joins cluster {} immediately, without being added by a leader", self, clusterId);

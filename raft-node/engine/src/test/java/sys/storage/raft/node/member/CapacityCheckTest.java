@@ -19,55 +19,55 @@ class CapacityCheckTest {
       CommandCodec.encode(Command.of(new Operation.Put(KEY, Value.of(new byte[1_000]))));
   private static final byte[] DELETE = CommandCodec.encode(Command.of(new Operation.Delete(KEY)));
 
-  private final CapacityCheck room = new CapacityCheck();
+  private final CapacityCheck capacity = new CapacityCheck();
 
   @Test
   void whatWasNeverMeasuredHasNoEnd() {
-    assertThat(room.refusal(PUT)).isEmpty();
+    assertThat(capacity.refusal(PUT)).isEmpty();
   }
 
   @Test
   void whatIsLetInCountsUntilTheNextMeasurement() {
-    room.measured(Resource.VOLUME, 2L * PUT.length, Why.OVERLOADED, () -> "wait");
-    assertThat(room.refusal(PUT)).isEmpty();
-    assertThat(room.refusal(PUT)).isEmpty();
-    assertThat(room.refusal(PUT))
+    capacity.measured(Resource.VOLUME, 2L * PUT.length, Why.OVERLOADED, () -> "wait");
+    assertThat(capacity.refusal(PUT)).isEmpty();
+    assertThat(capacity.refusal(PUT)).isEmpty();
+    assertThat(capacity.refusal(PUT))
         .get()
         .returns(new RetryableRefusal(Why.OVERLOADED, "wait"), NodeBusyException::reason);
 
-    room.measured(Resource.VOLUME, PUT.length, Why.OVERLOADED, () -> "wait");
-    assertThat(room.refusal(PUT)).isEmpty();
+    capacity.measured(Resource.VOLUME, PUT.length, Why.OVERLOADED, () -> "wait");
+    assertThat(capacity.refusal(PUT)).isEmpty();
   }
 
   @Test
   void deletionsPassAlways() {
-    room.measured(Resource.VOLUME, 0, Why.FULL, () -> "full");
+    capacity.measured(Resource.VOLUME, 0, Why.FULL, () -> "full");
 
-    assertThat(room.refusal(PUT)).isPresent();
-    assertThat(room.refusal(DELETE)).isEmpty();
+    assertThat(capacity.refusal(PUT)).isPresent();
+    assertThat(capacity.refusal(DELETE)).isEmpty();
   }
 
   @Test
   void eachResourceRefusesInItsOwnWords() {
-    room.measured(Resource.VOLUME, 10_000, Why.FULL, () -> "the volume is full");
-    room.measured(Resource.MEMORY, 0, Why.FULL, () -> "the memory is full");
+    capacity.measured(Resource.VOLUME, 10_000, Why.FULL, () -> "the volume is full");
+    capacity.measured(Resource.MEMORY, 0, Why.FULL, () -> "the memory is full");
 
-    assertThat(room.refusal(PUT)).get().returns("the memory is full", Throwable::getMessage);
+    assertThat(capacity.refusal(PUT)).get().returns("the memory is full", Throwable::getMessage);
   }
 
   @Test
   void whatIsNoCommandIsLeftToTheStateMachine() {
-    room.measured(Resource.VOLUME, 0, Why.FULL, () -> "full");
+    capacity.measured(Resource.VOLUME, 0, Why.FULL, () -> "full");
 
-    assertThat(room.refusal(new byte[] {99})).isEmpty();
+    assertThat(capacity.refusal(new byte[] {99})).isEmpty();
   }
 
   @Test
   void theNextMeasurementTellsOfARefusal() {
-    room.measured(Resource.VOLUME, 1, Why.OVERLOADED, () -> "wait");
-    assertThat(room.refusal(PUT)).isPresent();
+    capacity.measured(Resource.VOLUME, 1, Why.OVERLOADED, () -> "wait");
+    assertThat(capacity.refusal(PUT)).isPresent();
 
-    assertThat(room.measured(Resource.VOLUME, 1, Why.OVERLOADED, () -> "wait")).isTrue();
-    assertThat(room.measured(Resource.VOLUME, 1, Why.OVERLOADED, () -> "wait")).isFalse();
+    assertThat(capacity.measured(Resource.VOLUME, 1, Why.OVERLOADED, () -> "wait")).isTrue();
+    assertThat(capacity.measured(Resource.VOLUME, 1, Why.OVERLOADED, () -> "wait")).isFalse();
   }
 }

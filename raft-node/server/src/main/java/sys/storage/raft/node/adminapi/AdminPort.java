@@ -17,7 +17,7 @@ public final class AdminPort implements AutoCloseable {
   /**
    * Opens the port.
    *
-   * @param gate checks every request before its route runs
+   * @param authenticator checks every request before its route runs
    * @param backups the routes that take and restore backups
    * @param log the route that serves the log to the archive
    * @param faults the routes for fault injection
@@ -25,7 +25,7 @@ public final class AdminPort implements AutoCloseable {
    */
   public AdminPort(
       RaftNode node,
-      AdminAuthenticator gate,
+      AdminAuthenticator authenticator,
       AdminOperations administration,
       BackupRoutes backups,
       LogRoutes log,
@@ -44,7 +44,7 @@ public final class AdminPort implements AutoCloseable {
             HttpPort.INTERNAL_CONNECTIONS,
             tls.map(it -> new PortTls(it, CallerKind.ADMINISTRATORS)),
             config -> {
-              config.routes.before(gate::check);
+              config.routes.before(authenticator::check);
               new AdminRoutes(node, administration).addTo(config.routes);
               backups.addTo(config.routes);
               log.addTo(config.routes);

@@ -138,7 +138,7 @@ public final class BackupRoutes {
   /** Restores the backup. Returns true if an earlier call had already restored it. */
   private boolean isRestored(AdminRequest.Restore request) {
     return switch (restored(request)) {
-      case BORN -> false;
+      case CREATED -> false;
       case ALREADY_DONE -> true;
       case OTHER_CLUSTER -> throw notBlank(node.clusterId().orElseThrow());
       case OTHER_MEMBER ->

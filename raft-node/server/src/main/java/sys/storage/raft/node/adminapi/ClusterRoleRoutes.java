@@ -25,12 +25,12 @@ import sys.storage.raft.node.state.lineage.StandbyCommand;
 /** The admin calls that make a cluster a standby or a primary. */
 public final class ClusterRoleRoutes {
 
-  private final AdminPreconditions access;
+  private final AdminPreconditions preconditions;
   private final StandbyLink link;
   private final StandbyFiles files;
 
   public ClusterRoleRoutes(AdminOperations administration, StandbyLink link, StandbyFiles files) {
-    this.access = administration.maintenance().access();
+    this.preconditions = administration.maintenance().access();
     this.link = link;
     this.files = files;
   }
@@ -44,8 +44,9 @@ public final class ClusterRoleRoutes {
 
   private void setAccess(Context ctx) {
     var request = AdminJsonCodec.read(ctx, AdminRequest.SetPrimaryAccess.class);
-    if (access.node().clusterId().isPresent()) {
-      access.checkEpoch(access.member(request.clusterId()).status(), request.operatorEpoch());
+    if (preconditions.node().clusterId().isPresent()) {
+      preconditions.checkEpoch(
+          preconditions.member(request.clusterId()).status(), request.operatorEpoch());
     }
     try {
       boolean changed = link.setAccess(request.clusterId(), request.access());
@@ -81,9 +82,9 @@ public final class ClusterRoleRoutes {
   }
 
   private void checkLeader(AdminRequest request) throws InterruptedException {
-    CoreStatus core = access.member(request.clusterId()).status();
-    access.checkEpoch(core, request.operatorEpoch());
-    access.checkLeads(core);
+    CoreStatus core = preconditions.member(request.clusterId()).status();
+    preconditions.checkEpoch(core, request.operatorEpoch());
+    preconditions.checkLeads(core);
     if (!link.cluster().store().isCurrent()) {
       throw ProblemException.noLeader("no majority has confirmed the leader: repeat the call");
     }
@@ -125,7 +126,7 @@ public final class ClusterRoleRoutes {
     if (!Files.exists(file)) {
       throw ProblemException.notFound(
           "%s does not have %s: ask a member that was running when the writes were discarded"
-              .formatted(access.node().self().name(), file.getFileName()));
+              .formatted(preconditions.node().self().name(), file.getFileName()));
     }
     ctx.contentType("application/jsonl").result(Files.newInputStream(file));
   }

@@ -25,24 +25,25 @@ public final class PeerAdminClient implements PeerReports {
 
   private final PeerAddresses addresses;
   private final NodeHttpClient calls;
-  private final AdminAuthenticator gate;
+  private final AdminAuthenticator authenticator;
 
   /**
    * Creates the client.
    *
-   * @param gate provides the secrets, which are the same for all members
+   * @param authenticator provides the secrets, which are the same for all members
    */
-  public PeerAdminClient(PeerAddresses addresses, NodeHttpClient calls, AdminAuthenticator gate) {
+  public PeerAdminClient(
+      PeerAddresses addresses, NodeHttpClient calls, AdminAuthenticator authenticator) {
     this.addresses = addresses;
     this.calls = calls;
-    this.gate = gate;
+    this.authenticator = authenticator;
   }
 
   @Override
   public <T> T read(MemberId member, String path, Class<T> type)
       throws IOException, InterruptedException {
     URI uri = addresses.admin(member).resolve(path);
-    List<String> secrets = gate.secrets().values();
+    List<String> secrets = authenticator.secrets().values();
     int next = 0;
     while (true) {
       Map<String, String> headers =

@@ -68,7 +68,7 @@ final class FastPathExchange {
   private final Request request;
   private final Response response;
   private final Callback callback;
-  private final SimpleKvRequest plain;
+  private final SimpleKvRequest simple;
   private final Caller caller;
   private final Optional<String> id;
   private final Reservation taken;
@@ -78,12 +78,12 @@ final class FastPathExchange {
       Request request,
       Response response,
       Callback callback,
-      SimpleKvRequest plain,
+      SimpleKvRequest simple,
       Caller caller,
       Reservation taken) {
     this.caller = caller;
     this.id =
-        plain
+        simple
             .id()
             .map(HttpField::getValue)
             .or(() -> RequestLog.isOn() ? Optional.of(RequestId.draw()) : Optional.empty());
@@ -91,7 +91,7 @@ final class FastPathExchange {
     this.request = request;
     this.response = response;
     this.callback = callback;
-    this.plain = plain;
+    this.simple = simple;
     this.taken = taken;
   }
 
@@ -99,24 +99,24 @@ final class FastPathExchange {
    * @param body empty if the body has not fully arrived
    */
   void begin(MemberView member, Optional<ByteBuffer> body) {
-    if (RequestLog.isOn() && !plain.local()) {
+    if (RequestLog.isOn() && !simple.local()) {
       id.ifPresent(route.store()::announce);
     }
-    switch (plain.method()) {
+    switch (simple.method()) {
       case GET -> read();
       case PUT ->
           body.flatMap(this::value)
               .ifPresentOrElse(
-                  value -> write(member, new Operation.Put(plain.key(), Value.of(value))),
+                  value -> write(member, new Operation.Put(simple.key(), Value.of(value))),
                   this::fallBack);
-      case DELETE -> write(member, new Operation.Delete(plain.key()));
+      case DELETE -> write(member, new Operation.Delete(simple.key()));
     }
   }
 
   private Optional<byte[]> value(ByteBuffer body) {
     var bytes = new byte[body.remaining()];
     body.get(bytes);
-    return plain.value(bytes);
+    return simple.value(bytes);
   }
 
   /** Falls back to the regular path. The request must have had no effect so far. */
@@ -151,7 +151,7 @@ final class FastPathExchange {
   }
 
   private void write(MemberView member, Operation operation) {
-    if (!route.users().permits(caller, PermissionChecker.Use.WRITE, plain.key())) {
+    if (!route.users().permits(caller, PermissionChecker.Use.WRITE, simple.key())) {
       fallBack();
       return;
     }
@@ -183,7 +183,7 @@ final class FastPathExchange {
 
   private void read() {
     CompletableFuture<ReadResult> readable =
-        plain.local()
+        simple.local()
             ? CompletableFuture.completedFuture(new ReadResult.Ready(0))
             : route.store().readable(false, route.answers());
     then(
@@ -194,7 +194,7 @@ final class FastPathExchange {
           // then block for seconds, and this code runs on the selector thread, which must not
           // block.
           if (result instanceof ReadResult.Ready && !route.state().isRestoring()) {
-            answer(route.state().get(plain.key()));
+            answer(route.state().get(simple.key()));
           } else {
             fallBack();
           }
@@ -204,7 +204,7 @@ final class FastPathExchange {
   private void answer(StateReadResult.Found<Optional<KeyValue>> read) {
     int bytes = read.value().map(KeyValue::bytes).orElse(0);
     // Permissions are checked last, because a follower may have applied a change of them meanwhile.
-    if (!route.users().permits(caller, PermissionChecker.Use.READ, plain.key())
+    if (!route.users().permits(caller, PermissionChecker.Use.READ, simple.key())
         || bytes > MAX_VALUE_BYTES
         || !taken.tryTake(bytes)) {
       fallBack();
@@ -215,17 +215,17 @@ final class FastPathExchange {
     read.value()
         .ifPresentOrElse(
             found -> found(found, read.appliedIndex()),
-            () -> fail(KvRoutes.absent(plain.key(), read)));
+            () -> fail(KvRoutes.absent(simple.key(), read)));
   }
 
   // Responses.
 
   private void written(boolean existed, long revision, long index) {
     String deleted =
-        plain.method() == SimpleKvRequest.Method.DELETE ? ",\"deleted\":" + existed : "";
+        simple.method() == SimpleKvRequest.Method.DELETE ? ",\"deleted\":" + existed : "";
     String body =
         "{\"key\":\""
-            + plain.name()
+            + simple.name()
             + '"'
             + deleted
             + ",\"revision\":"
@@ -241,12 +241,12 @@ final class FastPathExchange {
   private void found(KeyValue found, long index) {
     try {
       byte[] body =
-          plain.json()
-              ? Json.MAPPER.writeValueAsBytes(new KeyValueJson.Value(found, index, plain.local()))
+          simple.json()
+              ? Json.MAPPER.writeValueAsBytes(new KeyValueJson.Value(found, index, simple.local()))
               : found.value().bytes();
       response
           .getHeaders()
-          .put(plain.json() ? JSON : BYTES)
+          .put(simple.json() ? JSON : BYTES)
           .put(HttpHeader.ETAG, "\"" + found.modRevision() + "\"")
           .put(BY_ACCEPT);
       write(200, body);
@@ -273,7 +273,7 @@ final class FastPathExchange {
     response.getHeaders().put(RequestId.HEADER, name);
     if (RequestLog.isOn()) {
       String asked =
-          RequestLog.describe(request.getMethod(), RequestParser.KEY_PATH + plain.name());
+          RequestLog.describe(request.getMethod(), RequestParser.KEY_PATH + simple.name());
       RequestLog.answered(name, asked, status, NanoTime.since(request.getBeginNanoTime()) / 1e6);
     }
   }

@@ -92,8 +92,8 @@ final class FastPathKvHandler extends FastPathHandler {
       return false;
     }
 
-    Optional<SimpleKvRequest> plain = SimpleKvRequest.of(request);
-    if (plain.isEmpty()) {
+    Optional<SimpleKvRequest> simple = SimpleKvRequest.of(request);
+    if (simple.isEmpty()) {
       return false;
     }
     Optional<Caller> caller = users.knownCaller(request);
@@ -101,10 +101,10 @@ final class FastPathKvHandler extends FastPathHandler {
       return false;
     }
     CoreStatus status = member.get().status();
-    if (status.role() != Role.LEADER && !canFollowerAnswer(status, plain.get())) {
+    if (status.role() != Role.LEADER && !canFollowerAnswer(status, simple.get())) {
       return false;
     }
-    boolean put = plain.get().method() == SimpleKvRequest.Method.PUT;
+    boolean put = simple.get().method() == SimpleKvRequest.Method.PUT;
     long length = put ? request.getLength() : 0;
     Reservation taken = memory.newReservation();
     if (length < 0 || length > MAX_BODY_BYTES || !taken.tryTake(length * COPIES)) {
@@ -122,19 +122,19 @@ final class FastPathKvHandler extends FastPathHandler {
             put ? again(request, body.duplicate(), whole) : request,
             response,
             callback,
-            plain.get(),
+            simple.get(),
             caller.get(),
             taken)
         .begin(member.get(), whole ? Optional.of(body) : Optional.empty());
     return true;
   }
 
-  private boolean canFollowerAnswer(CoreStatus status, SimpleKvRequest plain) {
-    if (plain.method() == SimpleKvRequest.Method.GET && plain.local()) {
+  private boolean canFollowerAnswer(CoreStatus status, SimpleKvRequest simple) {
+    if (simple.method() == SimpleKvRequest.Method.GET && simple.local()) {
       return status.role() != Role.RETIRED;
     }
-    return plain.mayForward()
-        && (plain.method() == SimpleKvRequest.Method.GET
+    return simple.mayForward()
+        && (simple.method() == SimpleKvRequest.Method.GET
             ? store.answersReads()
             : store.takesCommands());
   }

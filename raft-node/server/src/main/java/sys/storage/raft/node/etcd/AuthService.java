@@ -70,22 +70,22 @@ final class AuthService extends AuthGrpc.AuthImplBase {
           .build();
 
   private final KeyValueState state;
-  private final EtcdRequestRouter leader;
-  private final LinearizableQueryExecutor fresh;
-  private final CallerAuthenticator credentials;
+  private final EtcdRequestRouter router;
+  private final LinearizableQueryExecutor queries;
+  private final CallerAuthenticator authenticator;
   private final Passwords passwords;
   private final SecureRandom random = new SecureRandom();
 
   AuthService(
       KeyValueState state,
-      EtcdRequestRouter leader,
-      LinearizableQueryExecutor fresh,
-      CallerAuthenticator credentials,
+      EtcdRequestRouter router,
+      LinearizableQueryExecutor queries,
+      CallerAuthenticator authenticator,
       Passwords passwords) {
     this.state = state;
-    this.leader = leader;
-    this.fresh = fresh;
-    this.credentials = credentials;
+    this.router = router;
+    this.queries = queries;
+    this.authenticator = authenticator;
     this.passwords = passwords;
   }
 
@@ -96,7 +96,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       Q request,
       StreamObserver<A> out,
       Parser<A> parser) {
-    leader.answer(
+    router.answer(
         method,
         request,
         out,
@@ -105,7 +105,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                 ? CompletableFuture.failedFuture(
                     EtcdErrors.notHere(
                         "etcdserver: some members still run a release that knows no users"))
-                : leader.execute(member, kind, asked, parser));
+                : router.execute(member, kind, asked, parser));
   }
 
   @Override
@@ -274,7 +274,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   private <Q, A> void look(
       MethodDescriptor<Q, A> method, Q request, StreamObserver<A> out, Question<Q, A> question) {
     EtcdRequestRouter.respond(
-        fresh.ask(
+        queries.ask(
             method,
             request,
             (member, asked) -> {
@@ -316,7 +316,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
           Caller user = passwords.check(accounts, asked.getName(), asked.getPassword());
           return AuthenticateResponse.newBuilder()
               .setHeader(ResponseHeaders.of(member))
-              .setToken(credentials.token(accounts, user))
+              .setToken(authenticator.token(accounts, user))
               .build();
         });
   }
@@ -328,7 +328,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         request,
         out,
         (member, asked, rights) -> {
-          rights.requireSelf(credentials.caller(), asked.getName());
+          rights.requireSelf(authenticator.caller(), asked.getName());
           User user = rights.accounts().users().get(asked.getName());
           if (user == null) {
             throw new EtcdFailure(Reason.USER_NOT_FOUND);
@@ -347,7 +347,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         request,
         out,
         (member, _, rights) -> {
-          rights.requireAdministrator(credentials.caller());
+          rights.requireAdministrator(authenticator.caller());
           return AuthUserListResponse.newBuilder()
               .setHeader(ResponseHeaders.of(member))
               .addAllUsers(rights.accounts().users().keySet())
@@ -362,7 +362,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         request,
         out,
         (member, asked, rights) -> {
-          rights.requireRole(credentials.caller(), asked.getRole());
+          rights.requireRole(authenticator.caller(), asked.getRole());
           List<Permission> permissions = rights.accounts().roles().get(asked.getRole());
           if (permissions == null) {
             throw new EtcdFailure(Reason.ROLE_NOT_FOUND);
@@ -381,7 +381,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         request,
         out,
         (member, _, rights) -> {
-          rights.requireAdministrator(credentials.caller());
+          rights.requireAdministrator(authenticator.caller());
           return AuthRoleListResponse.newBuilder()
               .setHeader(ResponseHeaders.of(member))
               .addAllRoles(rights.accounts().roles().keySet())

@@ -46,11 +46,11 @@ final class AuthorizationInterceptor implements ServerInterceptor {
           MaintenanceGrpc.getAlarmMethod());
 
   private final KeyValueState state;
-  private final CallerAuthenticator credentials;
+  private final CallerAuthenticator authenticator;
 
-  AuthorizationInterceptor(KeyValueState state, CallerAuthenticator credentials) {
+  AuthorizationInterceptor(KeyValueState state, CallerAuthenticator authenticator) {
     this.state = state;
-    this.credentials = credentials;
+    this.authenticator = authenticator;
   }
 
   @Override
@@ -74,9 +74,9 @@ final class AuthorizationInterceptor implements ServerInterceptor {
       return;
     }
     if (FOR_ALL_USERS.contains(method)) {
-      state.rights().requireUser(credentials.caller());
+      state.rights().requireUser(authenticator.caller());
     } else {
-      state.rights().requireAdministrator(credentials.caller());
+      state.rights().requireAdministrator(authenticator.caller());
     }
   }
 }

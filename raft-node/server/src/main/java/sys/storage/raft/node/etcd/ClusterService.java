@@ -25,7 +25,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private final LocalMember self;
-  private final LinearizableQueryExecutor fresh;
+  private final LinearizableQueryExecutor queries;
   private final PeerAddresses addresses;
   private final Optional<NodeTls> tls;
 
@@ -34,11 +34,11 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
    */
   ClusterService(
       LocalMember self,
-      LinearizableQueryExecutor fresh,
+      LinearizableQueryExecutor queries,
       PeerAddresses addresses,
       Optional<NodeTls> tls) {
     this.self = self;
-    this.fresh = fresh;
+    this.queries = queries;
     this.addresses = addresses;
     this.tls = tls;
   }
@@ -47,7 +47,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> out) {
     EtcdRequestRouter.respond(
         request.getLinearizable()
-            ? fresh.ask(ClusterGrpc.getMemberListMethod(), request, (member, _) -> members(member))
+            ? queries.ask(
+                ClusterGrpc.getMemberListMethod(), request, (member, _) -> members(member))
             : CompletableFuture.completedFuture(members(self.present())),
         out);
   }

@@ -39,14 +39,14 @@ public final class EtcdPort implements AutoCloseable {
   private final int port;
   private final PortLifecycle lifecycle;
   private final EventLoopGroup threads;
-  private final EtcdRequestRouter leader;
+  private final EtcdRequestRouter router;
 
   private EtcdPort(
-      int port, PortLifecycle lifecycle, EventLoopGroup threads, EtcdRequestRouter leader) {
+      int port, PortLifecycle lifecycle, EventLoopGroup threads, EtcdRequestRouter router) {
     this.port = port;
     this.lifecycle = lifecycle;
     this.threads = threads;
-    this.leader = leader;
+    this.router = router;
   }
 
   /**
@@ -72,18 +72,18 @@ public final class EtcdPort implements AutoCloseable {
     NodeView node = store.node();
     var self = new LocalMember(node);
     Optional<OptionalTlsNegotiator> channels = tls.map(OptionalTlsNegotiator::new);
-    var credentials = new CallerAuthenticator(state, channels);
+    var authenticator = new CallerAuthenticator(state, channels);
     EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    var leader = new EtcdRequestRouter(node, addresses, store, tls, credentials, threads);
+    var router = new EtcdRequestRouter(node, addresses, store, tls, authenticator, threads);
     var fresh =
-        new LinearizableQueryExecutor(self, leader, store, () -> store.readable(false, threads));
+        new LinearizableQueryExecutor(self, router, store, () -> store.readable(false, threads));
     // A standby cluster refuses linearizable reads, but users must still be able to log in there
     // for serializable reads and watches. Queries about users and roles therefore wait only for
     // this cluster's latest state, which may be behind that of the primary cluster.
-    var accounts = new LinearizableQueryExecutor(self, leader, store, () -> store.current(false));
-    var keys = new KvService(state, self, leader, fresh, credentials);
-    var leases = new LeaseService(memberLeases, state, leader, store, credentials, account);
-    var watches = new WatchService(state, self, credentials, account);
+    var accounts = new LinearizableQueryExecutor(self, router, store, () -> store.current(false));
+    var keys = new KvService(state, self, router, fresh, authenticator);
+    var leases = new LeaseService(memberLeases, state, router, store, authenticator, account);
+    var watches = new WatchService(state, self, authenticator, account);
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     EtcdMetrics.register(metrics.registry(), node, state);
     var queueKeys = new QueueKeys(keys, leases);
@@ -100,8 +100,8 @@ public final class EtcdPort implements AutoCloseable {
                 leases,
                 watches,
                 new ClusterService(self, accounts, addresses, tls),
-                new MaintenanceService(state, self, store, credentials),
-                new AuthService(state, leader, accounts, credentials, passwords),
+                new MaintenanceService(state, self, store, authenticator),
+                new AuthService(state, router, accounts, authenticator, passwords),
                 new LockService(queue, queueKeys),
                 new ElectionService(state, queue, queueKeys),
                 new HealthStatusManager().getHealthService(),
@@ -110,8 +110,8 @@ public final class EtcdPort implements AutoCloseable {
                 service ->
                     ServerInterceptors.intercept(
                         service,
-                        new AuthorizationInterceptor(state, credentials),
-                        credentials,
+                        new AuthorizationInterceptor(state, authenticator),
+                        authenticator,
                         new CallHeadersInterceptor(),
                         leaderRequirement)) // The last interceptor runs first.
             .toList();
@@ -152,16 +152,16 @@ public final class EtcdPort implements AutoCloseable {
           port,
           new PortLifecycle(node, server, address, endStreams, server::failCalls),
           threads,
-          leader);
+          router);
     } catch (IOException e) {
       server.shutdownNow();
-      end(threads, leader);
+      end(threads, router);
       throw e;
     }
   }
 
-  private static void end(EventLoopGroup threads, EtcdRequestRouter leader) {
-    leader.close();
+  private static void end(EventLoopGroup threads, EtcdRequestRouter router) {
+    router.close();
     var unused = threads.shutdownGracefully(0, ANSWER_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -174,6 +174,6 @@ public final class EtcdPort implements AutoCloseable {
   @Override
   public void close() {
     lifecycle.close();
-    end(threads, leader);
+    end(threads, router);
   }
 }

@@ -66,7 +66,7 @@ final class EtcdRequestRouter implements AutoCloseable {
   private final PeerAddresses addresses;
   private final Store store;
   private final LeaderChannel channel;
-  private final CallerAuthenticator credentials;
+  private final CallerAuthenticator authenticator;
   private final Metadata mark;
   private final Executor eventLoop;
 
@@ -79,14 +79,14 @@ final class EtcdRequestRouter implements AutoCloseable {
       PeerAddresses addresses,
       Store store,
       Optional<NodeTls> tls,
-      CallerAuthenticator credentials,
+      CallerAuthenticator authenticator,
       Executor eventLoop) {
     this.eventLoop = eventLoop;
     this.node = node;
     this.addresses = addresses;
     this.store = store;
     this.channel = new LeaderChannel(tls);
-    this.credentials = credentials;
+    this.authenticator = authenticator;
     this.mark = CallHeadersInterceptor.forwardedBy(node.self().name());
   }
 
@@ -232,7 +232,7 @@ final class EtcdRequestRouter implements AutoCloseable {
                         question.method(),
                         question.request(),
                         addresses.etcd(leader),
-                        credentials.addTo(mark))
+                        authenticator.addTo(mark))
                     .thenCompose(answer -> executedHere(member.get(), answer)))
         .orElseGet(() -> CompletableFuture.failedFuture(EtcdErrors.noLeader()));
   }
@@ -270,7 +270,7 @@ final class EtcdRequestRouter implements AutoCloseable {
       MemberView member, EtcdCommand.Kind kind, MessageLite request, Decoder<A> decoder) {
     boolean forwarded = CallHeadersInterceptor.isForwarded();
     try {
-      Caller caller = credentials.caller();
+      Caller caller = authenticator.caller();
       return () -> execute(member, caller, forwarded, kind, request, decoder);
     } catch (EtcdFailure refused) {
       return () -> CompletableFuture.failedFuture(refused);
@@ -294,7 +294,7 @@ final class EtcdRequestRouter implements AutoCloseable {
     if (member.featureLevel() < ReplicatedSettings.LEVEL && EtcdChecks.writesLongValue(request)) {
       return CompletableFuture.failedFuture(new EtcdFailure(EtcdFailure.Reason.VALUE_TOO_LONG));
     }
-    byte[] command = credentials.named(caller, EtcdCommand.encode(kind, request));
+    byte[] command = authenticator.named(caller, EtcdCommand.encode(kind, request));
     // A refusal is thrown only later, so that a follower executes the command first in that case
     // too.
     Function<CommandResult, Supplier<A>> receive =

@@ -21,7 +21,7 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
 
   abstract Optional<Encoded> readAtOnce(Q request, MemoryAccount account) throws EtcdFailure;
 
-  static KvQuery<RangeRequest> ofRanges(KeyValueState state, CallerAuthenticator credentials) {
+  static KvQuery<RangeRequest> ofRanges(KeyValueState state, CallerAuthenticator authenticator) {
     return new KvQuery<>() {
       @Override
       Encoded read(RangeRequest request, ResponseBuilder responses) throws EtcdFailure {
@@ -38,21 +38,22 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
       private void authorize(RangeRequest request) throws EtcdFailure {
         state
             .rights()
-            .require(Use.READ, credentials.caller(), request.getKey(), request.getRangeEnd());
+            .require(Use.READ, authenticator.caller(), request.getKey(), request.getRangeEnd());
       }
     };
   }
 
-  static KvQuery<TxnRequest> ofTransactions(KeyValueState state, CallerAuthenticator credentials) {
+  static KvQuery<TxnRequest> ofTransactions(
+      KeyValueState state, CallerAuthenticator authenticator) {
     return new KvQuery<>() {
       @Override
       Encoded read(TxnRequest request, ResponseBuilder responses) throws EtcdFailure {
-        return EtcdTxnReader.read(state, request, credentials.caller(), responses);
+        return EtcdTxnReader.read(state, request, authenticator.caller(), responses);
       }
 
       @Override
       Optional<Encoded> readAtOnce(TxnRequest request, MemoryAccount account) throws EtcdFailure {
-        return EtcdTxnReader.readAtOnce(state, request, credentials.caller(), account);
+        return EtcdTxnReader.readAtOnce(state, request, authenticator.caller(), account);
       }
     };
   }

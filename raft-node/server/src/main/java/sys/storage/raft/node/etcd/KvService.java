@@ -52,9 +52,9 @@ final class KvService extends KVGrpc.KVImplBase {
 
   private final KeyValueState state;
   private final LocalMember self;
-  private final EtcdRequestRouter leader;
-  private final LinearizableQueryExecutor fresh;
-  private final CallerAuthenticator credentials;
+  private final EtcdRequestRouter router;
+  private final LinearizableQueryExecutor queries;
+  private final CallerAuthenticator authenticator;
   private final RangeDeleter deletion;
   private final Query<RangeRequest, EncodedResponse> ranges;
   private final Query<TxnRequest, EncodedResponse> transactions;
@@ -62,16 +62,16 @@ final class KvService extends KVGrpc.KVImplBase {
   KvService(
       KeyValueState state,
       LocalMember self,
-      EtcdRequestRouter leader,
-      LinearizableQueryExecutor fresh,
-      CallerAuthenticator credentials) {
+      EtcdRequestRouter router,
+      LinearizableQueryExecutor queries,
+      CallerAuthenticator authenticator) {
     this.state = state;
     this.self = self;
-    this.leader = leader;
-    this.fresh = fresh;
-    this.credentials = credentials;
-    this.ranges = KvQuery.ofRanges(state, credentials);
-    this.transactions = KvQuery.ofTransactions(state, credentials);
+    this.router = router;
+    this.queries = queries;
+    this.authenticator = authenticator;
+    this.ranges = KvQuery.ofRanges(state, authenticator);
+    this.transactions = KvQuery.ofTransactions(state, authenticator);
     this.deletion = new RangeDeleter(state, part -> command(DELETE, Kind.DELETE_RANGE, part));
   }
 
@@ -108,7 +108,7 @@ final class KvService extends KVGrpc.KVImplBase {
       }
       var out = (ServerCallStreamObserver<RangeStreamResponse>) observer;
       BlockingCallRunner.startLong(
-          out, new RangeStreamTask(this, state, self.present(), credentials, request, out));
+          out, new RangeStreamTask(this, state, self.present(), authenticator, request, out));
     }
   }
 
@@ -129,7 +129,7 @@ final class KvService extends KVGrpc.KVImplBase {
       Q request,
       ByteString key,
       Query<Q, EncodedResponse> read) {
-    return fresh
+    return queries
         .ask(method, request, read)
         .exceptionallyComposeAsync(
             failure -> {
@@ -148,7 +148,7 @@ final class KvService extends KVGrpc.KVImplBase {
    */
   void awaitNewest(ByteString key) {
     RangeRequest first = RangeRequest.newBuilder().setKey(key).setCountOnly(true).build();
-    long revision = fresh.ask(RANGE, first, ranges).join().header().getRevision();
+    long revision = queries.ask(RANGE, first, ranges).join().header().getRevision();
     try {
       if (!state.awaitRevision(revision - EtcdRangeReader.FIRST_REVISION, CATCH_UP_TIME)) {
         throw EtcdErrors.timedOut();
@@ -175,7 +175,7 @@ final class KvService extends KVGrpc.KVImplBase {
     CallMemory memory = CallMemory.current();
     var cost = new EtcdCommandCost(request);
     Function<Long, CompletableFuture<EncodedResponse>> execute =
-        bytes -> memory.withRoomFor(bytes, () -> leader.command(method, kind, request));
+        bytes -> memory.withRoomFor(bytes, () -> router.command(method, kind, request));
     return cost.bytesAtOnce(state)
         .map(execute)
         .orElseGet(

@@ -31,26 +31,26 @@ final class LeaseRenewer {
 
   private final KeyValueState state;
   private final MemberLeases leases;
-  private final EtcdRequestRouter leader;
+  private final EtcdRequestRouter router;
   private final Store store;
-  private final CallerAuthenticator credentials;
+  private final CallerAuthenticator authenticator;
 
   LeaseRenewer(
       KeyValueState state,
       MemberLeases leases,
-      EtcdRequestRouter leader,
+      EtcdRequestRouter router,
       Store store,
-      CallerAuthenticator credentials) {
+      CallerAuthenticator authenticator) {
     this.state = state;
     this.leases = leases;
-    this.leader = leader;
+    this.router = router;
     this.store = store;
-    this.credentials = credentials;
+    this.authenticator = authenticator;
   }
 
   /** Renews a lease for the current caller. */
   CompletableFuture<LeaseKeepAliveResponse> renew(LeaseKeepAliveRequest request) {
-    return leader.ask(
+    return router.ask(
         LeaseGrpc.getLeaseKeepAliveMethod(), request, this::renew, store::forwardsRenewals);
   }
 
@@ -58,16 +58,16 @@ final class LeaseRenewer {
       MemberView member, LeaseKeepAliveRequest request) {
     Caller caller;
     try {
-      caller = credentials.caller();
+      caller = authenticator.caller();
     } catch (EtcdFailure refused) {
       return CompletableFuture.failedFuture(EtcdErrors.of(refused));
     }
     long id = request.getID();
     CompletableFuture<CommandResult> result =
         member.status().role() == Role.LEADER
-            ? renewHere(member, caller, id, leader.eventLoop())
+            ? renewHere(member, caller, id, router.eventLoop())
             : store.renew(
-                CommandWithCaller.encode(caller, Longs.toByteArray(id)), leader.eventLoop());
+                CommandWithCaller.encode(caller, Longs.toByteArray(id)), router.eventLoop());
     return result.thenApply(
         it -> EtcdRequestRouter.response(member, it, LeaseKeepAliveResponse.parser()));
   }

@@ -65,8 +65,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
       EncodedResponse.forwarding(LeaseGrpc.getLeaseTimeToLiveMethod());
 
   private final KeyValueState state;
-  private final EtcdRequestRouter leader;
-  private final CallerAuthenticator credentials;
+  private final EtcdRequestRouter router;
+  private final CallerAuthenticator authenticator;
   private final Store store;
   private final MemberLeases leases;
   private final Lessor lessor;
@@ -78,9 +78,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   LeaseService(
       MemberLeases leases,
       KeyValueState state,
-      EtcdRequestRouter leader,
+      EtcdRequestRouter router,
       Store store,
-      CallerAuthenticator credentials,
+      CallerAuthenticator authenticator,
       MemoryAccount account) {
     this.mostLeases = account.limits().leases();
     this.leaseMemory = account.newReservation(Share.CONNECTIONS);
@@ -88,9 +88,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
     this.leases = leases;
     this.lessor = leases.lessor();
     this.state = state;
-    this.leader = leader;
-    this.credentials = credentials;
-    this.renewer = new LeaseRenewer(state, leases, leader, store, credentials);
+    this.router = router;
+    this.authenticator = authenticator;
+    this.renewer = new LeaseRenewer(state, leases, router, store, authenticator);
     store.answerRenewals(renewer::renewForwarded);
     this.looking = Thread.ofVirtual().name("leases").start(UncaughtErrors.reporting(this::watch));
   }
@@ -132,18 +132,18 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
                     ? ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE)
                     : request.getID())
             .build();
-    return leader.ask(
+    return router.ask(
         LeaseGrpc.getLeaseGrantMethod(),
         whole,
         (member, asked) ->
             lessor.grant(
                 asked.getID(),
-                leader.prepare(member, Kind.LEASE_GRANT, asked, LeaseGrantResponse.parser())));
+                router.prepare(member, Kind.LEASE_GRANT, asked, LeaseGrantResponse.parser())));
   }
 
   @Override
   public void leaseRevoke(LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> out) {
-    leader.answer(LeaseGrpc.getLeaseRevokeMethod(), request, out, this::revoke);
+    router.answer(LeaseGrpc.getLeaseRevokeMethod(), request, out, this::revoke);
   }
 
   /**
@@ -152,7 +152,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
    */
   private CompletableFuture<LeaseRevokeResponse> revoke(
       MemberView member, LeaseRevokeRequest request) {
-    return leader
+    return router
         .execute(member, Kind.LEASE_REVOKE, request, LeaseRevokeResponse.parser())
         .thenComposeAsync(
             answer ->
@@ -178,7 +178,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
   private void check(Check rights) {
     if (state.rights().areChecked()) {
       try {
-        rights.of(credentials.caller());
+        rights.of(authenticator.caller());
       } catch (EtcdFailure refused) {
         throw EtcdErrors.of(refused);
       }
@@ -192,7 +192,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
         CallMemory.current()
             .withRoomFor(
                 request.getKeys() ? MAX_KEY_BYTES_TOLD : 0,
-                () -> leader.ask(TIME_TO_LIVE, request, this::timeToLive)),
+                () -> router.ask(TIME_TO_LIVE, request, this::timeToLive)),
         out);
   }
 
@@ -266,7 +266,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase implements AutoCloseabl
     if (self.status().leader().isEmpty()) {
       return list(self);
     }
-    return leader
+    return router
         .ask(LeaseGrpc.getLeaseLeasesMethod(), request, (member, _) -> list(member))
         .exceptionallyComposeAsync(
             failure ->

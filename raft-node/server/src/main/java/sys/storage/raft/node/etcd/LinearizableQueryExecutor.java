@@ -17,7 +17,7 @@ import sys.storage.raft.node.store.Store;
 final class LinearizableQueryExecutor {
 
   private final LocalMember self;
-  private final EtcdRequestRouter leader;
+  private final EtcdRequestRouter router;
   private final Store store;
   private final Supplier<CompletableFuture<ReadResult>> confirmation;
 
@@ -27,12 +27,12 @@ final class LinearizableQueryExecutor {
    */
   LinearizableQueryExecutor(
       LocalMember self,
-      EtcdRequestRouter leader,
+      EtcdRequestRouter router,
       Store store,
       Supplier<CompletableFuture<ReadResult>> confirmation) {
     this.confirmation = confirmation;
     this.self = self;
-    this.leader = leader;
+    this.router = router;
     this.store = store;
   }
 
@@ -41,14 +41,14 @@ final class LinearizableQueryExecutor {
     EtcdRequestRouter.AtLeader<Q, A> fresh = (at, asked) -> answer(at, asked, look);
     // A forwarded request is meant for the leader, and must not be forwarded again.
     if (CallHeadersInterceptor.isForwarded() || !store.answersReads()) {
-      return leader.ask(method, request, fresh);
+      return router.ask(method, request, fresh);
     }
     Executor inContext = Context.current().fixedContextExecutor(Runnable::run);
     return answer(member, request, look)
         .exceptionallyComposeAsync(
             failure ->
                 EtcdErrors.isNotExecuted(failure)
-                    ? leader.ask(method, request, fresh)
+                    ? router.ask(method, request, fresh)
                     : CompletableFuture.failedFuture(failure),
             inContext);
   }
@@ -64,6 +64,6 @@ final class LinearizableQueryExecutor {
               }
               return look.answer(member, request);
             },
-            Context.current().fixedContextExecutor(leader.eventLoop()));
+            Context.current().fixedContextExecutor(router.eventLoop()));
   }
 }

@@ -42,14 +42,14 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private final KeyValueState state;
   private final LocalMember self;
   private final Store store;
-  private final CallerAuthenticator credentials;
+  private final CallerAuthenticator authenticator;
 
   MaintenanceService(
-      KeyValueState state, LocalMember self, Store store, CallerAuthenticator credentials) {
+      KeyValueState state, LocalMember self, Store store, CallerAuthenticator authenticator) {
     this.state = state;
     this.self = self;
     this.store = store;
-    this.credentials = credentials;
+    this.authenticator = authenticator;
   }
 
   @Override
@@ -86,7 +86,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     MemberView member = self.present();
     if (request.getAction() != AlarmRequest.AlarmAction.GET) {
       try {
-        state.rights().requireAdministrator(credentials.caller());
+        state.rights().requireAdministrator(authenticator.caller());
       } catch (EtcdFailure refused) {
         out.onError(EtcdErrors.of(refused));
         return;

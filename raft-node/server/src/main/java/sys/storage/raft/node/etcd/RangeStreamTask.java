@@ -16,7 +16,7 @@ final class RangeStreamTask implements BlockingCallRunner.Work {
   private final KvService keys;
   private final KeyValueState state;
   private final MemberView member;
-  private final CallerAuthenticator credentials;
+  private final CallerAuthenticator authenticator;
 
   private final RangeRequest request;
   private final FlowControlledSender<RangeStreamResponse> out;
@@ -25,13 +25,13 @@ final class RangeStreamTask implements BlockingCallRunner.Work {
       KvService keys,
       KeyValueState state,
       MemberView member,
-      CallerAuthenticator credentials,
+      CallerAuthenticator authenticator,
       RangeRequest request,
       ServerCallStreamObserver<RangeStreamResponse> out) {
     this.keys = keys;
     this.state = state;
     this.member = member;
-    this.credentials = credentials;
+    this.authenticator = authenticator;
 
     this.request = request;
     this.out = new FlowControlledSender<>(out);
@@ -45,7 +45,7 @@ final class RangeStreamTask implements BlockingCallRunner.Work {
     try {
       state
           .rights()
-          .require(Use.READ, credentials.caller(), request.getKey(), request.getRangeEnd());
+          .require(Use.READ, authenticator.caller(), request.getKey(), request.getRangeEnd());
       try (var parts = new EtcdRangePartReader(state, request)) {
         while (!parts.ended()) {
           out.awaitReady();

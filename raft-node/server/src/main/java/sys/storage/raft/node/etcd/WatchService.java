@@ -22,19 +22,19 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
   private final MemoryAccount account;
   private final LargeRevisions largeRevisions;
   private final LocalMember self;
-  private final CallerAuthenticator credentials;
+  private final CallerAuthenticator authenticator;
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
 
   WatchService(
       KeyValueState state,
       LocalMember self,
-      CallerAuthenticator credentials,
+      CallerAuthenticator authenticator,
       MemoryAccount account) {
     this.account = account;
     this.largeRevisions = new LargeRevisions(state, account, PIECE_BYTES);
     this.state = state;
     this.self = self;
-    this.credentials = credentials;
+    this.authenticator = authenticator;
   }
 
   @Override
@@ -44,7 +44,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
             state,
             self.present(),
             (ServerCallStreamObserver<WatchResponse>) out,
-            credentials,
+            authenticator,
             client -> new WatchMultiplexer(state, client, largeRevisions, account, client::wake),
             streams::remove);
     streams.add(stream);

@@ -55,7 +55,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   private final MemberView member;
   private final ServerCallStreamObserver<WatchResponse> out;
   private final ApiCall call = ApiCall.current();
-  private final CallerAuthenticator credentials;
+  private final CallerAuthenticator authenticator;
 
   private final Consumer<WatchStream> ended;
   private final CallMemory memory = CallMemory.current();
@@ -81,13 +81,13 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       KeyValueState state,
       MemberView member,
       ServerCallStreamObserver<WatchResponse> out,
-      CallerAuthenticator credentials,
+      CallerAuthenticator authenticator,
       Function<WatchStream, WatchMultiplexer> watches,
       Consumer<WatchStream> ended) {
     this.state = state;
     this.member = member;
     this.out = out;
-    this.credentials = credentials;
+    this.authenticator = authenticator;
 
     this.ended = ended;
     this.watches = watches.apply(this);
@@ -256,7 +256,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   @Override
   public Optional<String> refusal(ByteString key, ByteString rangeEnd) {
     try {
-      state.rights().require(Use.READ, credentials.caller(), key, rangeEnd);
+      state.rights().require(Use.READ, authenticator.caller(), key, rangeEnd);
       return Optional.empty();
     } catch (EtcdFailure refused) {
       return Optional.of(EtcdErrors.text(refused));

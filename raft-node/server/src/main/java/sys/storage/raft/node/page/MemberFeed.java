@@ -36,7 +36,7 @@ public final class MemberFeed extends Feed<MemberObservation> implements MemberL
   private static final long LOOK_MILLIS = 100;
 
   private final RaftNode node;
-  private final MemberStatusBuilder view;
+  private final MemberStatusBuilder statusBuilder;
   private final BlockingQueue<Turn> turns = new ArrayBlockingQueue<>(MAX_WAITING);
   private volatile Optional<Running> running = Optional.empty();
   private volatile boolean watched;
@@ -46,9 +46,9 @@ public final class MemberFeed extends Feed<MemberObservation> implements MemberL
   /** The notices of one step of the core, and the core's status after that step. */
   private record Turn(CoreStatus status, List<String> notices) {}
 
-  public MemberFeed(RaftNode node, MemberStatusBuilder view) {
+  public MemberFeed(RaftNode node, MemberStatusBuilder statusBuilder) {
     this.node = node;
-    this.view = view;
+    this.statusBuilder = statusBuilder;
   }
 
   @Override
@@ -80,7 +80,7 @@ public final class MemberFeed extends Feed<MemberObservation> implements MemberL
 
   /** Returns this member's current status, even if the feed has no reader. */
   public NodeStatus status() {
-    return view.status();
+    return statusBuilder.status();
   }
 
   /** Returns the last entries of the log, without their keys and values. */
@@ -123,13 +123,15 @@ public final class MemberFeed extends Feed<MemberObservation> implements MemberL
   private MemberObservation sight(RecentLogEntryCache entries) {
     return node.member()
         .map(member -> sight(member.status(), entries, List.of()))
-        .orElseGet(() -> new MemberObservation(view.status(), List.of(), List.of()));
+        .orElseGet(() -> new MemberObservation(statusBuilder.status(), List.of(), List.of()));
   }
 
   private MemberObservation sight(
       CoreStatus core, RecentLogEntryCache entries, List<String> notices) {
     return new MemberObservation(
-        node.member().map(member -> view.of(member, core)).orElseGet(view::status),
+        node.member()
+            .map(member -> statusBuilder.of(member, core))
+            .orElseGet(statusBuilder::status),
         running.map(member -> entries.read(member.storage.log(), core)).orElse(List.of()),
         notices);
   }

@@ -43,7 +43,7 @@ public final class BadInputCluster implements AutoCloseable {
 
   /** What may be sent. */
   @FunctionalInterface
-  interface Sending {
+  public interface Sending {
     void run() throws Exception;
   }
 

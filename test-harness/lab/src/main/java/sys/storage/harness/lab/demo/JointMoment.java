@@ -19,7 +19,7 @@ public final class JointMoment implements AutoCloseable {
 
   private final Members members;
   private final Map<String, Pod> pods;
-  private final Runnable blow;
+  private final Runnable incident;
   private final Watch watch;
   private volatile boolean struck;
   private volatile boolean closed;
@@ -27,13 +27,13 @@ public final class JointMoment implements AutoCloseable {
   /**
    * Starts waiting for the next membership change, which the caller then requests.
    *
-   * @param blow runs once, on another thread, when the leader's configuration is joint
+   * @param incident runs once, on another thread, when the leader's configuration is joint
    */
-  public JointMoment(Cluster cluster, Members members, Runnable blow) {
+  public JointMoment(Cluster cluster, Members members, Runnable incident) {
     this.members = members;
     // These pods include the leader, because new members do not vote before the joint phase.
     this.pods = cluster.pods().stream().collect(toMap(pod -> pod.getMetadata().getName(), p -> p));
-    this.blow = blow;
+    this.incident = incident;
     // The first request to a member reads the secret and connects, which can outlast the phase.
     var unused = members.observe();
     this.watch = cluster.watch(this::take, () -> {});
@@ -48,7 +48,7 @@ public final class JointMoment implements AutoCloseable {
     while (!closed) {
       var now = members.configuration(leader);
       if (now.isPresent() && !now.get().outgoing().isEmpty()) {
-        blow.run();
+        incident.run();
         struck = true;
         return;
       }

@@ -63,7 +63,7 @@ class ApiOutageTest {
 
   private static boolean killAt(
       ReconfigStep step, int replicas, Machine machine, TestCluster test) {
-    boolean killed = test.scaleWithBlow(replicas, step, machine::killApiServer);
+    boolean killed = test.scaleWithFault(replicas, step, machine::killApiServer);
     if (killed) {
       test.awaitWrites(400);
       machine.startApiServer();

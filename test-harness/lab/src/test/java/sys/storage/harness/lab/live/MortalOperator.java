@@ -115,14 +115,14 @@ final class MortalOperator implements AutoCloseable {
 
   private Object call(AdminApi node, Method method, Object[] arguments) throws Throwable {
     requireAlive();
-    Optional<Mishap> mishap =
+    Optional<CallFault> callFault =
         method.getName().equals("status")
             ? Optional.empty()
             : calls.get().make(name(method, arguments));
-    if (mishap.isEmpty()) {
+    if (callFault.isEmpty()) {
       return invoke(node, method, arguments);
     }
-    return switch (mishap.get()) {
+    return switch (callFault.get()) {
       case CONFLICT, STUCK_WATCHES -> invoke(node, method, arguments);
       case KILLED_BEFORE -> throw die();
       case KILLED_AFTER -> {
@@ -171,7 +171,7 @@ final class MortalOperator implements AutoCloseable {
     private final KubernetesClient others;
 
     /** Writes that take effect and then go wrong. */
-    private final Map<String, Mishap> underWay = new ConcurrentHashMap<>();
+    private final Map<String, CallFault> underWay = new ConcurrentHashMap<>();
 
     Connection(KubernetesClient others) {
       this.others = others;
@@ -188,11 +188,11 @@ final class MortalOperator implements AutoCloseable {
     }
 
     private void write(ObjectWrite write) {
-      Optional<Mishap> mishap = calls.get().make(write.name());
-      if (mishap.isPresent()) {
-        switch (mishap.get()) {
+      Optional<CallFault> callFault = calls.get().make(write.name());
+      if (callFault.isPresent()) {
+        switch (callFault.get()) {
           case KILLED_BEFORE -> throw die();
-          case KILLED_AFTER, REPLY_LOST -> underWay.put(write.name(), mishap.get());
+          case KILLED_AFTER, REPLY_LOST -> underWay.put(write.name(), callFault.get());
           case CONFLICT -> write.overtake(others);
           case TWICE, STUCK_WATCHES -> {}
         }
@@ -206,10 +206,10 @@ final class MortalOperator implements AutoCloseable {
           .ifPresent(
               write -> {
                 calls.get().answered(response.code());
-                Mishap mishap = underWay.remove(write.name());
-                if (mishap == Mishap.KILLED_AFTER) {
+                CallFault callFault = underWay.remove(write.name());
+                if (callFault == CallFault.KILLED_AFTER) {
                   throw die();
-                } else if (mishap == Mishap.REPLY_LOST) {
+                } else if (callFault == CallFault.REPLY_LOST) {
                   throw new IllegalStateException("connection reset");
                 }
               });

@@ -14,22 +14,22 @@ final class OperatorCalls {
 
   private static final int CONFLICT = 409;
 
-  private final Optional<Mishap> mishap;
+  private final Optional<CallFault> callFault;
   private final List<String> made = new ArrayList<>();
   private int conflicts;
 
   /**
-   * @param mishap how they go wrong
+   * @param callFault how they go wrong
    */
-  OperatorCalls(Optional<Mishap> mishap) {
-    this.mishap = mishap;
+  OperatorCalls(Optional<CallFault> callFault) {
+    this.callFault = callFault;
   }
 
   /** Takes down a call that is about to be made, and says whether it goes wrong. */
-  synchronized Optional<Mishap> make(String name) {
+  synchronized Optional<CallFault> make(String name) {
     boolean first = !made.contains(name);
     made.add(name);
-    return first ? mishap : Optional.empty();
+    return first ? callFault : Optional.empty();
   }
 
   /** Takes down what the API server has answered to a write. */

@@ -35,7 +35,7 @@ import sys.storage.raftcluster.api.Annotations;
 /**
  * Every admin call and every write of an object that the operator makes for a change goes wrong
  * when it is made for the first time: each in the same manner, for each kind of change and each
- * {@link Mishap}, on one cluster of real nodes that is written to all the time. What happened is
+ * {@link CallFault}, on one cluster of real nodes that is written to all the time. What happened is
  * read from the members' own logs.
  *
  * <p>One call at a time, against a model, is what the operator module's {@code CrashMatrixTest} and
@@ -56,7 +56,8 @@ class OperatorCrashTest {
   private static final String ROUND = "round";
 
   /** The next pass finds a status that it did not write. */
-  private static final Set<Mishap> LOST_TRACK = Set.of(Mishap.KILLED_AFTER, Mishap.REPLY_LOST);
+  private static final Set<CallFault> LOST_TRACK =
+      Set.of(CallFault.KILLED_AFTER, CallFault.REPLY_LOST);
 
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
   private KubernetesClient kubernetes;
@@ -69,10 +70,10 @@ class OperatorCrashTest {
 
   private int rounds;
 
-  record Change(Story story, Optional<Mishap> mishap) {
+  record Change(Story story, Optional<CallFault> callFault) {
     @Override
     public String toString() {
-      return story + ", " + mishap.map(Mishap::name).orElse("undisturbed");
+      return story + ", " + callFault.map(CallFault::name).orElse("undisturbed");
     }
   }
 
@@ -98,15 +99,15 @@ class OperatorCrashTest {
   }
 
   static Stream<Change> changes() {
-    var mishaps = new ArrayList<Optional<Mishap>>();
-    mishaps.add(Optional.empty());
-    Stream.of(Mishap.values()).map(Optional::of).forEach(mishaps::add);
+    var callFaults = new ArrayList<Optional<CallFault>>();
+    callFaults.add(Optional.empty());
+    Stream.of(CallFault.values()).map(Optional::of).forEach(callFaults::add);
     if (Boolean.getBoolean("e2e")) {
       // What the API server has no part in is tested on the embedded one.
-      mishaps.removeAll(List.of(Optional.empty(), Optional.of(Mishap.TWICE)));
+      callFaults.removeAll(List.of(Optional.empty(), Optional.of(CallFault.TWICE)));
     }
-    return mishaps.stream()
-        .flatMap(mishap -> Stream.of(Story.values()).map(story -> new Change(story, mishap)));
+    return callFaults.stream()
+        .flatMap(callFault -> Stream.of(Story.values()).map(story -> new Change(story, callFault)));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -121,7 +122,7 @@ class OperatorCrashTest {
     int before = logs.getFirst().configurations().size();
     var pods = new Pods();
     UUID disk = disk();
-    operators.begin(change.mishap());
+    operators.begin(change.callFault());
     try (var steps = new ShownSteps(test.cluster())) {
       ask(story);
       test.awaitThat(
@@ -217,7 +218,7 @@ class OperatorCrashTest {
 
   private static List<String> calls(Change change) {
     var calls = new ArrayList<>(change.story().calls());
-    if (change.mishap().filter(LOST_TRACK::contains).isPresent()) {
+    if (change.callFault().filter(LOST_TRACK::contains).isPresent()) {
       calls.remove("catchUp"); // Whoever finds the step in the status may find them caught up too.
     }
     return calls;
@@ -225,11 +226,11 @@ class OperatorCrashTest {
 
   /** How many writes at least are refused because the object is another one by now. */
   private int conflicts(Change change) {
-    if (change.mishap().equals(Optional.of(Mishap.CONFLICT))) {
+    if (change.callFault().equals(Optional.of(CallFault.CONFLICT))) {
       return (int) operators.calls().stream().filter(call -> call.startsWith("PATCH")).count();
     }
     boolean stale =
-        change.mishap().equals(Optional.of(Mishap.STUCK_WATCHES))
+        change.callFault().equals(Optional.of(CallFault.STUCK_WATCHES))
             && change.story() != Story.REPLACE; // which does not write the StatefulSet
     return stale ? 1 : 0;
   }

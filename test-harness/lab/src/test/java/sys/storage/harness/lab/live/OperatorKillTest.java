@@ -38,7 +38,7 @@ class OperatorKillTest {
           replicas = 3;
         }
         replicas = replicas == 3 ? 4 : 3;
-        assertThat(test.scaleWithBlow(replicas, step, laboratory::killOperator))
+        assertThat(test.scaleWithFault(replicas, step, laboratory::killOperator))
             .as("killed in %s", step.text())
             .isTrue();
         laboratory.startOperator();

@@ -34,9 +34,9 @@ final class OperatorSuccession implements AutoCloseable {
   }
 
   /** A change begins in which this is to go wrong. */
-  void begin(Optional<Mishap> mishap) {
-    calls = new OperatorCalls(mishap);
-    boolean stuck = mishap.filter(it -> it == Mishap.STUCK_WATCHES).isPresent();
+  void begin(Optional<CallFault> callFault) {
+    calls = new OperatorCalls(callFault);
+    boolean stuck = callFault.filter(it -> it == CallFault.STUCK_WATCHES).isPresent();
     if (stuck || current.isStuck()) {
       replace(stuck);
     }

@@ -38,7 +38,7 @@ class PartitionTest {
     String name = active.getMetadata().getName();
     try (FollowingLoad _ = test.startLoad()) {
       test.awaitWrites(100);
-      assertThat(test.scaleWithBlow(5, ReconfigStep.ADD_LEARNER, () -> machine.cutFromApi(active)))
+      assertThat(test.scaleWithFault(5, ReconfigStep.ADD_LEARNER, () -> machine.cutFromApi(active)))
           .as("cut off in the middle of the change")
           .isTrue();
       test.awaitThat("another acts", () -> !name.equals(operators.holder()));

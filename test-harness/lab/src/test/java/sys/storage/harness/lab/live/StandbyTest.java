@@ -41,7 +41,7 @@ class StandbyTest {
         replicas = replicas == 3 ? 5 : 3;
         Pod active = operators.active();
         String before = active.getMetadata().getName();
-        assertThat(test.scaleWithBlow(replicas, step, () -> machine.freeze(active)))
+        assertThat(test.scaleWithFault(replicas, step, () -> machine.freeze(active)))
             .as("frozen in %s", step.text())
             .isTrue();
         test.awaitThat("another acts", () -> !before.equals(operators.holder()));

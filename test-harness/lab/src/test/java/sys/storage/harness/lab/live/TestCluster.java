@@ -281,18 +281,18 @@ final class TestCluster implements AutoCloseable {
 
   /**
    * Asks for so many members, and strikes when the status shows a step of the change. Returns after
-   * the blow.
+   * the incident.
    *
    * @return whether it was struck: a step may be over before it is seen
    */
-  boolean scaleWithBlow(int replicas, ReconfigStep step, Runnable blow) {
+  boolean scaleWithFault(int replicas, ReconfigStep step, Runnable incident) {
     var begun = new AtomicBoolean();
     var struck = new CountDownLatch(1);
     try (Watch _ =
         cluster.watch(
             status -> {
               if (status.currentReconfigStep() == step && begun.compareAndSet(false, true)) {
-                blow.run();
+                incident.run();
                 struck.countDown();
               }
             },

@@ -188,7 +188,7 @@ public final class SimulatedProcess {
       return; // The server's port refuses the call.
     }
     try {
-      node.joinUncalled(clusterId);
+      node.joinWithoutLeader(clusterId);
     } catch (IOException failure) {
       stop();
       return;

@@ -110,14 +110,14 @@ final class RemoteWrites implements KubernetesWrites {
   @Override
   public void apply(
       RaftCluster owner,
-      ManagedObject piece,
+      ManagedObject managedObject,
       int replicas,
       int maxUnavailable,
       Optional<String> version) {
-    if (version.isEmpty() && call(() -> kubernetes.has(piece))) {
+    if (version.isEmpty() && call(() -> kubernetes.has(managedObject))) {
       throw new KubernetesClientException("the object has been created", CONFLICT, null);
     }
-    write(() -> kubernetes.apply(owner, piece, replicas, maxUnavailable, version));
+    write(() -> kubernetes.apply(owner, managedObject, replicas, maxUnavailable, version));
   }
 
   @Override

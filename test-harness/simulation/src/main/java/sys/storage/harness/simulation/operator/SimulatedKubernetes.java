@@ -189,21 +189,22 @@ public final class SimulatedKubernetes {
     changed();
   }
 
-  boolean has(ManagedObject piece) {
-    return pieces.containsKey(piece);
+  boolean has(ManagedObject managedObject) {
+    return pieces.containsKey(managedObject);
   }
 
   void apply(
       RaftCluster read,
-      ManagedObject piece,
+      ManagedObject managedObject,
       int wantedReplicas,
       int wantedUnavailable,
       Optional<String> pieceVersion) {
-    if (pieceVersion.isPresent() && !pieceVersion.equals(Optional.ofNullable(pieces.get(piece)))) {
+    if (pieceVersion.isPresent()
+        && !pieceVersion.equals(Optional.ofNullable(pieces.get(managedObject)))) {
       throw new KubernetesClientException("the object has been modified", CONFLICT, null);
     }
-    pieces.put(piece, Long.toString(++version));
-    switch (piece) {
+    pieces.put(managedObject, Long.toString(++version));
+    switch (managedObject) {
       case ADMIN_SECRET, PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE -> {}
       case READ_REPLICAS -> readers.scale(read.getSpec().readReplicas());
       case DISRUPTION_BUDGET -> maxUnavailable = Optional.of(wantedUnavailable);
@@ -351,9 +352,9 @@ public final class SimulatedKubernetes {
 
   private KubernetesObjects objects() {
     Map<ManagedObject, String> wrong = new EnumMap<>(ManagedObject.class);
-    for (ManagedObject piece : ManagedObject.values()) {
-      if (!piece.isForReadReplicas() && !pieces.containsKey(piece)) {
-        wrong.put(piece, "missing");
+    for (ManagedObject managedObject : ManagedObject.values()) {
+      if (!managedObject.isForReadReplicas() && !pieces.containsKey(managedObject)) {
+        wrong.put(managedObject, "missing");
       }
     }
     if (template != wantedTemplate || appliedGeneration != resource.generation()) {

@@ -15,7 +15,7 @@ import sys.storage.harness.kubernetes.resource.ResourceType;
 import sys.storage.raftcluster.operator.model.Members;
 
 /** People and programs that change, delete and replace the objects of a cluster. */
-final class Hands {
+final class OtherWriters {
 
   private static final List<String> KINDS =
       List.of(
@@ -31,7 +31,7 @@ final class Hands {
   private final Members members;
   private final SplittableRandom random;
 
-  Hands(ResourceApi api, Members members, SplittableRandom random) {
+  OtherWriters(ResourceApi api, Members members, SplittableRandom random) {
     this.api = api;
     this.members = members;
     this.random = random;

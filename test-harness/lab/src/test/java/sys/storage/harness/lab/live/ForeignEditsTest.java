@@ -17,7 +17,7 @@ import sys.storage.harness.lab.laboratory.Laboratory;
 @Tag("cluster")
 @Tag("slow")
 @Live
-class ForeignHandsTest {
+class ForeignEditsTest {
 
   private static final String ADDED_VARIABLE =
       """
@@ -55,10 +55,10 @@ class ForeignHandsTest {
             .formatted(image));
     test.awaitThat(
         "it has ended again and again",
-        () -> test.cluster().pods().stream().anyMatch(ForeignHandsTest::fails));
+        () -> test.cluster().pods().stream().anyMatch(ForeignEditsTest::fails));
     test.awaitThat("the status names it", () -> test.reports("Degraded", "ContainerConfigError"));
-    assertThat(test.cluster().pods()).filteredOn(ForeignHandsTest::isMeshed).hasSize(1);
-    assertThat(test.cluster().pods()).filteredOn(ForeignHandsTest::serves).hasSizeGreaterThan(1);
+    assertThat(test.cluster().pods()).filteredOn(ForeignEditsTest::isMeshed).hasSize(1);
+    assertThat(test.cluster().pods()).filteredOn(ForeignEditsTest::serves).hasSizeGreaterThan(1);
 
     set.patch(
         PatchContext.of(PatchType.JSON),
@@ -66,7 +66,7 @@ class ForeignHandsTest {
     test.awaitThat(
         "all serve again",
         () ->
-            test.cluster().pods().stream().noneMatch(ForeignHandsTest::isMeshed) && test.atRest(3));
+            test.cluster().pods().stream().noneMatch(ForeignEditsTest::isMeshed) && test.atRest(3));
   }
 
   private static boolean isMeshed(Pod pod) {

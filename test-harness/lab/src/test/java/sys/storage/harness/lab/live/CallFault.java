@@ -1,7 +1,7 @@
 package sys.storage.harness.lab.live;
 
 /** How the calls of an operator can go wrong: admin calls and writes of objects. */
-enum Mishap {
+enum CallFault {
   /** The operator is killed before the call is made. */
   KILLED_BEFORE,
   /** The operator is killed when the call has taken effect, before it learns of it. */

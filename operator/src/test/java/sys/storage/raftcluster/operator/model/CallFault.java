@@ -1,7 +1,7 @@
 package sys.storage.raftcluster.operator.model;
 
 /** How a call of the operator to the outside can go wrong. */
-public enum Mishap {
+public enum CallFault {
   /** The operator is killed before the call is made. */
   KILLED_BEFORE,
   /** The operator is killed when the call has taken effect. */

@@ -29,7 +29,7 @@ import sys.storage.raft.node.testing.TestCluster;
  * may tell.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class QuickAnswersTest {
+class FastPathTest {
 
   private static final String JSON = "application/json";
   private static final String BYTES = "application/octet-stream";

@@ -15,11 +15,11 @@ import sys.storage.raftcluster.operator.act.KubernetesWrites;
  * Stands between the operator and the outside, counts its calls, and lets one of them go wrong.
  * Questions ({@code status}) are not counted: they change nothing.
  */
-public final class MishapSource {
+public final class CallFaultInjector {
 
   private int calls;
   private int at = -1;
-  private Optional<Mishap> mishap = Optional.empty();
+  private Optional<CallFault> callFault = Optional.empty();
   private String holdBack = "";
   private Optional<Runnable> underWay = Optional.empty();
   private int interruptedAt = -1;
@@ -33,9 +33,9 @@ public final class MishapSource {
   /**
    * @param number of the call that goes wrong, counted from 1
    */
-  public void plan(int number, Mishap kind) {
+  public void plan(int number, CallFault kind) {
     at = calls + number;
-    mishap = Optional.of(kind);
+    callFault = Optional.of(kind);
   }
 
   /**
@@ -105,7 +105,7 @@ public final class MishapSource {
             if (method.getName().equals(holdBack)) {
               holdBack = "";
               underWay = Optional.of(() -> invoke(method, target, arguments));
-              throw new Mishap.Killed(method.getName());
+              throw new CallFault.Killed(method.getName());
             }
             if (method.getName().equals("status")) {
               return method.invoke(target, arguments);
@@ -118,11 +118,11 @@ public final class MishapSource {
             if (call != at) {
               return method.invoke(target, arguments);
             }
-            return switch (mishap.orElseThrow()) {
-              case KILLED_BEFORE -> throw new Mishap.Killed(method.getName());
+            return switch (callFault.orElseThrow()) {
+              case KILLED_BEFORE -> throw new CallFault.Killed(method.getName());
               case KILLED_AFTER -> {
                 method.invoke(target, arguments);
-                throw new Mishap.Killed(method.getName());
+                throw new CallFault.Killed(method.getName());
               }
               case REPLY_LOST -> {
                 method.invoke(target, arguments);

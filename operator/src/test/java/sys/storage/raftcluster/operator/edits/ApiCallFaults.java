@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 import sys.storage.harness.kubernetes.server.InProcessApi.Answer;
 
 /** What goes wrong between the operator and the API server. */
-public final class CallBlows {
+public final class ApiCallFaults {
 
   private static final int MOST = 6;
 

@@ -1,0 +1,79 @@
+package sys.storage.raftcluster.operator.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Which incidents occur, and how often. */
+public final class Incidents {
+
+  public static final int FEWEST = 4;
+  public static final int MOST = 36;
+
+  private static final int ORDINALS = 7;
+  private static final List<CallFault> CALL_FAULTS = List.of(CallFault.values());
+  private static final List<Incident.Others> OTHERS = List.of(Incident.Others.values());
+  private static final int MOST_REPLICAS = 7;
+
+  private Incidents() {}
+
+  /** A cluster's life in incidents. */
+  public static List<Incident> list(RandomGenerator random) {
+    int count = random.nextInt(FEWEST, MOST + 1);
+    var incidents = new ArrayList<Incident>();
+    for (int i = 0; i < count; i++) {
+      incidents.add(any(random));
+    }
+    return incidents;
+  }
+
+  public static Incident any(RandomGenerator random) {
+    return switch (random.nextInt(13)) {
+      case 0, 1, 2, 3, 4 -> new Incident.Passes(random.nextInt(1, 9));
+      case 5, 6, 7, 8, 9, 10 -> sudden(random);
+      default -> ofTheOperator(random);
+    };
+  }
+
+  /** What can happen at any moment, also while an operator is frozen. */
+  private static Incident sudden(RandomGenerator random) {
+    int ordinal = random.nextInt(ORDINALS);
+    return switch (random.nextInt(44)) {
+      case 0, 1, 2, 3, 4, 5 -> new Incident.Replicas(replicas(random));
+      case 6 -> new Incident.Storage(random.nextInt(2, 5));
+      case 7, 8 -> new Incident.Paused(random.nextInt(3) == 0);
+      case 9 -> new Incident.RetainStorage(random.nextBoolean());
+      case 10, 11, 12 -> new Incident.NewTemplate(random.nextInt(3) > 0);
+      case 13, 14 -> new Incident.Replace(ordinal);
+      case 15, 16 -> new Incident.ScaleByHand(random.nextInt(MOST_REPLICAS + 1));
+      case 17, 18 -> new Incident.Wipe(ordinal);
+      case 19 -> new Incident.DeleteClaimUnderPod(ordinal);
+      case 20, 21, 22, 23 -> new Incident.Drain(ordinal, random.nextInt(1, 4));
+      case 24, 25, 26 -> new Incident.Crash(ordinal);
+      case 27, 28 -> new Incident.LosePod(ordinal);
+      case 29 -> new Incident.NoRoom(ordinal);
+      case 30, 31, 32 -> new Incident.CutOff(ordinal);
+      case 33, 34 -> new Incident.Silence(ordinal);
+      case 35, 36 -> new Incident.MoveLeader(ordinal);
+      case 37, 38 ->
+          new Incident.ForceNewCluster(ordinal, OTHERS.get(random.nextInt(OTHERS.size())));
+      default -> new Incident.Recover();
+    };
+  }
+
+  /** None at all puts the cluster to sleep. */
+  private static int replicas(RandomGenerator random) {
+    return random.nextInt(10) == 0 ? 0 : random.nextInt(1, MOST_REPLICAS + 1);
+  }
+
+  private static Incident ofTheOperator(RandomGenerator random) {
+    int call = random.nextInt(1, 7);
+    return switch (random.nextInt(12)) {
+      case 0, 1 -> new Incident.StaleWorkload(random.nextInt(1, 11));
+      case 2, 3 -> new Incident.StaleClaims(random.nextInt(1, 11));
+      case 4, 5, 6 -> new Incident.Trip(call, CALL_FAULTS.get(random.nextInt(CALL_FAULTS.size())));
+      case 7, 8, 9 -> new Incident.Meanwhile(call, sudden(random));
+      default -> new Incident.Overtaken(call, sudden(random), random.nextInt(1, 21));
+    };
+  }
+}
