@@ -112,12 +112,11 @@ delete: ## delete the clusters that make deploy has created
 ##@ Develop
 .PHONY: build test lint conformance bench-checker test-api clean
 build: ## compile and package all modules, without tests
-	@[ -d test-harness/lab/target ] || echo "build: the first build fetches 290 MB of libraries, unless they are cached, and takes two to ten minutes"
-	@$(MAVEN) build -T 1C package -Dmaven.test.skip=true
+	@bin/build
 	@bin/start-cache make
 
 test: build ## run the tests (about 10 minutes) and print the totals
-	@status=0; $(MAVEN) test -T 2 test -DforkCount=1.5C -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dmaven.test.failure.ignore=true || status=$$?; \
+	@status=0; $(MAVEN) test -T 2 test -DforkCount=1.5C -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dmaven.test.failure.ignore=true -Dtest.seed=$(or $(SEED),1) || status=$$?; \
 	 bin/test-counts test || status=1; exit $$status
 
 lint: ## check format, warnings, Error Prone and architecture
