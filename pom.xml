@@ -11,6 +11,7 @@
   <modules>
     <module>raft-node/disk</module>
     <module>test-harness/patience</module>
+    <module>test-harness/seeds</module>
     <module>test-harness/memory-disk</module>
     <module>test-harness/mutation</module>
     <module>raft-node/core</module>
@@ -99,6 +100,7 @@
       <dependency><groupId>sys.storage</groupId><artifactId>memory-disk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>patience</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

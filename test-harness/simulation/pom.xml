@@ -24,6 +24,7 @@
     <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.core</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -13,6 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.lifecycle.AfterContainer;
+import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raftcluster.operator.model.Incident;
 import sys.storage.raftcluster.operator.model.Incidents;
 import sys.storage.raftcluster.operator.model.Rare;
@@ -30,7 +31,7 @@ class PlannerModelTest {
   private static final long ENOUGH = 2_000;
 
   /** What the incidents are drawn from; jqwik's own seed, which is fixed, draws how many. */
-  private static final long SEED = Long.getLong("planner.seed", 1);
+  private static final long SEED = Long.getLong("planner.seed", TestSeed.VALUE);
 
   private static final Map<Rare, Integer> MET = new EnumMap<>(Rare.class);
   private static long sequences;

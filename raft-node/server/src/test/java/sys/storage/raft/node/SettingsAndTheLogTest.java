@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
+import sys.storage.harness.seeds.TestSeed;
 
 /**
  * No setting of a process decides what an entry of the log does. Members that differ in every
@@ -48,7 +49,7 @@ class SettingsAndTheLogTest {
 
   @Test
   void membersWithOtherSettingsExecuteTheSameLogAlike(@TempDir Path directory) throws Exception {
-    long seed = new Random().nextLong();
+    long seed = new Random(TestSeed.VALUE).nextLong();
     List<List<String>> told = new ArrayList<>();
     for (int member = 0; member < MACHINES.size(); member++) {
       told.add(replay(member, seed, directory));

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import sys.storage.harness.disk.MemoryDisk;
+import sys.storage.harness.seeds.TestSeed;
 
 /**
  * Stops a node's storage before and after every call that writes, and looks at what a restart makes
@@ -39,7 +40,7 @@ final class CrashPointTest {
 
   private final Map<After, Integer> recoveries = new EnumMap<>(After.class);
   private final Map<String, Integer> points = new TreeMap<>();
-  private Random random = new Random();
+  private Random random = new Random(TestSeed.VALUE);
 
   @Test
   void everyCrashIsRecoveredFrom() throws IOException {

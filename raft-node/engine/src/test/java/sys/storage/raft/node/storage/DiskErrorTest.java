@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import sys.storage.harness.disk.MemoryDisk;
 import sys.storage.harness.disk.MemoryDisk.Call;
+import sys.storage.harness.seeds.TestSeed;
 
 /**
  * Lets each call of a history fail, one after the other, and in several ways. The process then
@@ -81,7 +82,7 @@ final class DiskErrorTest {
   }
 
   private final Map<Outcome, Integer> outcomes = new EnumMap<>(Outcome.class);
-  private Random random = new Random();
+  private Random random = new Random(TestSeed.VALUE);
 
   private enum Outcome {
     COULD_NOT_START,

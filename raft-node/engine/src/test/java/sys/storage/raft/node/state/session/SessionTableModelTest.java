@@ -16,6 +16,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.harness.seeds.TestSeed;
 
 /** Random clients, more than there is room for, against a memory that forgets nothing. */
 class SessionTableModelTest {
@@ -26,7 +27,7 @@ class SessionTableModelTest {
 
   private record Command(UUID client, long sequence) {}
 
-  private final Random random = new Random();
+  private final Random random = new Random(TestSeed.VALUE);
   private final Map<Command, byte[]> executed = new HashMap<>();
   private final Map<UUID, Long> newest = new HashMap<>();
   private final Map<UUID, Long> executedAtMillis = new HashMap<>();
