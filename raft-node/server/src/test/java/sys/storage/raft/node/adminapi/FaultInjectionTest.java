@@ -8,14 +8,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sys.storage.raft.client.Member;
@@ -28,21 +23,19 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.BadRequest;
 import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** Faults that are injected into real nodes have their effect, and end. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class FaultInjectionTest {
+class FaultInjectionTest extends SharedCluster {
 
   private static final String TOKEN = "test";
   private static final long TTL_MILLIS = 60_000;
   private static final Duration THREE_ELECTION_TIMEOUTS = Duration.ofMillis(900);
 
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withFaults(directory, 3));
+  @Override
+  protected TestCluster create(Path directory) throws IOException {
+    return TestCluster.withFaults(directory, 3);
   }
 
   @AfterEach
@@ -51,15 +44,6 @@ class FaultInjectionTest {
       ok(node.admin().removeAllFaults());
     }
     cluster().leader();
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
   }
 
   private static void inject(TestNode node, FaultRule... rules) {

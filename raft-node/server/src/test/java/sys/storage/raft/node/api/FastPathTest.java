@@ -10,46 +10,30 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /**
  * Plain requests are answered without a thread and a route of their own, and nothing but the time
  * may tell.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class FastPathTest {
+class FastPathTest extends SharedCluster {
 
   private static final String JSON = "application/json";
   private static final String BYTES = "application/octet-stream";
 
-  private Optional<TestCluster> started = Optional.empty();
-
   private record Asked(String method, String path, String type, String body) {}
 
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.of(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
+  @Override
+  protected TestCluster create(Path directory) throws IOException {
+    return TestCluster.of(directory, 3);
   }
 
   static Stream<Asked> requests() {

@@ -14,40 +14,25 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.client.admin.FaultRule.Direction;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** A follower answers reads from its own state, and still shows every write that was answered. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class FollowerReadsTest {
+class FollowerReadsTest extends SharedCluster {
 
   private static final String TOKEN = "test";
   private static final int DELAY_MILLIS = 100;
   private static final String READS = "raft_reads_total ";
 
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withFaults(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
+  @Override
+  protected TestCluster create(Path directory) throws IOException {
+    return TestCluster.withFaults(directory, 3);
   }
 
   private static void inject(TestNode node, FaultRule rule) {

@@ -19,34 +19,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** The key-value API of a cluster of three, through any node. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class KeyValueApiTest {
+class KeyValueApiTest extends SharedCluster {
 
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.of(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
+  @Override
+  protected TestCluster create(Path directory) throws IOException {
+    return TestCluster.of(directory, 3);
   }
 
   private URI leader(String path) {

@@ -17,12 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.ClusterGrpc;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
@@ -47,29 +43,13 @@ import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.Inbox;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /**
  * The protocol of etcd, at any member. What each request answers, {@link EtcdSequencesTest} says.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class EtcdApiTest {
-
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
-  }
+class EtcdApiTest extends SharedCluster {
 
   @Test
   void bothApisShowTheSameKeys() throws Exception {

@@ -5,15 +5,9 @@ import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.ok;
 
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.NodeStatus;
@@ -28,32 +22,16 @@ import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Inbox;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** Keys end with their leases, which never end early. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class EtcdLeaseTest {
+class EtcdLeaseTest extends SharedCluster {
 
   private static final long SHORTEST_LEASE_SECONDS = 2;
 
   /** Long enough that a renewal comes in time on a busy machine. */
   private static final long RENEWED_SECONDS = Patience.stretched(Duration.ofSeconds(5)).toSeconds();
-
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
-  }
 
   @Test
   void aKeyEndsWithItsLeaseAndNotBefore() throws InterruptedException {

@@ -6,16 +6,9 @@ import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.EtcdClient.bytes;
 
 import io.grpc.stub.StreamObserver;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.Event;
@@ -30,27 +23,10 @@ import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Inbox;
-import sys.storage.raft.node.testing.TestCluster;
+import sys.storage.raft.node.testing.SharedCluster;
 
 /** Watches of the etcd API. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class EtcdWatchTest {
-
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
-  }
+class EtcdWatchTest extends SharedCluster {
 
   private static WatchRequest watch(WatchCreateRequest.Builder request) {
     return WatchRequest.newBuilder().setCreateRequest(request).build();

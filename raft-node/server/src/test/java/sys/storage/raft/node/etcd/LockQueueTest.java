@@ -6,16 +6,11 @@ import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.EtcdClient.bytes;
 
 import io.grpc.Context;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.CampaignRequest;
 import sys.storage.raft.etcd.api.ElectionGrpc;
@@ -32,32 +27,20 @@ import sys.storage.raft.etcd.api.ResignRequest;
 import sys.storage.raft.etcd.api.UnlockRequest;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.testing.EtcdClient;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** Locks and elections, in cases that {@link CoordinationScript} does not compare with etcd. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class LockQueueTest {
+class LockQueueTest extends SharedCluster {
 
   private static final long NO_LEASE = 0;
 
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
-  }
-
   private EtcdClient one() {
-    return started.orElseThrow().etcd(started.orElseThrow().leader());
+    return cluster().etcd(cluster().leader());
   }
 
   private EtcdClient other() {
-    return started.orElseThrow().etcd(started.orElseThrow().follower());
+    return cluster().etcd(cluster().follower());
   }
 
   private static LockResponse lock(EtcdClient client, String name, long lease) {

@@ -6,29 +6,22 @@ import static sys.storage.raft.node.testing.EtcdClient.bytes;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeRequest.SortOrder;
 import sys.storage.raft.etcd.api.RangeStreamResponse;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
-import sys.storage.raft.node.testing.TestCluster;
+import sys.storage.raft.node.testing.SharedCluster;
 
 /** A range that comes in parts, at any member. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class RangeStreamTest {
+class RangeStreamTest extends SharedCluster {
 
   private static final int KEYS = 700;
   private static final int WRITES = 200;
@@ -36,25 +29,14 @@ class RangeStreamTest {
   private static final RangeRequest ALL =
       RangeRequest.newBuilder().setKey(bytes("k/")).setRangeEnd(bytes("k0")).build();
 
-  private Optional<TestCluster> started = Optional.empty();
   private long written;
 
   @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 3));
+  void prepare() {
     EtcdClient client = cluster().etcd(cluster().leader());
     for (int i = 0; i < KEYS; i++) {
       written = client.put("k/%03d".formatted(i), "v".repeat(1_000));
     }
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
   }
 
   /** Etcd promises that: clients put the parts together in this way. */

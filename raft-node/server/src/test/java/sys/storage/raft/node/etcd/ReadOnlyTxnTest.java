@@ -2,17 +2,10 @@ package sys.storage.raft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.etcd.api.Compare;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RequestOp;
@@ -20,27 +13,10 @@ import sys.storage.raft.etcd.api.ResponseOp;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.testing.EtcdClient;
-import sys.storage.raft.node.testing.TestCluster;
+import sys.storage.raft.node.testing.SharedCluster;
 
 /** Transactions that only read are answered from one revision, without the log. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ReadOnlyTxnTest {
-
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
-  }
+class ReadOnlyTxnTest extends SharedCluster {
 
   private static RequestOp get(String key) {
     return RequestOp.newBuilder()

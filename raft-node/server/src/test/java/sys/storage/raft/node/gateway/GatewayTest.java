@@ -30,13 +30,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.Member;
@@ -49,6 +45,7 @@ import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.LogWatch;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 import sys.storage.raft.node.testing.TlsFixture;
 import sys.storage.raft.node.tls.TlsClusterTest;
@@ -57,23 +54,10 @@ import sys.storage.raft.node.tls.TlsClusterTest;
  * The port of the etcd API for clients without gRPC, as {@code curl} speaks to it. That it says the
  * same as a real etcd, {@link GatewayComparisonTest} shows.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class GatewayTest {
-
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
-  }
+class GatewayTest extends SharedCluster {
 
   private TestNode follower() {
-    return started.orElseThrow().follower();
+    return cluster().follower();
   }
 
   private static URI uri(TestNode node, String path) {
@@ -228,7 +212,7 @@ class GatewayTest {
   void aLongAnswerComesWhole() throws Exception {
     String value = "v".repeat(10_000);
     for (int i = 0; i < 100; i++) {
-      started.orElseThrow().etcd(follower()).put("long/" + i, value);
+      cluster().etcd(follower()).put("long/" + i, value);
     }
     String all =
         "{\"key\":\"%s\",\"range_end\":\"%s\"}".formatted(base64("long/"), base64("long0"));
@@ -300,7 +284,7 @@ class GatewayTest {
       assertThatThrownBy(
               () ->
                   ClientCalls.blockingUnaryCall(
-                      started.orElseThrow().etcd(follower()).channel(),
+                      cluster().etcd(follower()).channel(),
                       broken,
                       CallOptions.DEFAULT,
                       new byte[] {-1, -1, -1}))

@@ -11,37 +11,22 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.GatewaySocket;
 import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** Calls of the etcd API over WebSockets, as browsers and Vitastor make them. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class GatewayWebSocketTest {
+class GatewayWebSocketTest extends SharedCluster {
 
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 1));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
-  }
-
-  private TestCluster cluster() {
-    return started.orElseThrow();
+  @Override
+  protected TestCluster create(Path directory) throws IOException {
+    return TestCluster.withEtcd(directory, 1);
   }
 
   private GatewaySocket open(String path) {

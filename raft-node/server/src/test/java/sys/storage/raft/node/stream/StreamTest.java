@@ -15,11 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Consistency;
 import sys.storage.raft.client.stream.StreamClient;
 import sys.storage.raft.client.stream.StreamCodec;
@@ -28,23 +24,16 @@ import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamReply.Status;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class StreamTest {
+class StreamTest extends SharedCluster {
 
   private static final UUID CLIENT = UUID.randomUUID();
 
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.of(directory, 3));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
+  @Override
+  protected TestCluster create(Path directory) throws IOException {
+    return TestCluster.of(directory, 3);
   }
 
   @Test
@@ -119,7 +108,7 @@ class StreamTest {
 
     Map<Long, StreamReply> replies =
         exchange(
-            started.orElseThrow().follower().api(),
+            cluster().follower().api(),
             List.of(new StreamRequest.Put(7, CLIENT, 0, key("k"), key("v"))));
 
     assertThat(reply(replies, 7).status()).isEqualTo(Status.NOT_LEADER);
@@ -128,7 +117,7 @@ class StreamTest {
 
   @Test
   void aFollowerForwardsOnAStreamThatAsksForIt() throws Exception {
-    URI follower = started.orElseThrow().follower().api();
+    URI follower = cluster().follower().api();
     Duration patience = TestCluster.PATIENCE;
     try (StreamClient client =
         StreamClient.connectForwarding(TestNode.HTTP, follower, Optional.empty(), patience)) {
@@ -180,7 +169,7 @@ class StreamTest {
   }
 
   private URI leader() {
-    return started.orElseThrow().leader().api();
+    return cluster().leader().api();
   }
 
   private static byte[] key(String text) {

@@ -8,17 +8,11 @@ import ch.qos.logback.classic.Logger;
 import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
-import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
@@ -30,28 +24,20 @@ import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.LogWatch;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** A request has one name: with the client, and in the logs of all members that it passes. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class RequestIdTest {
+class RequestIdTest extends SharedCluster {
 
   private static final Logger LOG = (Logger) LoggerFactory.getLogger(RequestLog.class);
 
-  private Optional<TestCluster> started = Optional.empty();
-
   @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 3));
+  void prepare() {
     Store store = follower().process().store();
     await("the connection to the leader")
         .atMost(TestCluster.PATIENCE)
         .until(store::forwardsRenewals);
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
   }
 
   @AfterEach
@@ -60,7 +46,7 @@ class RequestIdTest {
   }
 
   private TestNode follower() {
-    return started.orElseThrow().follower();
+    return cluster().follower();
   }
 
   private HttpResponse<String> putAtFollower(String... headers) throws Exception {

@@ -18,13 +18,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Consistency;
 import sys.storage.raft.client.stream.StreamClient;
 import sys.storage.raft.client.stream.StreamRequest;
@@ -39,28 +34,21 @@ import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.SharedCluster;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** What {@code /metrics} tells of the requests of each API. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class RequestMetricsTest {
+class RequestMetricsTest extends SharedCluster {
 
   private static final byte[] KEY = "k".getBytes(US_ASCII);
 
-  private Optional<TestCluster> started = Optional.empty();
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    started = Optional.of(TestCluster.withEtcd(directory, 1));
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    started.orElseThrow().close();
+  @Override
+  protected TestCluster create(Path directory) throws IOException {
+    return TestCluster.withEtcd(directory, 1);
   }
 
   private TestNode node() {
-    return started.orElseThrow().leader();
+    return cluster().leader();
   }
 
   private List<String> metrics() throws IOException, InterruptedException {
