@@ -8,7 +8,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManager;
@@ -17,7 +16,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
@@ -28,7 +26,7 @@ import sys.storage.raftcluster.operator.tls.TrustStores;
  * Trusts the authorities of one cluster, and verifies each member against its own host name. The
  * operator calls pods by IP address, which no certificate covers.
  */
-final class MemberCertificateVerifier extends X509ExtendedTrustManager {
+final class MemberCertificateVerifier extends ServerVerifier {
 
   private final X509TrustManager authorities;
   private volatile Map<InetAddress, String> hosts = Map.of();
@@ -36,12 +34,7 @@ final class MemberCertificateVerifier extends X509ExtendedTrustManager {
   MemberCertificateVerifier(List<X509Certificate> authorities) throws GeneralSecurityException {
     var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     factory.init(TrustStores.of(authorities));
-    this.authorities =
-        Arrays.stream(factory.getTrustManagers())
-            .filter(X509TrustManager.class::isInstance)
-            .map(X509TrustManager.class::cast)
-            .findFirst()
-            .orElseThrow();
+    this.authorities = forChains(factory.getTrustManagers());
   }
 
   /** Creates the TLS context for calls to members, with the client certificate if there is one. */
@@ -105,24 +98,6 @@ final class MemberCertificateVerifier extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
     throw new CertificateException(
         "the certificate cannot be verified without the member's address");
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-      throws CertificateException {
-    checkClientTrusted(chain, type);
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
-      throws CertificateException {
-    checkClientTrusted(chain, type);
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException(
-        "the operator does not accept client connections with these certificates");
   }
 
   @Override

@@ -9,21 +9,20 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 import sys.storage.raft.client.tls.Authorities;
 import sys.storage.raft.client.tls.CertificateNames;
+import sys.storage.raftcluster.operator.clients.ServerVerifier;
 
 /**
  * Trusts the members of one cluster, using the CA certificates in the cluster's Secret. Connections
  * go to IP addresses, which the certificates do not list. Each certificate covers the host names of
  * all members, so the first member's host name is verified instead.
  */
-final class MemberTrust extends X509ExtendedTrustManager {
+final class MemberTrust extends ServerVerifier {
 
   private final Cluster cluster;
 
@@ -75,13 +74,9 @@ final class MemberTrust extends X509ExtendedTrustManager {
           cluster
               .memberAuthorities()
               .orElseThrow(() -> new CertificateException("the cluster has no certificate"));
-      return Stream.of(
-              Authorities.trustManagers(
-                  new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))))
-          .filter(X509TrustManager.class::isInstance)
-          .map(X509TrustManager.class::cast)
-          .findFirst()
-          .orElseThrow();
+      return forChains(
+          Authorities.trustManagers(
+              new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8))));
     } catch (IOException | KubernetesClientException e) {
       throw new CertificateException("the cluster's CA certificates cannot be read", e);
     }
@@ -97,23 +92,6 @@ final class MemberTrust extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
     checkServerTrusted(chain, type);
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("the laboratory does not accept client connections");
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
-      throws CertificateException {
-    checkClientTrusted(chain, type);
-  }
-
-  @Override
-  public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
-      throws CertificateException {
-    checkClientTrusted(chain, type);
   }
 
   @Override

@@ -90,6 +90,10 @@ public final class BackgroundProcess {
     }
   }
 
+  public ProcessHandle handle() {
+    return handle;
+  }
+
   public long pid() {
     return handle.pid();
   }

@@ -40,6 +40,7 @@ public final class LocalMembers implements AutoCloseable {
   private final Launcher launcher;
   private final Optional<LoopbackCertificate> certificate;
   private final HttpClient http;
+  private final Ports ports = Ports.free();
   private final List<Node> nodes = new ArrayList<>();
 
   /**
@@ -69,10 +70,10 @@ public final class LocalMembers implements AutoCloseable {
    */
   public List<Node> start(Map<String, String> founder) throws IOException {
     home.create();
-    Ports ports = Ports.free();
+
     int members = ports.areFreeOn(address(MEMBERS)) ? MEMBERS : 1;
     for (int number = 1; number <= members; number++) {
-      nodes.add(node(number, ports, number == 1 ? founder : Map.of()));
+      nodes.add(launch(number, number == 1 ? founder : Map.of()));
     }
     List<Member> voters = nodes.stream().map(node -> awaitStatus(node).member()).toList();
     ClusterFormation.form(CLUSTER, nodes.getFirst().admin(), voters, LIMIT);
@@ -90,7 +91,8 @@ public final class LocalMembers implements AutoCloseable {
     home.remove();
   }
 
-  private Node node(int number, Ports ports, Map<String, String> environment) {
+  /** Starts or restarts one process, without adding it to the cluster. Numbers begin at 1. */
+  public Node launch(int number, Map<String, String> environment) {
     String address = address(number);
     var words = new ArrayList<>(command);
     Collections.addAll(

@@ -27,7 +27,7 @@ import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 public record LoopbackCertificate(Path directory, SSLContext trust) {
 
   private static final List<String> HOSTS =
-      List.of("localhost", "127.0.0.1", "127.0.0.2", "127.0.0.3");
+      List.of("localhost", "127.0.0.1", "127.0.0.2", "127.0.0.3", "127.0.0.4");
 
   public static LoopbackCertificate write(Path directory, TlsMode mode) throws IOException {
     Files.createDirectories(directory);

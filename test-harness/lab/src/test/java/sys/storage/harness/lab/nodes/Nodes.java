@@ -5,26 +5,29 @@ import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import sys.storage.harness.lab.laboratory.ClusterFormation;
-import sys.storage.harness.lab.laboratory.FreePorts;
+import sys.storage.harness.lab.laboratory.LabHome;
+import sys.storage.harness.lab.laboratory.LocalMembers;
+import sys.storage.harness.lab.laboratory.LoopbackCertificate;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminApi;
-import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.tls.TlsMode;
 
 /** A cluster of three voters, and of read replicas if a test asks for them. One thread. */
 public final class Nodes implements AutoCloseable {
@@ -41,46 +44,39 @@ public final class Nodes implements AutoCloseable {
    */
   public record Setup(int replicas, boolean tls, List<String> flags) {}
 
-  private final HttpClient http;
-  private final List<NodeProcess> nodes;
+  private final SSLContext tls;
+  private final List<NodeProcess> nodes = new CopyOnWriteArrayList<>();
 
-  private Nodes(SSLContext tls, List<NodeProcess> nodes) {
-    this.http = HttpClient.newBuilder().sslContext(tls).build();
-    this.nodes = nodes;
+  private Nodes(SSLContext tls) {
+    this.tls = tls;
   }
 
   /** Starts them and makes them a cluster, by the steps that an operator takes. The first leads. */
-  public static Nodes start(Path root, Setup setup)
-      throws IOException, InterruptedException, GeneralSecurityException {
-    int count = VOTERS + setup.replicas();
-    var flags = new ArrayList<>(setup.flags());
-    SSLContext tls = SSLContext.getDefault();
-    if (setup.tls()) {
-      Path directory = root.resolve("tls");
-      tls =
-          LoopbackCertificate.write(
-              directory, IntStream.rangeClosed(1, count).mapToObj(NodeProcess::address).toList());
-      flags.add("--tls-dir=" + directory);
-    }
-    var ports =
-        new NodeProcess.Ports(
-            FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next());
-    var processes = new ArrayList<NodeProcess>();
-    for (int number = 1; number <= count; number++) {
-      var own = new ArrayList<>(flags);
-      own.add("--read-replica=" + (number > VOTERS));
-      processes.add(new NodeProcess(number, root, ports, setup.tls() ? "https" : "http", own));
-    }
-    var cluster = new Nodes(tls, List.copyOf(processes));
-    // Also when the test run is cut off nothing keeps running.
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> processes.forEach(NodeProcess::close)));
+  public static Nodes start(Path root, Setup setup) throws IOException, GeneralSecurityException {
+    Optional<LoopbackCertificate> certificate =
+        setup.tls()
+            ? Optional.of(LoopbackCertificate.write(root.resolve("tls"), TlsMode.REQUIRED))
+            : Optional.empty();
+    var command = new ArrayList<>(setup.flags());
+    command.addFirst(Path.of(System.getProperty("project.root"), "bin", "raft-node").toString());
+    var members = new LocalMembers(command, new LabHome(root), certificate);
+    var cluster =
+        new Nodes(certificate.map(LoopbackCertificate::trust).orElse(SSLContext.getDefault()));
+    // No member may outlive a test run that is interrupted.
+    Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
     try {
-      for (NodeProcess node : processes) {
-        node.start();
+      for (int number : IntStream.rangeClosed(1, VOTERS + setup.replicas()).toArray()) {
+        Map<String, String> environment =
+            Map.of(
+                "RAFT_READ_REPLICA",
+                Boolean.toString(number > VOTERS),
+                "RAFT_JAVA_HOME",
+                System.getProperty("java.home"));
+        cluster.nodes.add(new NodeProcess(() -> members.launch(number, environment)));
       }
       cluster.form();
       return cluster;
-    } catch (IOException | RuntimeException | AssertionError failure) {
+    } catch (RuntimeException | AssertionError failure) {
       cluster.close();
       throw failure;
     }
@@ -88,7 +84,7 @@ public final class Nodes implements AutoCloseable {
 
   private void form() {
     List<Member> members = nodes.stream().map(node -> awaitStatus(node).member()).toList();
-    AdminApi founder = admin(nodes.getFirst());
+    AdminApi founder = nodes.getFirst().admin();
     ClusterFormation.form(CLUSTER, founder, members.subList(0, VOTERS), LIMIT);
     if (members.size() > VOTERS) {
       ClusterFormation.addLearners(
@@ -96,12 +92,8 @@ public final class Nodes implements AutoCloseable {
     }
   }
 
-  private AdminApi admin(NodeProcess node) {
-    return new AdminClient(http, node.admin(), Duration.ofSeconds(25));
-  }
-
   public NodeStatus awaitStatus(NodeProcess node) {
-    return await("an answer of " + node.admin())
+    return await("an answer of " + node)
         .atMost(LIMIT)
         .until(() -> status(node), Optional::isPresent)
         .orElseThrow();
@@ -109,14 +101,14 @@ public final class Nodes implements AutoCloseable {
 
   /** Empty if the node does not answer. */
   public Optional<NodeStatus> status(NodeProcess node) {
-    return admin(node).status(false) instanceof Answer.Ok<NodeStatus>(NodeStatus status)
+    return node.admin().status(false) instanceof Answer.Ok<NodeStatus>(NodeStatus status)
         ? Optional.of(status)
         : Optional.empty();
   }
 
   /** Trusts the nodes, if they use TLS. */
   public SSLContext tls() {
-    return http.sslContext();
+    return tls;
   }
 
   /** The voters, then the replicas. */
@@ -129,25 +121,21 @@ public final class Nodes implements AutoCloseable {
   }
 
   /** SIGKILL, as much at once as one thread can. */
-  public void kill(List<Integer> victims) throws InterruptedException {
-    for (int victim : victims) {
-      nodes.get(victim).kill();
-    }
-    for (int victim : victims) {
-      nodes.get(victim).awaitEnd();
-    }
+  public void kill(List<Integer> victims) {
+    victims.forEach(victim -> nodes.get(victim).process().handle().destroyForcibly());
+    victims.forEach(victim -> nodes.get(victim).process().handle().onExit().join());
   }
 
-  public void restart(List<Integer> victims) throws IOException {
-    for (int victim : victims) {
-      nodes.get(victim).start();
-    }
+  public void restart(List<Integer> victims) {
+    victims.forEach(victim -> nodes.get(victim).restart());
   }
 
   /** Returns true as soon as a node has ended, or false after that time. */
   public boolean anyEndsWithin(Duration time) {
     return CompletableFuture.anyOf(
-            nodes.stream().map(NodeProcess::end).toArray(CompletableFuture<?>[]::new))
+            nodes.stream()
+                .map(it -> it.process().handle().onExit())
+                .toArray(CompletableFuture<?>[]::new))
         .thenApply(_ -> true)
         .completeOnTimeout(false, Math.max(1, time.toMillis()), TimeUnit.MILLISECONDS)
         .join();
@@ -156,9 +144,9 @@ public final class Nodes implements AutoCloseable {
   /** A node that refuses to start, or stops by itself, has lost something. */
   public void assertAllRun() throws IOException {
     for (NodeProcess node : nodes) {
-      assertThat(node.hasEnded())
-          .as("%s ended by itself: %s", node, Files.readString(node.output()))
-          .isFalse();
+      assertThat(node.process().alive())
+          .as("%s ended by itself: %s", node, Files.readString(node.process().log()))
+          .isTrue();
     }
   }
 
@@ -166,7 +154,7 @@ public final class Nodes implements AutoCloseable {
   public void assertNoneRanOutOfMemory() throws IOException {
     for (NodeProcess node : nodes) {
       assertThat(
-              Files.readAllLines(node.output()).stream()
+              Files.readAllLines(node.process().log()).stream()
                   .filter(line -> line.matches(".*OutOf(Direct)?MemoryError.*"))
                   .limit(3))
           .as("the log of %s", node)
@@ -177,8 +165,6 @@ public final class Nodes implements AutoCloseable {
   /** Returns when the processes are gone, so that their directories can be removed. */
   @Override
   public void close() {
-    nodes.forEach(NodeProcess::close);
-    nodes.stream().filter(node -> !node.hasEnded()).forEach(node -> node.end().join());
-    http.shutdownNow();
+    kill(IntStream.range(0, nodes.size()).boxed().toList());
   }
 }
