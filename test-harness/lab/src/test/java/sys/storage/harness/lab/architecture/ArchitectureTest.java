@@ -16,6 +16,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.RaftNode;
 
 /** The layers of the product and the purity of its core, as the design states them. */
 @ArchTag("lint")
@@ -150,6 +152,54 @@ class ArchitectureTest {
           .resideInAnyPackage(RESOURCE, OPERATOR, HARNESS, "io.fabric8..", "io.javaoperatorsdk..");
 
   @ArchTest
+  static final ArchRule theEngineHasNoNetworkCode =
+      noClasses()
+          .that(inModule("raft-node/engine"))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "org.eclipse.jetty..",
+              "io.javalin..",
+              "io.netty..",
+              "io.grpc..",
+              "software.amazon..",
+              "java.net.http..")
+          .because("the store can be read and simulated without its ports");
+
+  @ArchTest
+  static final ArchRule theApisReachTheMemberThroughTheStore =
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              "..node.api..",
+              "..node.stream..",
+              "..node.http..",
+              "..node.etcd..",
+              "..node.gateway..",
+              "..node.rpc..")
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(RaftMember.class, RaftNode.class)
+          .because("an API only parses requests and renders responses");
+
+  @ArchTest
+  static final ArchRule aMemberRunsNoBackupCommand =
+      noClasses()
+          .that(inModule("raft-node/server"))
+          .and()
+          .doNotHaveSimpleName("Main")
+          .should()
+          .dependOnClassesThat(inModule("raft-node/backup"));
+
+  @ArchTest
+  static final ArchRule theSimulatorNeedsNoServer =
+      noClasses()
+          .that()
+          .resideInAPackage(SIMULATION)
+          .should()
+          .dependOnClassesThat(inModule("raft-node/server"));
+
+  @ArchTest
   static final ArchRule theHttpPackageDoesNotDependOnTheJettyPorts =
       noClasses()
           .that()
@@ -273,6 +323,15 @@ class ArchitectureTest {
           .haveSimpleNameEndingWith("Impl")
           .orShould()
           .resideInAnyPackage("..util..", "..utils..", "..common..", "..impl..");
+
+  private static DescribedPredicate<JavaClass> inModule(String directory) {
+    return DescribedPredicate.describe(
+        "are in " + directory,
+        type ->
+            type.getSource()
+                .filter(it -> it.getUri().toString().contains("/" + directory + "/target/"))
+                .isPresent());
+  }
 
   /** Streams over memory and exceptions are fine, what reaches outside is not. */
   private static DescribedPredicate<JavaClass> fileOrStreamOfJavaIo() {
