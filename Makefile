@@ -150,11 +150,20 @@ bench-checker: ## benchmark the linearizability checker on one core with 512 MB
 	@"$$(bin/find-jdk)/bin/java" -Xmx512m -XX:ActiveProcessorCount=1 -XX:+UseSerialGC -cp $(CHECKER)/classes:$(CHECKER)/test-classes \
 	  sys.storage.harness.linearizability.benchmark.CheckerBenchmark '$(call absolute,$(if $(CONFORMANCE_DATA),$(CONFORMANCE_DATA),../shared/conformance))'
 
+.PHONY: test-random test-release
+test-random: ## run the randomized tests of CI with a fresh seed: SEED=x to repeat
+	@seed=$(or $(SEED),$$(od -An -N3 -tu4 /dev/urandom | tr -d ' ')); echo "test-random: SEED=$$seed"; \
+	 make test SEED=$$seed && make test-checker HISTORIES=120000 SEED=$$seed && make test-planner SEQUENCES=5000 SEED=$$seed && \
+	 make test-edits SEQUENCES=400 SEED=$$seed && make simulate SEEDS=1000 FIRST=$$seed SEED= && make test-overload SEED=$$seed
+
+test-release: ## run all tests that CI leaves out, and print one table; continues after an interruption
+	@bin/test-release
+
 HISTORIES ?= 1000000
 .PHONY: test-checker
 test-checker: ## compare the checker with a brute-force search on small random histories: HISTORIES=n
 	@status=0; $(MAVEN) test-checker test -pl test-harness/linearizability -am -Dtest='*BruteForceTest,DistinctElementsTest' -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dlinearizability.histories=$(HISTORIES) || status=$$?; \
+	  -Dlinearizability.histories=$(HISTORIES) $(if $(SEED),-Dtest.seed=$(SEED)) || status=$$?; \
 	 grep '^brute force: ' target/test-checker.log || status=1; bin/test-counts test-checker || status=1; exit $$status
 
 SEQUENCES ?= 100000

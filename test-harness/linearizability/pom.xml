@@ -8,4 +8,7 @@
   <artifactId>linearizability</artifactId>
   <name>Test harness: linearizability checker</name>
   <description>Decides whether a history of concurrent operations is linearizable. Depends on the JDK alone</description>
+  <dependencies>
+    <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><scope>test</scope></dependency>
+  </dependencies>
 </project>

@@ -28,6 +28,7 @@ import sys.storage.harness.linearizability.order.OrderCheck;
 import sys.storage.harness.linearizability.order.Proposal;
 import sys.storage.harness.linearizability.order.Witness;
 import sys.storage.harness.linearizability.verdict.Verdict;
+import sys.storage.harness.seeds.TestSeed;
 
 /** Short cuts, counterexamples and changed histories, against the definition. */
 class CheckerAgainstBruteForceTest {
@@ -43,7 +44,8 @@ class CheckerAgainstBruteForceTest {
   <S, I, O> void counterexamplesAreViolationsOfWhichNoReadCanBeDropped(
       RandomHistories.Kind<S, I, O> kind) {
     for (int seed = 0; seed < 1500; seed++) {
-      List<Operation<I, O>> operations = RandomHistories.draw(kind, new SplittableRandom(seed));
+      List<Operation<I, O>> operations =
+          RandomHistories.draw(kind, new SplittableRandom(TestSeed.ofCase(seed)));
       var verdict = new Checker<>(kind.model(), OPTIONS).check(History.of(operations));
       boolean expected = BruteForce.isLinearizable(kind.model(), operations);
       assertThat(verdict instanceof Verdict.Linearizable<I, O>)
@@ -69,7 +71,7 @@ class CheckerAgainstBruteForceTest {
   @MethodSource("kinds")
   <S, I, O> void changesThatKeepOrOnlyLoosenAHistory(RandomHistories.Kind<S, I, O> kind) {
     for (int seed = 0; seed < 1500; seed++) {
-      var random = new Random(seed);
+      var random = new Random(TestSeed.ofCase(seed));
       List<Operation<I, O>> operations = RandomHistories.draw(kind, random);
       boolean legal = isLegal(kind.model(), operations);
 
@@ -109,7 +111,7 @@ class CheckerAgainstBruteForceTest {
     int decided = 0;
     int conflicts = 0;
     for (int seed = 0; seed < 40_000; seed++) {
-      var operations = distinctRegister(new SplittableRandom(seed), false);
+      var operations = distinctRegister(new SplittableRandom(TestSeed.ofCase(seed)), false);
       boolean expected = BruteForce.isLinearizable(new Register(), operations);
       switch (DistinctValues.propose(new Register(), sorted(operations))) {
         case Proposal.Order<Register.Input, Register.Output>(var order) -> {
@@ -136,7 +138,7 @@ class CheckerAgainstBruteForceTest {
     int accepted = 0;
     int refuted = 0;
     for (int seed = 0; seed < 40_000; seed++) {
-      var operations = distinctRegister(new SplittableRandom(seed), true);
+      var operations = distinctRegister(new SplittableRandom(TestSeed.ofCase(seed)), true);
       boolean expected = BruteForce.isLinearizable(new Register(), operations);
       switch (Witness.propose(new Register(), sorted(operations))) {
         case Proposal.Order<Register.Input, Register.Output>(var order) -> {

@@ -23,6 +23,7 @@ import sys.storage.harness.linearizability.search.Limits;
 import sys.storage.harness.linearizability.search.Reduction;
 import sys.storage.harness.linearizability.search.Search;
 import sys.storage.harness.linearizability.search.SearchResult;
+import sys.storage.harness.seeds.TestSeed;
 
 /** Queues into which each element is put once are decided as the definition does. */
 class DistinctElementsTest {
@@ -36,7 +37,7 @@ class DistinctElementsTest {
     int conflicts = 0;
     int unknownDequeuesInConflicts = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
-      var operations = draw(new SplittableRandom(seed), 7);
+      var operations = draw(new SplittableRandom(TestSeed.ofCase(seed)), 7);
       boolean expected = BruteForce.isLinearizable(QUEUE, operations);
       switch (DistinctElements.propose(QUEUE, operations)) {
         case Proposal.Order<Input, Output>(var order) -> {
@@ -71,7 +72,7 @@ class DistinctElementsTest {
     int legal = 0;
     int compared = 0;
     for (int seed = 0; seed < HISTORIES / 60; seed++) {
-      var operations = draw(new SplittableRandom(seed), 24);
+      var operations = draw(new SplittableRandom(TestSeed.ofCase(seed)), 24);
       var limits = Limits.standard().withConfigurations(5_000);
       var result = new Search<>(QUEUE, operations, Reduction.all(), limits, () -> false).run();
       if (!(result instanceof SearchResult.Stopped<Input, Output>)) {

@@ -16,6 +16,7 @@ import sys.storage.harness.linearizability.search.Limits;
 import sys.storage.harness.linearizability.search.Reduction;
 import sys.storage.harness.linearizability.search.Search;
 import sys.storage.harness.linearizability.search.SearchResult;
+import sys.storage.harness.seeds.TestSeed;
 
 /** The search gives the verdict of the definition, with any reductions on or off. */
 class SearchAgainstBruteForceTest {
@@ -43,7 +44,7 @@ class SearchAgainstBruteForceTest {
     int each = HISTORIES / RandomHistories.kinds().size();
     int legal = 0;
     for (int seed = 0; seed < each; seed++) {
-      var random = new SplittableRandom(seed);
+      var random = new SplittableRandom(TestSeed.ofCase(seed));
       List<Operation<I, O>> operations = RandomHistories.draw(kind, random);
       boolean expected = BruteForce.isLinearizable(kind.model(), operations);
       legal += expected ? 1 : 0;
