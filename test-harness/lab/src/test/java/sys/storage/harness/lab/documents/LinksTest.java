@@ -41,7 +41,7 @@ final class LinksTest {
   }
 
   /** Pages of the archive are left out: their links hold where the archive is unpacked. */
-  private static List<Path> documents() throws IOException {
+  static List<Path> documents() throws IOException {
     try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
       return Stream.concat(
               docs.filter(path -> path.toString().endsWith(".md")),

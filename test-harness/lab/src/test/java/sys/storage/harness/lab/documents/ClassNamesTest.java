@@ -1,0 +1,80 @@
+package sys.storage.harness.lab.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The classes that the documents name exist, in the folders that the documents give. */
+final class ClassNamesTest {
+
+  private static final Path ROOT = Path.of(System.getProperty("project.root"));
+  private static final Pattern WITH_FOLDERS = Pattern.compile("`((?:[a-z-]+/)+[A-Z][a-z]\\w+)`");
+  private static final Pattern NAME = Pattern.compile("`((?:[A-Z][a-z0-9]+){2,})[`.(]");
+  private static final Pattern WORD = Pattern.compile("\\b([A-Z]\\w+)");
+
+  /** Names that belong to etcd's client and to S3. */
+  private static final Set<String> FOREIGN = Set.of("TestCompact", "TimeToLive", "AccessDenied");
+
+  @Test
+  void aClassIsInTheFoldersThatPrecedeItsName() throws IOException {
+    List<String> files = sources().stream().map(it -> "/" + ROOT.relativize(it)).toList();
+
+    assertThat(found(WITH_FOLDERS, LinksTest.documents()))
+        .hasSizeGreaterThan(20)
+        .allMatch(
+            name ->
+                files.stream()
+                    .anyMatch(
+                        Pattern.compile("/" + name.replace("/", "/(.*/)?") + "\\.java$")
+                            .asPredicate()));
+  }
+
+  /** Such a name can also be a condition, an RPC or an alert, so any use in the sources counts. */
+  @Test
+  void aNameInCamelCaseOccursInTheSources() throws IOException {
+    Set<String> words = found(WORD, sources());
+
+    assertThat(found(NAME, LinksTest.documents()))
+        .hasSizeGreaterThan(100)
+        .allMatch(name -> FOREIGN.contains(name) || words.contains(name));
+  }
+
+  private static Set<String> found(Pattern pattern, List<Path> files) throws IOException {
+    var names = new HashSet<String>();
+    for (Path file : files) {
+      pattern.matcher(Files.readString(file)).results().forEach(it -> names.add(it.group(1)));
+    }
+    return names;
+  }
+
+  private static List<Path> sources() throws IOException {
+    var files = new ArrayList<Path>();
+    for (String top :
+        List.of("crd", "operator", "raft-node", "test-harness", "manifests", "charts")) {
+      collect(ROOT.resolve(top), files);
+    }
+    return files;
+  }
+
+  /** Skips the build output, which other tests change meanwhile. */
+  private static void collect(Path directory, List<Path> files) throws IOException {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+      for (Path entry : entries) {
+        if (Files.isDirectory(entry) && !entry.endsWith("target")) {
+          collect(entry, files);
+        } else if (entry.toString().matches(".*\\.(java|proto|yaml)")) {
+          files.add(entry);
+        }
+      }
+    }
+  }
+}
