@@ -1,6 +1,7 @@
 package sys.storage.raft.node.transport;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.store.Store;
 
 /** A connection to a current or former leader, with the requests that are pending on it. */
 public final class ForwardingConnection extends PongListener {
@@ -38,6 +40,15 @@ public final class ForwardingConnection extends PongListener {
   ForwardingConnection(MemberId leader, MemoryAccount account) {
     this.outbox = new Outbox(this::write, account, this::close);
     this.leader = leader;
+  }
+
+  /**
+   * The limit is longer than for Raft's messages. A ping can wait behind megabytes of commands, and
+   * closing this connection makes the outcome of every pending write unknown.
+   */
+  @Override
+  Duration silenceLimit() {
+    return Duration.ofMillis(2 * Store.TIMEOUT_MILLIS);
   }
 
   MemberId leader() {
@@ -93,7 +104,27 @@ public final class ForwardingConnection extends PongListener {
   }
 
   private void write(ByteBuffer part, boolean last, Callback written) {
-    connection.join().send(part, last, written);
+    connection
+        .join()
+        .send(
+            part,
+            last,
+            Callback.from(
+                written::succeed,
+                cause -> {
+                  logBreak(cause);
+                  written.fail(cause);
+                }));
+  }
+
+  private void logBreak(Object reason) {
+    if (!closed && !asked.isEmpty()) {
+      log.info(
+          "the connection to {} broke with {} requests pending: {}",
+          leader.name(),
+          asked.size(),
+          reason.toString());
+    }
   }
 
   /**
@@ -102,6 +133,7 @@ public final class ForwardingConnection extends PongListener {
    */
   @Override
   public void onWebSocketPartialBinary(ByteBuffer fragment, boolean last, Callback callback) {
+    heard();
     try {
       var answers = reader.read(fragment, last);
       callback.succeed();
@@ -123,12 +155,13 @@ public final class ForwardingConnection extends PongListener {
   @Override
   public void onWebSocketClose(int statusCode, String reason, Callback callback) {
     callback.succeed();
+    logBreak(statusCode + " " + reason);
     close();
   }
 
   @Override
   public void onWebSocketError(Throwable cause) {
-    super.onWebSocketError(cause);
+    logBreak(cause);
     close();
   }
 

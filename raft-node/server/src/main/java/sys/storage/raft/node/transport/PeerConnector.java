@@ -35,9 +35,6 @@ final class PeerConnector implements AutoCloseable {
    */
   private static final Duration TIMEOUT_OF_TLS = Duration.ofSeconds(3);
 
-  /** A peer that has not answered a ping for this long is considered dead. */
-  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
-
   private static final long PING_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   static final long WRITE_TIMEOUT_MILLIS = 5_000;
 
@@ -84,6 +81,7 @@ final class PeerConnector implements AutoCloseable {
     client.setMaxFrameSize(ForwardedResponseReader.MAX_REPLY_BYTES);
 
     client.setAutoFragment(false);
+    client.setInputBufferSize(PeerListener.READ_BYTES);
     return client;
   }
 
@@ -239,7 +237,7 @@ final class PeerConnector implements AutoCloseable {
       long now = System.nanoTime();
       if (now - lastPingNanos > PING_INTERVAL_NANOS) {
         long silenceNanos = pongs.pinged(now);
-        if (silenceNanos > SILENCE_NANOS) {
+        if (silenceNanos > pongs.silenceLimit().toNanos()) {
           written.fail(new IOException("no pong for %d ms".formatted(silenceNanos / 1_000_000)));
           return;
         }

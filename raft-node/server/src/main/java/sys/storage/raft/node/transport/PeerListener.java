@@ -33,6 +33,9 @@ final class PeerListener {
   /** Longest frame that is accepted. An entry is at most a batch of writes, far below this. */
   static final int MAX_FRAME_BYTES = 16 << 20;
 
+  /** With Jetty's default of 4 KiB, a large value would take hundreds of reads. */
+  static final int READ_BYTES = 32 << 10;
+
   private static final Logger log = LoggerFactory.getLogger(PeerListener.class);
 
   /** The idle timeout. It exceeds any pause between the heartbeats and pings of a live peer. */
@@ -82,6 +85,7 @@ final class PeerListener {
           factory.setMaxBinaryMessageSize(MAX_FRAME_BYTES);
           factory.setMaxFrameSize(MAX_FRAME_BYTES);
           factory.setIdleTimeout(IDLE);
+          factory.setInputBufferSize(READ_BYTES);
         });
     config.routes.wsBeforeUpgrade(HttpRoute.PEER.path(), this::check);
     config.routes.wsBeforeUpgrade(HttpRoute.ASK.path(), this::check);

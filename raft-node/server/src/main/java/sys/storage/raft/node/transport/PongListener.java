@@ -1,6 +1,7 @@
 package sys.storage.raft.node.transport;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import org.eclipse.jetty.websocket.api.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +35,18 @@ public class PongListener implements Session.Listener.AutoDemanding {
     return nowNanos - waitingSinceNanos;
   }
 
+  /** A peer that has been silent for this long after a ping is considered dead. */
+  Duration silenceLimit() {
+    return Duration.ofSeconds(3);
+  }
+
   @Override
   public void onWebSocketPong(ByteBuffer payload) {
+    heard();
+  }
+
+  /** Records that the peer is alive. */
+  final void heard() {
     answered = true;
   }
 
