@@ -213,8 +213,10 @@ test-crowd: build ## test thousands of concurrent connections, slow readers, wat
 .PHONY: test-overload
 # DURATION has a default for make soak, which does not apply here.
 overload_duration = $(if $(filter file,$(origin DURATION)),,$(DURATION))
+# The clients must not spend the machine on encryption; see jvm.options of the server.
+fast_tls := -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500
 test-overload: build ## send members more than their memory holds, with every route and RPC: SEED=x for one seed, DURATION=30m for fresh seeds
-	@status=0; $(MAVEN) test-overload test -pl test-harness/lab -am -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
+	@status=0; $(MAVEN) test-overload test -pl test-harness/lab -am -Dtest.compilers='$(fast_tls)' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dtest='OverloadTest$(if $(SEED)$(overload_duration),,$(comma)LargeRequestsTest)' \
 	  $(if $(SEED),-Doverload.seeds='$(SEED)',$(if $(overload_duration),-Doverload.duration='$(overload_duration)')) || status=$$?; \
 	 bin/test-counts test-overload || status=1; exit $$status
