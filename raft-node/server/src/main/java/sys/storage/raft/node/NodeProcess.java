@@ -203,7 +203,7 @@ public final class NodeProcess implements AutoCloseable {
     var levels =
         new FeatureLevelUpgrader(
             node, state, options.state(), reports, options.stateComparisonInterval());
-    var store = new Store(node, transport.leader());
+    var store = new Store(node, transport.leader(), account);
     var standby =
         new StandbyLink(
             new MemberClusterAccess(node, state, store, levels::areSupported, options.stateBytes()),

@@ -19,6 +19,10 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryPool.Reservation;
+import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.memory.Share;
 
 /**
  * Executes commands and makes reads linearizable, on any member. A follower sends a command to the
@@ -32,8 +36,15 @@ public final class Store implements AutoCloseable {
 
   private static final long LAG_MILLIS = 1_000;
 
+  /** A forwarded write passes through a follower twice more: to the leader, and back in the log. */
+  private static final int FORWARDED_COPIES = 2;
+
+  /** Leaves room for small requests. */
+  private static final double FORWARDED_FILL = 0.9;
+
   private final RaftNode node;
   private final LeaderAccess leader;
+  private final MemoryAccount account;
   private final ReadBarrier reads;
   private final AtomicLong lastApplied = new AtomicLong();
   private final TimeoutSweeper limit;
@@ -54,7 +65,8 @@ public final class Store implements AutoCloseable {
     FAIL
   }
 
-  public Store(RaftNode node, LeaderAccess leader) {
+  public Store(RaftNode node, LeaderAccess leader, MemoryAccount account) {
+    this.account = account;
     this.node = node;
     this.leader = leader;
     this.limit = new TimeoutSweeper(TIMEOUT_MILLIS, () -> executesLong() || leaderExecutesLong());
@@ -167,6 +179,9 @@ public final class Store implements AutoCloseable {
     CompletableFuture<Received<T>> result =
         leader.execute(member, command, eventLoop).thenApply(end -> Received.of(end, receive));
     limit.watch(result);
+    if (!leads && whenBehind == WhenBehind.ANSWER && command.length > Payload.TINY_BYTES) {
+      chargeUntilExecuted(command.length, result.thenApply(Received::index));
+    }
     return result
         .exceptionally(failure -> Received.of(late(failure), receive))
         .thenCompose(
@@ -174,6 +189,21 @@ public final class Store implements AutoCloseable {
                 leads || end.index() == 0
                     ? CompletableFuture.completedFuture(end.value())
                     : executedHere(end.index(), whenBehind).thenApply(_ -> end.value()));
+  }
+
+  /**
+   * Counts a write as a request in progress until this follower has executed it, even if its client
+   * has the answer earlier. The follower would otherwise forward writes faster than it executes
+   * them, and fall further and further behind.
+   */
+  private void chargeUntilExecuted(long bytes, CompletableFuture<Long> index) {
+    Reservation backlog = account.newReservation(Share.REQUESTS);
+    if (backlog.tryCharge(FORWARDED_COPIES * bytes, FORWARDED_FILL)) {
+      var unused =
+          index
+              .thenCompose(it -> executedHere(it, WhenBehind.FAIL))
+              .whenComplete((_, _) -> backlog.close());
+    }
   }
 
   /** Returns whether {@link #renew} can be used, which requires a remote leader that offers it. */

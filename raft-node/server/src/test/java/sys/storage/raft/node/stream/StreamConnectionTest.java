@@ -144,7 +144,9 @@ class StreamConnectionTest {
         state,
         new StreamRouter.Redirecting(
             new Store(
-                node, proxy(LeaderAccess.class, (_, _) -> fail("a blank node knows no leader")))),
+                node,
+                proxy(LeaderAccess.class, (_, _) -> fail("a blank node knows no leader")),
+                account)),
         proxy(PeerAddresses.class, (_, _) -> fail("a blank node knows no others")),
         account,
         user,

@@ -52,6 +52,7 @@ final class Probes implements AutoCloseable {
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final AtomicLong slowestNanos = new AtomicLong();
+  private volatile String slowest = "none";
 
   /** Until when, by {@link System#nanoTime}, the puts that begin at a member may fail. */
   private final Map<Role, Long> excused = new ConcurrentHashMap<>();
@@ -108,7 +109,9 @@ final class Probes implements AutoCloseable {
     }
     long nanos = System.nanoTime() - begun;
     if (begun > excused.getOrDefault(role, Long.MIN_VALUE)) {
-      slowestNanos.accumulateAndGet(nanos, Math::max);
+      if (slowestNanos.accumulateAndGet(nanos, Math::max) == nanos) {
+        slowest = protocol + " at the " + role;
+      }
       failure.ifPresent(
           cause ->
               failures.add(
@@ -153,7 +156,7 @@ final class Probes implements AutoCloseable {
 
   @Override
   public String toString() {
-    return "small puts: %d succeeded, %d failed, the slowest took %d ms"
-        .formatted(acknowledged.size(), failures.size(), slowestNanos.get() / 1_000_000);
+    return "small puts: %d succeeded, %d failed, the slowest took %d ms (%s)"
+        .formatted(acknowledged.size(), failures.size(), slowestNanos.get() / 1_000_000, slowest);
   }
 }
