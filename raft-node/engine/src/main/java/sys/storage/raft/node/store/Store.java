@@ -36,8 +36,11 @@ public final class Store implements AutoCloseable {
 
   private static final long LAG_MILLIS = 1_000;
 
-  /** A forwarded write passes through a follower twice more: to the leader, and back in the log. */
-  private static final int FORWARDED_COPIES = 2;
+  /**
+   * A forwarded write counts as this multiple of its size, up to that fraction of the share. With
+   * the default heap, a follower's own writes then put it at most a few megabytes behind.
+   */
+  private static final int FORWARDED_WEIGHT = 8;
 
   /** Leaves room for small requests. */
   private static final double FORWARDED_FILL = 0.9;
@@ -198,7 +201,8 @@ public final class Store implements AutoCloseable {
    */
   private void chargeUntilExecuted(long bytes, CompletableFuture<Long> index) {
     Reservation backlog = account.newReservation(Share.REQUESTS);
-    if (backlog.tryCharge(FORWARDED_COPIES * bytes, FORWARDED_FILL)) {
+    long most = account.pool(Share.REQUESTS).limitBytes() / FORWARDED_WEIGHT;
+    if (backlog.tryCharge(Math.min(FORWARDED_WEIGHT * bytes, most), FORWARDED_FILL)) {
       var unused =
           index
               .thenCompose(it -> executedHere(it, WhenBehind.FAIL))

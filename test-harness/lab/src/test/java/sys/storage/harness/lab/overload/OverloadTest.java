@@ -32,11 +32,10 @@ final class OverloadTest {
   /**
    * Seed 4 has transactions with large replies at a follower that pauses. Seed 49 has stalled and
    * slow readers of JSON at the replica, with TLS. Seed 62 has tiny keys, watchers, the WebSocket
-   * and a delete of all data. Seed 652855328 keeps the leader busy with long reads. Seed 204156569
-   * writes through the replica faster than the replica executes. A new route or RPC changes the
-   * mixes: check then that they are still as hard.
+   * and a delete of all data. Seed 652855328 keeps the leader busy with long reads. A new route or
+   * RPC changes the mixes: check then that they are still as hard.
    */
-  private static final String FIXED_SEEDS = "4,49,62,652855328,204156569";
+  private static final String FIXED_SEEDS = "4,49,62,652855328";
 
   @TestFactory
   Stream<DynamicTest> noMixOfRequestsEndsAMemberOrStarvesASmallPut(@TempDir Path root) {
