@@ -165,6 +165,7 @@ public class TlsClusterTest {
     var ports = new TreeMap<String, Integer>();
     for (Method method : NodeProcess.class.getDeclaredMethods()) {
       if (method.getName().endsWith("Port") && method.getParameterCount() == 0) {
+        method.setAccessible(true);
         ports.put(
             method.getName(),
             switch (method.invoke(process)) {
