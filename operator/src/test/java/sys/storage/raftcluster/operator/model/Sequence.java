@@ -13,7 +13,7 @@ import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 
 /**
- * One cluster from its birth, under incidents, to the end: then everything is well again, nobody
+ * One cluster from its creation, under incidents, to the end: then everything is well again, nobody
  * asks for anything new, and it must become what was asked for last (eventually stable
  * reconciliation, the property of Anvil, OSDI 2024).
  */

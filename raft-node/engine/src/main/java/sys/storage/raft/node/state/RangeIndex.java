@@ -145,6 +145,7 @@ public final class RangeIndex<T> {
 
   /** Visits the value of each range that has a key from {@code first} to {@code last}. */
   public void forEachOverlapping(Key first, Key last, Consumer<T> visit) {
+    forEachOverlapping(root, first, last, visit);
     if (first.equals(last)) {
       forEachLinked(singleKeys.get(first), visit);
     } else {
@@ -153,11 +154,15 @@ public final class RangeIndex<T> {
           .filter(head -> head.range.overlaps(first, last))
           .forEach(head -> forEachLinked(head, visit));
     }
-    forEachOverlapping(root, first, last, visit);
   }
 
   private void forEachLinked(@Nullable Node<T> head, Consumer<T> visit) {
-    for (Node<T> node = head; node != null; node = node.right) {
+    // Watches of one key are served in the order of their creation, and the head is the newest.
+    Node<T> oldest = head;
+    while (oldest != null && oldest.right != null) {
+      oldest = oldest.right;
+    }
+    for (Node<T> node = oldest; node != null; node = node.left) {
       visit.accept(node.value);
     }
   }

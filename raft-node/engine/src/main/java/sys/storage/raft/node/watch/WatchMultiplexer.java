@@ -51,9 +51,6 @@ public final class WatchMultiplexer implements AutoCloseable {
   private final RangeIndex<Watcher> byRange = new RangeIndex<>();
   private long nextId;
 
-  /** Includes what any watch of this stream has wanted. */
-  private Selection ofAll = Selection.ALL.withoutPrevious();
-
   /** The next revision to deliver to the watches that have caught up. */
   private long next;
 
@@ -173,9 +170,7 @@ public final class WatchMultiplexer implements AutoCloseable {
               + account.pool(Share.CONNECTIONS).refusal().getMessage());
       return;
     }
-    if (request.getPrevKv()) {
-      ofAll = Selection.ALL;
-    }
+
     watchers.put(
         id, new Registration(watcher, byRange.add(range, watcher), subscription.add(range)));
     client.send(response(id, newest).setCreated(true).build());
@@ -269,7 +264,10 @@ public final class WatchMultiplexer implements AutoCloseable {
     Pin kept = subscription.pin();
     long from = next;
     Batch batch =
-        read(watchers.size() == 1 ? all().getFirst().selection(Long.MAX_VALUE) : ofAll, from, kept);
+        read(
+            watchers.size() == 1 ? all().getFirst().selection(Long.MAX_VALUE) : Selection.ALL,
+            from,
+            kept);
     next = batch.next();
     // A watch is behind if its events do not fit into the batch, the client's buffer or the
     // history.

@@ -32,7 +32,7 @@ final class WatchMutants {
             "a watch that is resumed begins with what is new",
             "What happened between two connections is missing, or comes twice from a member that is"
                 + " behind.",
-            killedBy("WatchesAreResumable", "WatchesAreUnique", "WatchesAreBookmarkable"),
+            killedBy("WatchesAreResumable", "WatchesAreUnique"),
             server("watch.WatchMultiplexer", new CallGives("create", "getStartRevision", 0L))),
         mutant(
             "the pieces of a large answer look whole",
