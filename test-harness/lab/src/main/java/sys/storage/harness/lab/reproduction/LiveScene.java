@@ -105,24 +105,7 @@ final class LiveScene implements Scene, AutoCloseable {
 
   @Override
   public Optional<Seen> look(int member) {
-    return status(member).map(LiveScene::seen);
-  }
-
-  private static Seen seen(NodeStatus status) {
-    return new Seen(
-        status.state().equals(NodeStatus.BLANK),
-        status.member().incarnation(),
-        status.isLeader(),
-        status.term(),
-        status.leader().map(Member::name),
-        status.lastIndex(),
-        status.durableIndex(),
-        status.commitIndex(),
-        status.configuration().index(),
-        status.configuration().voters(),
-        status.configuration().outgoing(),
-        status.configuration().learners().size(),
-        status.violations());
+    return status(member).map(status -> Seen.of(status, status.violations()));
   }
 
   private Optional<NodeStatus> status(int member) {
@@ -144,12 +127,6 @@ final class LiveScene implements Scene, AutoCloseable {
 
   private AdminClient admin(int member) {
     return pod(member).flatMap(members::admin).orElseThrow(() -> silent(member));
-  }
-
-  @Override
-  public void cut(Set<Integer> left, Set<Integer> right) {
-    cutAt(left, right);
-    cutAt(right, left);
   }
 
   @Override

@@ -25,7 +25,10 @@ interface Scene {
   Optional<Seen> look(int member);
 
   /** Blocks all links between two sides, at both ends. Replaces these members' previous cuts. */
-  void cut(Set<Integer> left, Set<Integer> right);
+  default void cut(Set<Integer> left, Set<Integer> right) {
+    cutAt(left, right);
+    cutAt(right, left);
+  }
 
   /** Like {@link #cut}, but only at the left side's members. The right side need not exist yet. */
   void cutAt(Set<Integer> left, Set<Integer> right);

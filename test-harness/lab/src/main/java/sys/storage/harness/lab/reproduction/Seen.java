@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.Member;
+import sys.storage.raft.client.admin.NodeStatus;
 
 /**
  * The status that a member reports.
@@ -34,6 +35,23 @@ record Seen(
     voters = List.copyOf(voters);
     outgoing = List.copyOf(outgoing);
     violations = List.copyOf(violations);
+  }
+
+  static Seen of(NodeStatus status, List<String> violations) {
+    return new Seen(
+        status.state().equals(NodeStatus.BLANK),
+        status.member().incarnation(),
+        status.isLeader(),
+        status.term(),
+        status.leader().map(Member::name),
+        status.lastIndex(),
+        status.durableIndex(),
+        status.commitIndex(),
+        status.configuration().index(),
+        status.configuration().voters(),
+        status.configuration().outgoing(),
+        status.configuration().learners().size(),
+        violations);
   }
 
   boolean joint() {

@@ -36,12 +36,14 @@ class ScheduleTest {
   static RunResult play(Bug bug, boolean unsafe, Optional<String> leftOut, Path file)
       throws IOException {
     Schedule schedule = bug.schedule();
-    var scene = new ModelCluster(unsafe ? schedule.unsafeMode() : "safe");
-    scene.create();
+    List<String> members;
     Optional<Evidence> evidence;
     List<Moment> moments;
-    try (var timeline = new Timeline(file, _ -> {})) {
-      var script = new Script(scene, timeline, Duration.ofSeconds(1), leftOut);
+    try (var scene = new SimulatedScene(unsafe ? schedule.unsafeMode() : "safe");
+        var timeline = new Timeline(file, _ -> {})) {
+      scene.create();
+      members = IntStream.range(0, 5).mapToObj(scene::name).toList();
+      var script = new Script(scene, timeline, Duration.ofSeconds(10), leftOut);
       evidence = schedule.play(script, unsafe);
       moments = timeline.moments();
     }
@@ -51,7 +53,7 @@ class ScheduleTest {
         evidence,
         Optional.of(Judgement.of(file).verdict()),
         moments,
-        IntStream.range(0, 5).mapToObj(scene::name).toList(),
+        members,
         file,
         Duration.ZERO);
   }
