@@ -96,6 +96,7 @@ final class AppendHandler {
   }
 
   private void accept(Envelope request, long matchIndex) {
+    node.tracer.step("Replicate", matchIndex);
     node.turn.sendWhenDurable(
         new AppendResponse(node.to(request.from()), true, matchIndex, 0, 0, 0));
   }

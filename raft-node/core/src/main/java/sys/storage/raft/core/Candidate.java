@@ -36,6 +36,7 @@ final class Candidate implements RoleState {
   }
 
   void start() {
+    node.tracer.step(leaderTransfer ? "TransferLeader" : "Campaign");
     for (MemberId voter : node.otherVoters()) {
       node.turn.sendWhenDurable(
           new Message.VoteRequest(

@@ -178,6 +178,7 @@ final class Inbox {
         return;
       }
       roles.retire(removed.configurationIndex());
+      node.tracer.step("LeaveJoint", removed.configurationIndex());
     }
     node.turn.sendWhenDurable(
         new Message.RemovedResponse(

@@ -75,6 +75,7 @@ final class Leader implements RoleState {
 
   void start() {
     append(Entry.Kind.BLANK, NO_PAYLOAD);
+    node.tracer.step("BecomeLeader");
     beat();
   }
 
@@ -109,6 +110,7 @@ final class Leader implements RoleState {
           new Refusal.Overloaded(unsettledBytes, node.options.maxUncommittedBytes()));
     } else {
       Entry entry = append(proposal.kind(), proposal.payload());
+      node.tracer.step("Write");
       node.turn.reply(new Reply.Proposed(proposal.requestId(), entry.index(), entry.term()));
     }
   }
@@ -130,6 +132,7 @@ final class Leader implements RoleState {
       case Decision.Admitted(Configuration configuration) -> {
         var payload = new ConfigurationEntry(configuration, node.operatorEpoch());
         append(Entry.Kind.CONFIGURATION, payload.encode());
+        node.tracer.reconfigured(request);
         replication.track(configuration); // a configuration takes effect when it is appended
         changes.await(request.requestId(), false);
       }
@@ -264,6 +267,7 @@ final class Leader implements RoleState {
   private void advanceCommit() {
     long index = replication.committedIndex();
     if (index > node.commit() && node.log.termAt(index) == node.term()) {
+      node.tracer.step("Commit", index);
       log.commitTo(index);
       changes.onCommit();
     }

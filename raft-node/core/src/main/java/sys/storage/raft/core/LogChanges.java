@@ -34,6 +34,7 @@ final class LogChanges {
       node.turn.notice(new Notice.ConfigurationCommitted(logged.index(), logged.configuration()));
     }
     node.committed(within);
+    node.tracer.learnedCommit(within);
   }
 
   /**
@@ -47,6 +48,7 @@ final class LogChanges {
     node.turn.notice(new Notice.LogTruncated(fromIndex, node.log.lastIndex()));
     node.log.truncateFrom(fromIndex);
     node.turn.truncate(fromIndex);
+    node.tracer.step("Truncate");
     if (node.effective().index() != configurationBefore) {
       node.noticeConfiguration();
     }
@@ -56,6 +58,7 @@ final class LogChanges {
   void install(SnapshotMetadata received) {
     node.replacedBy(received);
     node.turn.logReset();
+    node.tracer.step("InstallSnapshot");
     applying.restore(received);
     node.noticeConfiguration();
     node.turn.notice(new Notice.SnapshotInstalled(received.index()));

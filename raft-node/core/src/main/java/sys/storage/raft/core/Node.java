@@ -23,6 +23,7 @@ final class Node {
   final Durability durability;
   final Turn turn;
   final DiskWatch disk;
+  final Tracer tracer = new Tracer(this);
   private final Patience patience;
 
   private final UUID clusterId;

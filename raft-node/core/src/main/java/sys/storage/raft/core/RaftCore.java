@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.configuration.StaticPeers;
@@ -85,7 +86,14 @@ public final class RaftCore {
     transfer.observeOutcome();
     applying.handOut();
     node.log.release(Math.min(node.commit(), node.durability.durableIndex()));
-    return node.turn.finish(node.term(), node.vote(), node.commit());
+    Effects effects = node.turn.finish(node.term(), node.vote(), node.commit());
+    node.tracer.endTurn();
+    return effects;
+  }
+
+  /** Writes a line for each step of the protocol. Call this before the first {@link #step}. */
+  public void traceTo(Consumer<String> lines) {
+    node.tracer.start(lines);
   }
 
   private void handle(Event event) {
@@ -93,6 +101,7 @@ public final class RaftCore {
       case Event.Tick tick -> node.tick(tick);
       case Event.Received(var message) -> inbox.receive(message);
       case Event.Persisted(long batchNumber) -> {
+        node.tracer.step("Durable", batchNumber);
         node.turn.confirm(batchNumber);
         snapshots.onPersisted(batchNumber);
         roles.current().onPersisted();

@@ -93,6 +93,9 @@ final class Replication {
       peer.leaveSnapshot();
     }
     peer.progress.accepted(match, node.now());
+    if (node.tracer.isOn() && !node.configuration().isVoter(peer.member) && isCaughtUp(peer)) {
+      node.tracer.step("CatchUp", peer.member);
+    }
   }
 
   private void rejected(Peer peer, Message.AppendResponse response) {

@@ -97,6 +97,9 @@ final class SnapshotReceiver {
   }
 
   private void answer(MemberId sender, long snapshotIndex, long nextOffset, boolean installed) {
+    if (installed && node.leader().equals(Optional.of(sender))) {
+      node.tracer.step("Replicate", snapshotIndex);
+    }
     node.turn.sendWhenDurable(
         new Message.SnapshotChunkResponse(node.to(sender), snapshotIndex, nextOffset, installed));
   }

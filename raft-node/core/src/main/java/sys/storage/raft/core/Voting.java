@@ -50,6 +50,7 @@ final class Voting {
             && requestedTerm == node.term();
     if (free && node.log.isUpToDate(request.lastTerm(), request.lastIndex())) {
       node.voteFor(candidate);
+      node.tracer.step("Vote", candidate);
       if (roles.current() instanceof Follower follower) {
         follower.restartTimeout();
       }

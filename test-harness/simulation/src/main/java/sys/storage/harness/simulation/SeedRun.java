@@ -15,6 +15,8 @@ import sys.storage.harness.simulation.fault.Operators;
 import sys.storage.harness.simulation.fault.RunOptions;
 import sys.storage.harness.simulation.fault.StepTrap;
 import sys.storage.harness.simulation.invariant.Violation;
+import sys.storage.harness.simulation.node.Probe;
+import sys.storage.harness.simulation.node.Probes;
 import sys.storage.harness.simulation.script.ClientStep.StartClients;
 import sys.storage.harness.simulation.script.ClientStep.StopClients;
 import sys.storage.harness.simulation.script.Fact;
@@ -74,12 +76,21 @@ public final class SeedRun {
 
   /** Prepares the run of a seed in a safety mode. An unsafe mode omits one protocol rule. */
   public SeedRun(long seed, SafetyMode mode) {
+    this(seed, mode, new Probe() {});
+  }
+
+  /** Prepares a run with an additional observer of the members. */
+  public SeedRun(long seed, SafetyMode mode, Probe observer) {
     this.seed = seed;
     Choices choices = Choices.of(seed);
     this.options = RunOptions.draw(choices);
     this.setting = options.setting(seed).withSafetyMode(mode);
     this.player =
-        new Player(setting, timeline, new Audience(stepTrap, ClientWatch.NONE, _ -> {}), _ -> {});
+        new Player(
+            setting,
+            timeline,
+            new Audience(new Probes(observer, stepTrap), ClientWatch.NONE, _ -> {}),
+            _ -> {});
     this.world = player.world();
     World.Operated operated = world.operated().orElseThrow();
     this.operators = operated.operators();

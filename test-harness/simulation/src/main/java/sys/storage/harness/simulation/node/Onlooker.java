@@ -60,6 +60,7 @@ final class Onlooker implements MemberListener {
     CoreStatus first = begun.status();
     status = Optional.of(first);
     Restored restored = storage.restored();
+    probe.created(begun);
     probe.setUp(member, options);
     probe.started(
         member,

@@ -6,6 +6,7 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Effects;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.PersistBatch;
+import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.Restored;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
@@ -13,6 +14,9 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 
 /** Observes members without affecting them. A probe overrides only the events that it needs. */
 public interface Probe {
+
+  /** A core has been created, and has not taken a turn yet. */
+  default void created(RaftCore core) {}
 
   /** A member is about to start with these options. */
   default void setUp(MemberId member, CoreOptions options) {}

@@ -6,6 +6,7 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Effects;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.PersistBatch;
+import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.Restored;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
@@ -13,6 +14,12 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 
 /** Passes each event to two probes in order. */
 public record Probes(Probe first, Probe second) implements Probe {
+
+  @Override
+  public void created(RaftCore core) {
+    first.created(core);
+    second.created(core);
+  }
 
   @Override
   public void setUp(MemberId member, CoreOptions options) {
