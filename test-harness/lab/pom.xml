@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>sys.storage</groupId><artifactId>raftcluster</artifactId><version>0.1.0</version>
+    <groupId>sys.storage</groupId><artifactId>raftcluster</artifactId><version>0.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lab</artifactId>
@@ -19,6 +19,7 @@
     <dependency><groupId>sys.storage</groupId><artifactId>linearizability</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>mutation</artifactId></dependency>
     <dependency><groupId>sys.storage</groupId><artifactId>simulation</artifactId></dependency>
+    <dependency><groupId>sys.storage</groupId><artifactId>spec</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client</artifactId></dependency>
