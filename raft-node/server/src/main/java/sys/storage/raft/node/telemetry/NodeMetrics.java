@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Notice;
@@ -53,6 +54,7 @@ public final class NodeMetrics {
   private final RaftNode node;
 
   private final Timer logWrite;
+  private final Timer etcdFsync;
   private final Counter electionsStarted;
   private final Counter elected;
   private final Counter leaderChanges;
@@ -79,6 +81,15 @@ public final class NodeMetrics {
         Timer.builder("raft.log.write")
             .description("Duration of one log write, including its fsync")
             .serviceLevelObjectives(WRITE_BUCKETS)
+            .register(registry);
+    // etcd's alerts compare the p99 with 1 s, so they need etcd's buckets, which end at 8 s.
+    etcdFsync =
+        Timer.builder("etcd.disk.wal.fsync.duration")
+            .description("Duration of one log write, including its fsync")
+            .serviceLevelObjectives(
+                IntStream.range(0, 14)
+                    .mapToObj(power -> Duration.ofMillis(1L << power))
+                    .toArray(Duration[]::new))
             .register(registry);
     electionsStarted = counter("raft.elections.started", "Elections started, excluding pre-votes");
     elected = counter("raft.leader.elections", "Elections won by this member");
@@ -196,11 +207,13 @@ public final class NodeMetrics {
         "raft.peer.received.bytes",
         "Bytes received from other members",
         TransportCounters::receivedBytes);
-    passed(
-        transport,
-        "raft.peer.dropped.messages",
-        "Messages dropped because the peer was unreachable",
-        TransportCounters::droppedMessages);
+    for (String name : List.of("raft.peer.dropped.messages", "etcd.network.peer.sent.failures")) {
+      passed(
+          transport,
+          name,
+          "Messages dropped because the peer was unreachable",
+          TransportCounters::droppedMessages);
+    }
     passed(
         transport,
         "raft.peer.malformed.frames",
@@ -282,7 +295,8 @@ public final class NodeMetrics {
   }
 
   public void logWritten(long nanos) {
-    logWrite.record(Duration.ofNanos(nanos));
+    logWrite.record(nanos, TimeUnit.NANOSECONDS);
+    etcdFsync.record(nanos, TimeUnit.NANOSECONDS);
   }
 
   /** Records a completed request on the client port. */
