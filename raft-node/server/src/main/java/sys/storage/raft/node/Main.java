@@ -30,7 +30,7 @@ import sys.storage.raft.node.tls.TlsFilesException;
 @Command(
     name = "raft-node",
     mixinStandardHelpOptions = true,
-    version = "raft-node 0.1.0",
+    version = "raft-node 0.2.0",
     description = "A member of a replicated key-value store.",
     sortOptions = false,
     footer = {
@@ -38,7 +38,7 @@ import sys.storage.raft.node.tls.TlsFilesException;
       "Backup commands: backup, archive, send-backup, try-backup, read-backup.",
       "Each command accepts --help."
     },
-    subcommands = RestoreCommand.class,
+    subcommands = {RestoreCommand.class, VotersCommand.class},
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:clean shutdown after SIGTERM or SIGINT",
@@ -142,7 +142,9 @@ public final class Main implements Callable<Integer> {
                   settings.clientPort,
                   settings.peerPort,
                   settings.adminPort,
-                  settings.etcdPort),
+                  settings.etcdPort,
+                  settings.advertiseClientUrl,
+                  settings.advertiseEtcdUrl),
               end);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, end), "stop"));
       started.set(process);

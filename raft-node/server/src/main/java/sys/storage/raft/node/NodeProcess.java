@@ -2,6 +2,7 @@ package sys.storage.raft.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -35,6 +36,7 @@ import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.lease.MemberLeases;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberDependencies;
+import sys.storage.raft.node.member.MemberListener;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
@@ -52,6 +54,7 @@ import sys.storage.raft.node.telemetry.MemoryMetrics;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.StandbyMetrics;
 import sys.storage.raft.node.telemetry.Telemetry;
+import sys.storage.raft.node.telemetry.TraceFile;
 import sys.storage.raft.node.telemetry.UnsafeModeWarningLogger;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.TlsFilesException;
@@ -221,13 +224,17 @@ public final class NodeProcess implements AutoCloseable {
     var feed = new MemberFeed(node, view);
 
     metrics.watchArchive(archive::archivedUntilSeconds);
+    var listeners = new ArrayList<MemberListener>(List.of(feed, archive));
+    if (!settings.traceFile.isEmpty()) {
+      listeners.add(new TraceFile(Path.of(settings.traceFile)));
+    }
     node.start(
         new MemberDependencies(
             new ThreadLanes(fatal),
             ThreadLocalRandom.current(),
             state,
             send,
-            new Telemetry(metrics, violations, List.of(feed, archive)),
+            new Telemetry(metrics, violations, List.copyOf(listeners)),
             fatal,
             standby.admission()));
     standby.start();

@@ -139,6 +139,26 @@ final class NodeSettings {
   String peerHost = HostTemplatePeerAddresses.NAME;
 
   @Option(
+      names = "--advertise-client-url",
+      paramLabel = "TEMPLATE",
+      defaultValue = "${env:RAFT_ADVERTISE_CLIENT_URL:-}",
+      description =
+          "The URL at which Java clients are told to find the leader, for example"
+              + " https://{name}.example.com:8080. RAFT_ADVERTISE_CLIENT_URL; default: the peer host"
+              + " with the client port.")
+  String advertiseClientUrl = "";
+
+  @Option(
+      names = "--advertise-etcd-url",
+      paramLabel = "TEMPLATE",
+      defaultValue = "${env:RAFT_ADVERTISE_ETCD_URL:-}",
+      description =
+          "The client URL of each member in etcd's member list, for example"
+              + " https://{name}.example.com:2379. RAFT_ADVERTISE_ETCD_URL; default: the peer host"
+              + " with the etcd port.")
+  String advertiseEtcdUrl = "";
+
+  @Option(
       names = "--election-timeout-millis",
       paramLabel = "MILLIS",
       defaultValue = "${env:RAFT_ELECTION_TIMEOUT_MILLIS:-300}",
@@ -207,6 +227,15 @@ final class NodeSettings {
   boolean faultInjection;
 
   @Option(
+      names = "--trace-file",
+      paramLabel = "FILE",
+      defaultValue = "${env:RAFT_TRACE_FILE:-}",
+      description =
+          "Append each step of the protocol to this file, for a check against the specification."
+              + " Only for tests. RAFT_TRACE_FILE; default: none.")
+  String traceFile = "";
+
+  @Option(
       names = "--log-level",
       paramLabel = "LEVEL",
       defaultValue = "${env:RAFT_LOG_LEVEL:-info}",
@@ -251,6 +280,8 @@ final class NodeSettings {
             .formatted(place));
     requireHost("--peer-host", peerHost.replace(HostTemplatePeerAddresses.NAME, name));
     requireHost("--bind-address", bindAddress);
+    requireUrl("--advertise-client-url", advertiseClientUrl);
+    requireUrl("--advertise-etcd-url", advertiseEtcdUrl);
     requirePort("--client-port", clientPort);
     requirePort("--peer-port", peerPort);
     require(
@@ -300,7 +331,7 @@ final class NodeSettings {
    * Rejects a host that is invalid in a URI. Member addresses are built from the host, so the error
    * would otherwise appear much later.
    */
-  private static void requireHost(String flag, String host) {
+  static void requireHost(String flag, String host) {
     boolean valid;
     try {
       valid =
@@ -313,7 +344,22 @@ final class NodeSettings {
         "%s gives the host '%s', which is not a valid host name or address".formatted(flag, host));
   }
 
-  private static void requirePort(String flag, int port) {
+  private void requireUrl(String flag, String template) {
+    boolean valid;
+    try {
+      var url = new URI(template.replace(HostTemplatePeerAddresses.NAME, name));
+      valid =
+          url.getHost() != null && url.getPort() <= 65_535 && template.matches("https?://[^/@?#]+");
+    } catch (URISyntaxException e) {
+      valid = false;
+    }
+    require(
+        valid || template.isEmpty(),
+        "%s '%s' must have the form https://HOST:PORT or http://HOST:PORT"
+            .formatted(flag, template));
+  }
+
+  static void requirePort(String flag, int port) {
     require(port >= 1 && port <= 65_535, "%s %d is outside 1..65535".formatted(flag, port));
   }
 

@@ -21,7 +21,7 @@ import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
-/** Lists the members. Refuses membership changes, which only the Kubernetes operator may make. */
+/** Lists the members. Refuses membership changes, which go through the admin API. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private final LocalMember self;
@@ -65,7 +65,10 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
               .setID(ResponseHeaders.id(each))
               .setName(each.name())
               .addPeerURLs(scheme + addresses.peer(each).toString().substring("ws".length()))
-              .addClientURLs(scheme + addresses.etcd(each).toString().substring("http".length()))
+              .addClientURLs(
+                  addresses
+                      .advertisedEtcd(each)
+                      .orElse(scheme + addresses.etcd(each).toString().substring("http".length())))
               .setIsLearner(!configuration.isVoter(each)));
     }
     return response.build();
@@ -75,8 +78,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     out.onError(
         Status.UNIMPLEMENTED
             .withDescription(
-                "etcdserver: the operator changes the members of this cluster: kubectl scale"
-                    + " raftcluster NAME --replicas=N")
+                "etcdserver: members change through joint consensus: run kubectl scale"
+                    + " raftcluster NAME --replicas=N, or raft-node voters without Kubernetes")
             .asRuntimeException());
   }
 

@@ -317,7 +317,7 @@ final class StreamConnection {
    * does not switch to plain text when it reconnects.
    */
   private String address(MemberId leader) {
-    String address = addresses.client(leader).toString();
+    String address = addresses.advertisedClient(leader).orElse(addresses.client(leader).toString());
     return session.isSecure() ? address.replaceFirst("^http:", "https:") : address;
   }
 

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.transport;
 
 import java.net.URI;
+import java.util.Optional;
 import sys.storage.raft.core.configuration.MemberId;
 
 /**
@@ -20,4 +21,14 @@ public interface PeerAddresses {
 
   /** {@code http://host:port} of the member's admin API. */
   URI admin(MemberId member);
+
+  /** The URL of the key-value API that the user has chosen for clients, if any. */
+  default Optional<String> advertisedClient(MemberId member) {
+    return Optional.empty();
+  }
+
+  /** The URL of the etcd API that the user has chosen for clients, if any. */
+  default Optional<String> advertisedEtcd(MemberId member) {
+    return Optional.empty();
+  }
 }

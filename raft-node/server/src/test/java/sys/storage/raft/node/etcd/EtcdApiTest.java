@@ -205,7 +205,7 @@ class EtcdApiTest extends SharedCluster {
         .containsExactly("n0", "n1", "n2");
     assertThatThrownBy(() -> members.memberAdd(MemberAddRequest.getDefaultInstance()))
         .isInstanceOf(StatusRuntimeException.class)
-        .hasMessageContaining("kubectl scale");
+        .hasMessageContainingAll("kubectl scale", "raft-node voters");
     assertThat(
             MaintenanceGrpc.newBlockingStub(client.channel())
                 .status(StatusRequest.getDefaultInstance())

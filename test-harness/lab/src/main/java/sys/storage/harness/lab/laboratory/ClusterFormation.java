@@ -2,6 +2,9 @@ package sys.storage.harness.lab.laboratory;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.Answer;
@@ -9,6 +12,7 @@ import sys.storage.raft.client.Member;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.node.voters.VoterChange;
 
 /** Forms a new cluster from blank members, with the same steps as the operator. */
 public final class ClusterFormation {
@@ -23,18 +27,23 @@ public final class ClusterFormation {
   /**
    * Forms the cluster, and blocks until all members are voters.
    *
-   * @param founder the admin API of the first member, which is the leader throughout
+   * @param members the admin APIs; the member with the lowest name becomes the leader
    * @param limit the time allowed for the learners to catch up
    * @throws LaboratoryException if a step fails
    */
-  public static void form(UUID cluster, AdminApi founder, List<Member> members, Duration limit) {
-    done(founder.bootstrap(new AdminRequest.Bootstrap(cluster, EPOCH, members.getFirst())));
-    if (members.size() == 1) {
-      return;
+  public static void form(UUID cluster, List<? extends AdminApi> members, Duration limit) {
+    var byName = new TreeMap<String, AdminApi>();
+    members.forEach(member -> byName.put(done(member.status(false)).member().name(), member));
+    var goal = new VoterChange.Goal(byName.navigableKeySet(), Optional.of(cluster), false);
+    try {
+      new VoterChange(goal, name -> Objects.requireNonNull(byName.get(name)), _ -> {})
+          .run(Patience.stretched(limit));
+    } catch (VoterChange.Failure e) {
+      throw new LaboratoryException("the cluster was not formed: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new LaboratoryException("interrupted", e);
     }
-    addLearners(cluster, founder, members.subList(1, members.size()), limit);
-    done(founder.enterJoint(new AdminRequest.EnterJoint(cluster, EPOCH, index(founder), members)));
-    done(founder.commitNew(new AdminRequest.CommitNew(cluster, EPOCH, index(founder))));
   }
 
   /**

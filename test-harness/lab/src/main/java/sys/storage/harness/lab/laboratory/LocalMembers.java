@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.Answer;
-import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;
 
@@ -27,6 +26,7 @@ public final class LocalMembers implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
   private static final int MEMBERS = 3;
+  private static final int MOST_MEMBERS = 9;
 
   /**
    * One member.
@@ -75,8 +75,8 @@ public final class LocalMembers implements AutoCloseable {
     for (int number = 1; number <= members; number++) {
       nodes.add(launch(number, number == 1 ? founder : Map.of()));
     }
-    List<Member> voters = nodes.stream().map(node -> awaitStatus(node).member()).toList();
-    ClusterFormation.form(CLUSTER, nodes.getFirst().admin(), voters, LIMIT);
+    nodes.forEach(LocalMembers::awaitStart);
+    ClusterFormation.form(CLUSTER, nodes.stream().map(Node::admin).toList(), LIMIT);
     return List.copyOf(nodes);
   }
 
@@ -84,11 +84,19 @@ public final class LocalMembers implements AutoCloseable {
   @Override
   public void close() {
     launcher.close();
-    for (int number = 1; number <= MEMBERS; number++) {
+    for (int number = 1; number <= MOST_MEMBERS; number++) {
       BackgroundProcess.find(home.directory(), name(number)).ifPresent(BackgroundProcess::kill);
     }
     http.shutdownNow();
     home.remove();
+  }
+
+  /** The flags with which {@code raft-node voters} finds these members. */
+  public List<String> addressFlags() {
+    var flags =
+        new ArrayList<>(List.of("--peer-host=127.0.0.{name}", "--admin-port=" + ports.admin()));
+    certificate.ifPresent(it -> flags.add("--tls-dir=" + it.directory()));
+    return flags;
   }
 
   /** Starts or restarts one process, without adding it to the cluster. Numbers begin at 1. */
@@ -98,14 +106,12 @@ public final class LocalMembers implements AutoCloseable {
     Collections.addAll(
         words,
         "--name=" + number,
-        "--peer-host=127.0.0.{name}",
         "--bind-address=" + address,
         "--data-dir=" + home.directory().resolve("data-" + number),
         "--client-port=" + ports.api(),
         "--etcd-port=" + ports.etcd(),
-        "--peer-port=" + ports.peers(),
-        "--admin-port=" + ports.admin());
-    certificate.ifPresent(it -> words.add("--tls-dir=" + it.directory()));
+        "--peer-port=" + ports.peers());
+    words.addAll(addressFlags());
     String host = (certificate.isPresent() ? "https://" : "http://") + address + ":";
     return new Node(
         launcher.start(name(number), words, environment),
@@ -114,13 +120,12 @@ public final class LocalMembers implements AutoCloseable {
         new AdminClient(http, URI.create(host + ports.admin()), TIMEOUT));
   }
 
-  private static NodeStatus awaitStatus(Node node) {
+  private static void awaitStart(Node node) {
     Waiting.until(
         "node",
         node.process(),
         LIMIT,
         () -> node.admin().status(false) instanceof Answer.Ok<NodeStatus>);
-    return ClusterFormation.done(node.admin().status(false));
   }
 
   private static String name(int number) {

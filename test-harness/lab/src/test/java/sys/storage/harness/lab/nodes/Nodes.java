@@ -85,7 +85,8 @@ public final class Nodes implements AutoCloseable {
   private void form() {
     List<Member> members = nodes.stream().map(node -> awaitStatus(node).member()).toList();
     AdminApi founder = nodes.getFirst().admin();
-    ClusterFormation.form(CLUSTER, founder, members.subList(0, VOTERS), LIMIT);
+    ClusterFormation.form(
+        CLUSTER, nodes.stream().limit(VOTERS).map(NodeProcess::admin).toList(), LIMIT);
     if (members.size() > VOTERS) {
       ClusterFormation.addLearners(
           CLUSTER, founder, members.subList(VOTERS, members.size()), LIMIT);

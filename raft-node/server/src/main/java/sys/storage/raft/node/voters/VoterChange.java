@@ -1,0 +1,327 @@
+package sys.storage.raft.node.voters;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.ConfigurationView;
+import sys.storage.raft.client.Member;
+import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.admin.AdminApi;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.AdminResult;
+import sys.storage.raft.client.admin.NodeStatus;
+
+/**
+ * Makes the named members the voters of a cluster, by the same five steps as the operator. Each
+ * step follows from the leader's current configuration, so a new change resumes an interrupted one.
+ */
+public final class VoterChange {
+
+  private static final long FIRST_EPOCH = 1;
+  private static final long WAIT_MILLIS = 2_000;
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+  private static final Set<String> PERMANENT =
+      Set.of(Problem.UNAUTHORIZED, Problem.FORBIDDEN, Problem.BAD_REQUEST, Problem.NOT_FOUND);
+
+  /**
+   * What the user asks for.
+   *
+   * @param newCluster the ID for a new cluster; empty if the cluster must exist
+   */
+  public record Goal(SortedSet<String> voters, Optional<UUID> newCluster, boolean allowsRemoval) {}
+
+  /** The change cannot go on. The message names the next step for the user. */
+  public static final class Failure extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Failure(String message) {
+      super(message);
+    }
+  }
+
+  /** An obstacle that may pass, such as an election. */
+  private static final class NotYet extends Exception {
+    private static final long serialVersionUID = 1;
+
+    NotYet(String message) {
+      super(message);
+    }
+  }
+
+  private final Goal goal;
+  private final Function<String, AdminApi> members;
+  private final Consumer<String> progress;
+
+  /** If an interruption loses this set, the leader still notifies the removed members. */
+  private final Set<Member> formerVoters = new HashSet<>();
+
+  /**
+   * @param members returns the admin API of the member with a name
+   */
+  public VoterChange(Goal goal, Function<String, AdminApi> members, Consumer<String> progress) {
+    this.goal = goal;
+    this.members = members;
+    this.progress = progress;
+  }
+
+  /** Returns once a majority has confirmed a leader whose committed voters are the goal. */
+  public void run(Duration timeout) throws Failure, InterruptedException {
+    long started = System.nanoTime();
+    String obstacle = "";
+    do {
+      try {
+        if (step()) {
+          return;
+        }
+      } catch (NotYet e) {
+        if (!obstacle.equals(e.getMessage())) {
+          obstacle = String.valueOf(e.getMessage());
+          progress.accept("waiting: " + obstacle);
+        }
+        Thread.sleep(RETRY_PAUSE);
+      }
+    } while (Duration.ofNanos(System.nanoTime() - started).compareTo(timeout) < 0);
+    throw new Failure(
+        "the change is not complete after %d s: run the same command again to continue"
+            .formatted(timeout.toSeconds()));
+  }
+
+  /** Takes one step, and returns true if that was the last one. */
+  private boolean step() throws Failure, NotYet {
+    var statuses = new TreeMap<String, NodeStatus>();
+    var silent = new TreeMap<String, NotYet>();
+    for (String name : goal.voters()) {
+      try {
+        statuses.put(name, usable(name, result(members.apply(name).status(false))));
+      } catch (NotYet e) {
+        silent.put(name, new NotYet("%s does not answer: %s".formatted(name, e.getMessage())));
+      }
+    }
+    if (statuses.values().stream().allMatch(status -> status.clusterId().isEmpty())) {
+      if (!silent.isEmpty()) {
+        throw silent.firstEntry().getValue(); // That member may hold the data of a cluster.
+      }
+      create(statuses.firstEntry().getValue().member());
+      return false;
+    }
+    NodeStatus leader = leader(statuses.values());
+    var calls = new LeaderCalls(leader);
+    if (!leader.configuration().outgoing().isEmpty()) {
+      calls.commitNew();
+      return false;
+    }
+    var wanted = new ArrayList<Member>();
+    statuses.values().forEach(status -> wanted.add(status.member()));
+    for (Map.Entry<String, NotYet> member : silent.entrySet()) {
+      // A voter that is down stays a voter. A new voter must tell its incarnation first.
+      wanted.add(
+          leader.configuration().voters().stream()
+              .filter(voter -> voter.name().equals(member.getKey()))
+              .findFirst()
+              .orElseThrow(member::getValue));
+    }
+    return calls.approach(wanted);
+  }
+
+  private static NodeStatus usable(String name, NodeStatus status) throws Failure {
+    if (!status.member().name().equals(name)) {
+      throw new Failure(
+          "the member at the address of %s is named %s: check --peer-host"
+              .formatted(name, status.member().name()));
+    }
+    if (!Set.of(NodeStatus.BLANK, NodeStatus.ACTIVE).contains(status.state())) {
+      throw new Failure(
+          "%s has the state '%s' and cannot vote: restart it with an empty data directory"
+              .formatted(name, status.state()));
+    }
+    return status;
+  }
+
+  private void create(Member first) throws Failure, NotYet {
+    UUID cluster =
+        goal.newCluster()
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        "none of these members belongs to a cluster: also name the voters that stay,"
+                            + " or pass --create for a new, empty cluster"));
+    result(
+        members
+            .apply(first.name())
+            .bootstrap(new AdminRequest.Bootstrap(cluster, FIRST_EPOCH, first)));
+    progress.accept("created cluster %s on %s".formatted(cluster, first.name()));
+  }
+
+  private NodeStatus leader(Collection<NodeStatus> statuses) throws Failure, NotYet {
+    requireOneCluster(statuses);
+    NodeStatus witness =
+        statuses.stream()
+            .filter(status -> status.leader().isPresent())
+            .max(Comparator.comparingLong(NodeStatus::term))
+            .orElseThrow(
+                () ->
+                    new NotYet(
+                        "no member knows a leader; a majority of the voters must be running"));
+    NodeStatus leader = result(members.apply(witness.leader().orElseThrow().name()).status(true));
+    requireOneCluster(List.of(witness, leader));
+    return leader;
+  }
+
+  private static void requireOneCluster(Collection<NodeStatus> statuses) throws Failure {
+    var namesByCluster = new TreeMap<UUID, String>();
+    for (NodeStatus status : statuses) {
+      status.clusterId().ifPresent(id -> namesByCluster.putIfAbsent(id, status.member().name()));
+    }
+    if (namesByCluster.size() > 1) {
+      throw new Failure(
+          String.join(" and ", namesByCluster.values())
+              + " belong to different clusters: a new voter needs an empty data directory");
+    }
+  }
+
+  /** The leader refuses these calls if its configuration has changed since the given status. */
+  private final class LeaderCalls {
+    private final NodeStatus leader;
+    private final ConfigurationView configuration;
+    private final AdminApi api;
+    private final UUID cluster;
+    private final long epoch;
+    private final long index;
+
+    LeaderCalls(NodeStatus leader) {
+      this.leader = leader;
+      this.configuration = leader.configuration();
+      this.api = members.apply(leader.member().name());
+      this.cluster = leader.clusterId().orElseThrow();
+      this.epoch = Math.max(FIRST_EPOCH, leader.operatorEpoch());
+      this.index = configuration.index();
+    }
+
+    boolean approach(List<Member> wanted) throws Failure, NotYet {
+      requirePermission();
+      List<Member> joining = without(wanted, configuration.voters());
+      List<Member> unknown = without(joining, configuration.learners());
+      List<Member> abandoned =
+          without(configuration.learners(), wanted).stream()
+              .filter(it -> goal.allowsRemoval() || goal.voters().contains(it.name()))
+              .toList();
+      if (!abandoned.isEmpty()) {
+        result(
+            api.removeLearner(
+                new AdminRequest.RemoveLearner(cluster, epoch, index, abandoned.getFirst())));
+        progress.accept("RemoveLearner: " + abandoned.getFirst().name());
+      } else if (!unknown.isEmpty()) {
+        result(
+            api.addLearner(new AdminRequest.AddLearner(cluster, epoch, index, unknown.getFirst())));
+        progress.accept("AddLearner: " + unknown.getFirst().name());
+      } else if (joining.isEmpty() && wanted.containsAll(configuration.voters())) {
+        leaveJoint();
+        return true;
+      } else {
+        catchUp(joining);
+        enterJoint(wanted);
+      }
+      return false;
+    }
+
+    private void requirePermission() throws Failure {
+      List<Member> leaving =
+          configuration.voters().stream().filter(it -> !goal.voters().contains(it.name())).toList();
+      if (!leaving.isEmpty() && !goal.allowsRemoval()) {
+        throw new Failure(
+            "this would remove %s permanently: name all voters, or pass --allow-removal"
+                .formatted(names(leaving)));
+      }
+    }
+
+    private void catchUp(List<Member> joining) throws Failure, NotYet {
+      if (joining.isEmpty()) {
+        return;
+      }
+      for (NodeStatus.Peer learner :
+          result(api.catchUp(new AdminRequest.CatchUp(cluster, epoch, WAIT_MILLIS))).learners()) {
+        if (joining.contains(learner.member()) && !learner.caughtUp()) {
+          String name = learner.member().name();
+          throw new NotYet(
+              learner.active()
+                  ? "%s is %d entries behind".formatted(name, learner.lag())
+                  : "the leader does not reach the peer port of " + name);
+        }
+      }
+      progress.accept("CatchUp: " + names(joining));
+    }
+
+    /** A leader that is leaving hands over first, so that writes need not wait for an election. */
+    private void enterJoint(List<Member> wanted) throws Failure, NotYet {
+      Optional<Member> successor =
+          leader.peers().stream()
+              .filter(NodeStatus.Peer::caughtUp)
+              .map(NodeStatus.Peer::member)
+              .filter(wanted::contains)
+              .filter(configuration.voters()::contains)
+              .findFirst();
+      if (!wanted.contains(leader.member()) && successor.isPresent()) {
+        var request = new AdminRequest.TransferLeader(cluster, epoch, successor);
+        progress.accept("LeaderTransfer: " + result(api.transferLeader(request)).leader().name());
+      } else {
+        result(api.enterJoint(new AdminRequest.EnterJoint(cluster, epoch, index, wanted)));
+        progress.accept(
+            "EnterJoint: {%s} and {%s}".formatted(names(configuration.voters()), names(wanted)));
+      }
+    }
+
+    void commitNew() throws Failure, NotYet {
+      formerVoters.addAll(configuration.outgoing());
+      result(api.commitNew(new AdminRequest.CommitNew(cluster, epoch, index)));
+      progress.accept("CommitNew: {%s}".formatted(names(configuration.voters())));
+    }
+
+    private void leaveJoint() throws Failure, NotYet {
+      List<Member> removed = without(formerVoters, configuration.voters());
+      AdminResult.LeaveProgress left =
+          result(
+              api.leaveJoint(
+                  new AdminRequest.LeaveJoint(cluster, epoch, index, removed, WAIT_MILLIS)));
+      if (!left.finished()) {
+        throw new NotYet(names(left.waiting()) + " must confirm the new configuration");
+      }
+      progress.accept(
+          "LeaveJoint: confirmed by "
+              + names(left.confirmed())
+              + (left.waiting().isEmpty() ? "" : "; no answer from " + names(left.waiting())));
+    }
+  }
+
+  private static List<Member> without(Collection<Member> all, List<Member> excluded) {
+    return all.stream().filter(member -> !excluded.contains(member)).toList();
+  }
+
+  private static String names(List<Member> some) {
+    return some.stream().map(Member::name).sorted().collect(Collectors.joining(", "));
+  }
+
+  private static <T> T result(Answer<T> answer) throws Failure, NotYet {
+    return switch (answer) {
+      case Answer.Ok<T>(T value) -> value;
+      case Answer.Refused<T>(Problem problem) when PERMANENT.contains(problem.type()) ->
+          throw new Failure(
+              problem.detail()
+                  + "; --admin-secrets, --admin-port and --tls-dir must match the members");
+      case Answer.Refused<T>(Problem problem) -> throw new NotYet(problem.detail());
+      case Answer.Unreachable<T>(String reason) -> throw new NotYet(reason);
+    };
+  }
+}

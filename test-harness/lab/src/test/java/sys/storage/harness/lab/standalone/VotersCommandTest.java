@@ -1,0 +1,215 @@
+package sys.storage.harness.lab.standalone;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.lab.laboratory.LabHome;
+import sys.storage.harness.lab.laboratory.LocalMembers;
+import sys.storage.harness.spec.TraceChecker;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.Consistency;
+import sys.storage.raft.client.Member;
+import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.kv.KvClient;
+import sys.storage.raft.client.kv.KvClientOptions;
+import sys.storage.raft.client.kv.KvReply;
+import sys.storage.raft.client.kv.Outcome;
+import sys.storage.raft.node.Main;
+import sys.storage.raft.node.voters.VoterChange;
+
+/** The commands of docs/standalone.md, with real processes. */
+class VotersCommandTest {
+
+  private static final String PROGRAM =
+      Path.of(System.getProperty("project.root"), "bin/raft-node").toString();
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  private final Path directory;
+  private final LocalMembers members;
+  private final List<LocalMembers.Node> nodes = new ArrayList<>();
+  private final List<String> acknowledged = new CopyOnWriteArrayList<>();
+  private volatile boolean writing = true;
+
+  VotersCommandTest(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    var home = new LabHome(directory.resolve("members"));
+    home.create();
+    members = new LocalMembers(List.of(PROGRAM), home);
+  }
+
+  @AfterEach
+  void stop() {
+    writing = false;
+    members.close();
+  }
+
+  @Test
+  void threeFiveThreeWithAKilledLeaderLosesNothingAndFollowsTheSpecification() throws Exception {
+    start(5);
+    assertThat(voters(0, "--create 1 2 3"))
+        .containsSubsequence("AddLearner", "CatchUp", "EnterJoint", "CommitNew", "LeaveJoint");
+    try (var client =
+        new KvClient(KvClientOptions.of(nodes.stream().map(LocalMembers.Node::api).toList()))) {
+      Thread writer = Thread.ofPlatform().start(() -> write(client));
+      awaitWrites();
+      voters(0, "1 2 3 4 5");
+      assertThat(voterNames(4)).containsExactly("1", "2", "3", "4", "5");
+      await().until(() -> status(4).leader().isPresent());
+      int leader = Integer.parseInt(status(4).leader().orElseThrow().name());
+      nodes.get(leader - 1).process().kill();
+      awaitWrites();
+      nodes.set(leader - 1, launch(leader));
+      voters(0, "--allow-removal 3 4 5");
+      awaitWrites();
+      writing = false;
+      writer.join();
+
+      assertThat(voterNames(5)).containsExactly("3", "4", "5");
+      for (String key : acknowledged) {
+        var read =
+            (Outcome.Done<Optional<KvReply.Value>>) client.get(key, Consistency.LINEARIZABLE);
+        assertThat(read.value().map(it -> new String(it.bytes(), UTF_8))).contains(key);
+      }
+    }
+    members.close();
+    var checker = new TraceChecker("real members");
+    assertThat(checker.refusal(directory.resolve("trace"))).isEmpty();
+    assertThat(checker.counts().get("CommitNew")).isGreaterThanOrEqualTo(3);
+    assertThat(checker.counts().get("BecomeLeader")).isGreaterThanOrEqualTo(2);
+    System.out.printf(
+        "test-traces: real members kept %d writes; their trace is accepted: %s%n",
+        acknowledged.size(), checker.counts());
+  }
+
+  @Test
+  void aChangeResumesAfterEachStep() {
+    start(3);
+    assertThat(interruptedAfterEachStep("1", "2"))
+        .containsSubsequence("created", "AddLearner", "EnterJoint", "CommitNew");
+    assertThat(interruptedAfterEachStep("2", "3"))
+        .containsSubsequence("AddLearner", "EnterJoint", "CommitNew");
+    assertThat(voterNames(3)).containsExactly("2", "3");
+    await().until(() -> status(1).state().equals(NodeStatus.REMOVED));
+  }
+
+  @Test
+  void nothingIsCreatedMergedOrRemovedByMistake() {
+    start(3);
+    assertThat(voters(1, "1 2")).contains("pass --create");
+    assertThat(voters(1, "--create --timeout=1s 1 2 4")).contains("4 does not answer");
+    assertThat(voters(2, "--create 1 1")).contains("different members");
+    assertThat(status(1).state()).isEqualTo(NodeStatus.BLANK);
+    voters(0, "--create 1 2");
+    voters(0, "--create 3");
+    assertThat(voters(1, "1 2 3")).contains("different clusters");
+    assertThat(voters(1, "1")).contains("would remove 2");
+    assertThat(voterNames(1)).containsExactly("1", "2");
+  }
+
+  @Test
+  void theMemberListHasTheAdvertisedUrls() {
+    start(1);
+    voters(0, "--create 1");
+    HttpRequest list =
+        HttpRequest.newBuilder(nodes.getFirst().etcd().resolve("/v3/cluster/member/list"))
+            .POST(HttpRequest.BodyPublishers.ofString("{}"))
+            .build();
+    try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      await()
+          .ignoreExceptionsInstanceOf(IOException.class)
+          .untilAsserted(
+              () ->
+                  assertThat(http.send(list, HttpResponse.BodyHandlers.ofString()).body())
+                      .contains("\"clientURLs\":[\"https://kv1.example:443\"]"));
+    }
+  }
+
+  /** Ends the change whenever it has changed the cluster, and starts a new one. */
+  private String interruptedAfterEachStep(String... names) {
+    var goal =
+        new VoterChange.Goal(new TreeSet<>(List.of(names)), Optional.of(UUID.randomUUID()), true);
+    var output = new StringBuilder();
+    await()
+        .atMost(LIMIT)
+        .ignoreExceptionsInstanceOf(VoterChange.Failure.class)
+        .untilAsserted(
+            () ->
+                new VoterChange(
+                        goal, name -> nodes.get(Integer.parseInt(name) - 1).admin(), output::append)
+                    .run(Duration.ZERO));
+    return output.toString();
+  }
+
+  private void start(int count) {
+    IntStream.rangeClosed(1, count).forEach(number -> nodes.add(launch(number)));
+    await()
+        .atMost(LIMIT)
+        .until(
+            () ->
+                nodes.stream()
+                    .allMatch(it -> it.admin().status(false) instanceof Answer.Ok<NodeStatus>));
+  }
+
+  private LocalMembers.Node launch(int number) {
+    return members.launch(
+        number,
+        Map.of(
+            "RAFT_TRACE_FILE",
+            directory.resolve("trace").toString(),
+            "RAFT_ADVERTISE_ETCD_URL",
+            "https://kv{name}.example:443"));
+  }
+
+  private String voters(int expectedExitCode, String arguments) {
+    var words = new ArrayList<>(List.of(("voters " + arguments).split(" ")));
+    words.addAll(members.addressFlags());
+    var output = new StringWriter();
+    var writer = new PrintWriter(output);
+    int exitCode =
+        Main.commandLine().setOut(writer).setErr(writer).execute(words.toArray(String[]::new));
+    assertThat(exitCode).as("%s", output).isEqualTo(expectedExitCode);
+    return output.toString();
+  }
+
+  private NodeStatus status(int number) {
+    return ((Answer.Ok<NodeStatus>) nodes.get(number - 1).admin().status(false)).value();
+  }
+
+  private List<String> voterNames(int asked) {
+    return status(asked).configuration().voters().stream().map(Member::name).toList();
+  }
+
+  private void write(KvClient client) {
+    for (int number = 0; writing; number++) {
+      String key = "key-" + number;
+      if (client.put(key, key.getBytes(UTF_8)) instanceof Outcome.Done<?>) {
+        acknowledged.add(key);
+      }
+    }
+  }
+
+  private void awaitWrites() {
+    int wanted = acknowledged.size() + 20;
+    await("more acknowledged writes").atMost(LIMIT).until(() -> acknowledged.size() >= wanted);
+  }
+}
