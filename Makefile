@@ -56,7 +56,7 @@ bench: build ## benchmark a cluster; QUICK=1 takes 5 minutes
 
 ##@ Run it on Kubernetes
 BASE_IMAGE ?=
-IMAGE_TAG ?= latest
+IMAGE_TAG ?= $(or $(tag),latest)
 .PHONY: docker-build docker-push
 docker-build: build ## build the images in target/images, without Docker
 	@BASE_IMAGE='$(BASE_IMAGE)' IMAGE_TAG='$(IMAGE_TAG)' bin/images
@@ -134,12 +134,16 @@ outdated: ## list the libraries that have a newer release
 dist: build ## build an archive that runs anywhere with a JDK 25
 	@bin/dist
 
+.PHONY: release
+release: dist ## write all files of a release to target/release
+	@BASE_IMAGE='$(BASE_IMAGE)' bin/release
+
 clean: ## remove the build output
 	@$(MAVEN) clean clean
 
 ##@ Test deeply: docs/testing.md describes each target
 conformance: ## run the public test data for Raft and linearizability; CONFORMANCE_DATA=DIR
-	@[ -d '$(or $(CONFORMANCE_DATA),../shared/conformance)' ] || { echo "conformance: the test data is missing: set CONFORMANCE_DATA to a directory with the files that docs/testing.md lists under Public test data" >&2; exit 2; }
+	@[ -d '$(or $(CONFORMANCE_DATA),conformance-data)' ] || { echo "conformance: the test data is missing: set CONFORMANCE_DATA to a directory with the files that docs/testing.md lists under Public test data" >&2; exit 2; }
 	@$(MAVEN) conformance test -pl raft-node/core,test-harness/linearizability -am -Dtest='*Conformance*' -Dsurefire.failIfNoSpecifiedTests=false \
 	  $(if $(CONFORMANCE_DATA),-Dconformance.data='$(call absolute,$(CONFORMANCE_DATA))')
 	@bin/test-counts conformance
@@ -148,7 +152,7 @@ CHECKER := test-harness/linearizability/target
 bench-checker: ## benchmark the linearizability checker on one core with 512 MB
 	@$(MAVEN) bench-checker test-compile -pl test-harness/linearizability -am
 	@"$$(bin/find-jdk)/bin/java" -Xmx512m -XX:ActiveProcessorCount=1 -XX:+UseSerialGC -cp $(CHECKER)/classes:$(CHECKER)/test-classes \
-	  sys.storage.harness.linearizability.benchmark.CheckerBenchmark '$(call absolute,$(if $(CONFORMANCE_DATA),$(CONFORMANCE_DATA),../shared/conformance))'
+	  sys.storage.harness.linearizability.benchmark.CheckerBenchmark '$(call absolute,$(if $(CONFORMANCE_DATA),$(CONFORMANCE_DATA),conformance-data))'
 
 .PHONY: test-random test-release
 test-random: ## run the randomized tests of CI with a fresh seed: SEED=x to repeat
@@ -278,6 +282,16 @@ mutants: build ## break the protocol on purpose in many ways, and check that the
 	@bin/simulate mutants $(MUTANTS_OPTIONS)
 	@$(MAVEN) mutants test -pl operator -am -Dtest=PlannerMutantsTest -Dgroups=mutants -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false
 	@grep '^| ' target/mutants.log; bin/test-counts mutants
+
+.PHONY: test-spec test-traces
+test-spec: build ## check the TLA+ specification, and play its counterexamples on the real core: DEEP=1, SEED=x, TLA_TOOLS=FILE
+	@bin/spec models $(if $(DEEP),--deep) $(if $(SEED),--seed '$(SEED)')
+
+test-traces: build ## check traces of the simulator, of mutants and of real members against the specification: SEEDS=n, SEED=x for the first
+	@bin/spec traces --all-actions --seeds '$(SEEDS)' --first '$(or $(SEED),1)'
+	@bin/spec mutants
+	@$(MAVEN) test-traces test -pl test-harness/lab -am -Dtest='VotersCommandTest#threeFiveThree*' -Dsurefire.failIfNoSpecifiedTests=false
+	@bin/test-counts test-traces
 
 COVERAGE_SEEDS ?= 2000
 .PHONY: simulate-coverage

@@ -14,6 +14,7 @@ spec:
   template:
     metadata:
       labels:
+        app: raft-operator
         app.kubernetes.io/name: raftcluster-operator
     spec:
       serviceAccountName: raftcluster-operator

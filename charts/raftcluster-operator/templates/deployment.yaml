@@ -14,9 +14,7 @@ spec:
     metadata:
       labels:
         {{- include "operator.selector" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- toYaml (merge (dict) (.Values.podLabels | default dict) (dict "app" "raft-operator")) | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations:
         {{- toYaml . | nindent 8 }}

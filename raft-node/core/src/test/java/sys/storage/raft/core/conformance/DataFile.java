@@ -81,10 +81,7 @@ record DataFile(Path path, List<DataFile.Case> cases) {
 
   private static Path root() {
     return otherRoot()
-        .orElseGet(
-            () ->
-                Path.of(
-                    System.getProperty("project.root", "../.."), "..", "shared", "conformance"));
+        .orElseGet(() -> Path.of(System.getProperty("project.root", "../.."), "conformance-data"));
   }
 
   private static List<String> lines(Path file) {

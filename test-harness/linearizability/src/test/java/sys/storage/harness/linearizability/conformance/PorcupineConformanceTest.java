@@ -147,9 +147,6 @@ class PorcupineConformanceTest {
 
   private static Path data() {
     return otherData()
-        .orElseGet(
-            () ->
-                Path.of(
-                    System.getProperty("project.root", "../.."), "..", "shared", "conformance"));
+        .orElseGet(() -> Path.of(System.getProperty("project.root", "../.."), "conformance-data"));
   }
 }

@@ -1,0 +1,57 @@
+# A starting point for production, for about 800 MiB of data. See docs/operations.md.
+# It needs three Kubernetes nodes. The commands there relax that for a trial on one node.
+apiVersion: storage.sys/v1
+kind: RaftCluster
+metadata:
+  name: production
+spec:
+  replicas: 3
+  image: local/raft-node:0.2.0
+  storageSize: 10Gi
+  # Deleting the RaftCluster by mistake must not delete the data.
+  retainStorage: true
+  # Network volumes and other zones answer more slowly than the default of 300 ms assumes.
+  electionTimeoutMs: 1000
+  # There is no CPU limit, because a throttled leader causes elections.
+  resources:
+    requests: {cpu: 500m, memory: 2Gi}
+    limits: {memory: 2Gi}
+  tls:
+    selfSigned: true
+  topologySpreadConstraints:
+    - topologyKey: kubernetes.io/hostname
+      maxSkew: 1
+      minDomains: 3
+      whenUnsatisfiable: DoNotSchedule
+      labelSelector:
+        matchLabels: {storage.sys/cluster: production}
+    - topologyKey: topology.kubernetes.io/zone
+      maxSkew: 1
+      whenUnsatisfiable: ScheduleAnyway
+      labelSelector:
+        matchLabels: {storage.sys/cluster: production}
+  backup:
+    schedule: "0 3 * * *"
+    archive: true
+    retention: {keepLast: 7, keepDays: 30}
+    # A bucket also survives the loss of the Kubernetes cluster: see backup-s3.yaml.
+    destination:
+      persistentVolumeClaim: {claimName: production-backups}
+  env:
+    - {name: RAFT_LOG_FORMAT, value: json}
+  # For a Prometheus that discovers pods by annotation. With the Prometheus Operator, apply
+  # manifests/monitoring instead, which also has the alerts and the dashboards.
+  podAnnotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/scheme: https
+    prometheus.io/port: "8080"
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: production-backups
+spec:
+  # The archive pod and the backup pods write at the same time, from any Kubernetes node.
+  accessModes: [ReadWriteMany]
+  resources:
+    requests: {storage: 100Gi}

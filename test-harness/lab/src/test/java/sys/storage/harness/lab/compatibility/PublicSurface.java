@@ -1,0 +1,154 @@
+package sys.storage.harness.lab.compatibility;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Lists the names on which users' programs, manifests, scripts and dashboards can depend. */
+final class PublicSurface {
+
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)");
+
+  private PublicSurface() {}
+
+  /** The public types of the client and the checker, with their supertypes and members. */
+  static Stream<String> javaSignatures() {
+    return new ClassFileImporter()
+            .withImportOption(new DoNotIncludeTests())
+            .importPackages("sys.storage.raft.client", "sys.storage.harness.linearizability")
+            .stream()
+            .<Class<?>>map(JavaClass::reflect)
+            .filter(PublicSurface::isPublic)
+            .flatMap(type -> members(type).map(member -> type.getName() + " " + member))
+            .map(
+                line ->
+                    line.replaceAll("java\\.(lang|util)\\.|sys\\.storage\\.(raft|harness)\\.", ""));
+  }
+
+  private static boolean isPublic(Class<?> type) {
+    Class<?> outer = type.getEnclosingClass();
+    return Modifier.isPublic(type.getModifiers()) && (outer == null || isPublic(outer));
+  }
+
+  private static Stream<String> members(Class<?> type) {
+    var members = new ArrayList<>(List.of(type.isInterface() ? "interface" : "class"));
+    Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+        .filter(it -> it != Object.class && isPublic(it))
+        .forEach(it -> members.add("is " + it.getName()));
+    Stream.of(type.getConstructors()).forEach(it -> members.add("new" + parameters(it)));
+    for (Field field : type.getFields()) {
+      members.add(field.getName() + " " + field.getGenericType().getTypeName());
+    }
+    for (Method method : type.getMethods()) {
+      if (method.getDeclaringClass().getName().startsWith("sys.")
+          && !method.isSynthetic()
+          && !Set.of("equals", "hashCode", "toString").contains(method.getName())) {
+        members.add(
+            (Modifier.isStatic(method.getModifiers()) ? "static " : "")
+                + method.getName()
+                + parameters(method)
+                + " "
+                + method.getGenericReturnType().getTypeName());
+      }
+    }
+    return members.stream();
+  }
+
+  private static String parameters(Executable code) {
+    return Stream.of(code.getGenericParameterTypes())
+        .map(it -> it.getTypeName())
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  /** The subcommands, flags and environment variables of a program. */
+  static Stream<String> flags(CommandLine program) {
+    CommandSpec command = program.getCommandSpec();
+    var names = new ArrayList<>(List.of(command.qualifiedName()));
+    for (var option : command.options()) {
+      Stream.concat(Stream.of(option.names()), found(VARIABLE, declaredDefault(option)))
+          .forEach(name -> names.add(command.qualifiedName() + " " + name));
+    }
+    return Stream.concat(
+        names.stream(), program.getSubcommands().values().stream().flatMap(PublicSurface::flags));
+  }
+
+  /** Reads the annotation, because picocli has already replaced the variables in its own model. */
+  private static String declaredDefault(CommandLine.Model.OptionSpec option) {
+    return option.userObject() instanceof Field field
+        ? field.getAnnotation(CommandLine.Option.class).defaultValue()
+        : "";
+  }
+
+  /** The fields of a CRD, with their types and the values of their enums. */
+  static Stream<String> resourceFields(Path definition) throws IOException {
+    JsonNode spec =
+        new KubernetesSerialization()
+            .unmarshal(Files.readString(definition), JsonNode.class)
+            .path("spec");
+    return spec.path("versions")
+        .valueStream()
+        .flatMap(
+            version ->
+                fields(
+                    spec.at("/names/kind").asText() + "/" + version.path("name").asText(),
+                    version.at("/schema/openAPIV3Schema")));
+  }
+
+  static Stream<String> chartValues(Path root) throws IOException {
+    return fields(
+        "values",
+        new ObjectMapper()
+            .readTree(root.resolve("charts/raftcluster-operator/values.schema.json").toFile()));
+  }
+
+  private static Stream<String> fields(String path, JsonNode schema) {
+    var lines = new ArrayList<>(List.of((path + " " + schema.path("type").asText()).strip()));
+    schema.path("enum").forEach(value -> lines.add(path + " = " + value));
+    schema
+        .path("properties")
+        .properties()
+        .forEach(it -> fields(path + "." + it.getKey(), it.getValue()).forEach(lines::add));
+    return Stream.concat(
+        lines.stream(),
+        schema.has("items") ? fields(path + "[]", schema.path("items")) : Stream.empty());
+  }
+
+  /** The metrics with their labels and second names. MetricsPageTest keeps the page true. */
+  static Stream<String> metrics(Path root) throws IOException {
+    return Files.readAllLines(root.resolve("docs/metrics.md")).stream()
+        .filter(line -> line.startsWith("| `"))
+        .map(row -> found(Pattern.compile("`(\\w+)`"), row).toList())
+        .flatMap(
+            names ->
+                Stream.concat(
+                    Stream.of(names.getFirst()),
+                    names.stream().skip(1).map(it -> names.getFirst() + " " + it)));
+  }
+
+  static Stream<String> makeTargets(Path root) throws IOException {
+    return found(
+        Pattern.compile("(?m)^([a-z0-9-]+):.*## "), Files.readString(root.resolve("Makefile")));
+  }
+
+  private static Stream<String> found(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(match -> match.group(1));
+  }
+}
