@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -15,6 +17,9 @@ import java.util.stream.Stream;
 final class ApiPage {
 
   private final StringBuilder page = new StringBuilder();
+
+  /** The path at which each set of fields was first described. */
+  private final Map<Map<String, JSONSchemaProps>, String> described = new HashMap<>();
 
   private ApiPage() {}
 
@@ -49,8 +54,7 @@ final class ApiPage {
         <!-- Generated from the classes in crd/: ./mvnw -pl crd test -Dcrd.write=true -->
 
         `apiVersion: %s/%s`, `kind: RaftCluster`. Short names: %s. Use `raft` where `rc` refers to ReplicationControllers.
-        [operations.md](operations.md) links to the pages that explain the fields in practice, the requests that you make with annotations, and every condition.
-        [http-api.md](http-api.md) describes the HTTP API of the members. `kubectl explain raftcluster.spec` shows the same field descriptions as this page.
+        `kubectl explain raftcluster.spec` shows the same field descriptions as this page.
         """
             .formatted(
                 definition.getSpec().getGroup(),
@@ -62,6 +66,12 @@ final class ApiPage {
 
   private void table(String path, JSONSchemaProps object) {
     page.append("\n## `%s`\n\n".formatted(path));
+    String first = described.putIfAbsent(object.getProperties(), path);
+    if (first != null) {
+      page.append(
+          "The fields are those of [`%s`](#%s).\n".formatted(first, first.replace(".", "")));
+      return;
+    }
     page.append("| field | type | default | description |\n|---|---|---|---|\n");
     object
         .getProperties()
@@ -132,55 +142,37 @@ final class ApiPage {
 
         ## What is refused
 
-        The API server refuses a resource that breaks one of these rules, and returns the message in the second column. A message that includes the invalid value is shown as a CEL expression.
+        The API server refuses an invalid resource with one of these messages.
 
-        | rule | message |
-        |---|---|
         """);
-    rules("", root);
+    messages(root).distinct().forEach(message -> page.append("- ").append(message).append('\n'));
   }
 
-  private void rules(String path, JSONSchemaProps schema) {
-    List<ValidationRule> rules = schema.getXKubernetesValidations();
-    if (rules != null) {
-      for (ValidationRule rule : rules) {
-        String message =
-            rule.getMessage() == null ? code(rule.getMessageExpression()) : rule.getMessage();
-        page.append(
-            "| %s`%s` | %s |\n"
-                .formatted(
-                    path.isEmpty() ? "" : code(path) + ": ",
-                    rule.getRule().replace("|", "\\|"),
-                    message.replace("|", "\\|")));
-      }
-    }
-    if (schema.getProperties() != null) {
-      schema
-          .getProperties()
-          .forEach((name, field) -> rules(path.isEmpty() ? name : path + "." + name, field));
-    }
+  private static Stream<String> messages(JSONSchemaProps schema) {
+    return Stream.concat(
+        Stream.ofNullable(schema.getXKubernetesValidations())
+            .flatMap(List::stream)
+            .map(ApiPage::message),
+        Stream.ofNullable(schema.getProperties())
+            .flatMap(fields -> fields.values().stream())
+            .flatMap(ApiPage::messages));
+  }
+
+  /** Replaces the values that a CEL expression inserts with an ellipsis. */
+  private static String message(ValidationRule rule) {
+    return rule.getMessage() != null
+        ? rule.getMessage()
+        : rule.getMessageExpression()
+            .replaceAll("' \\+ .*? \\+ '|%d", "…")
+            .replaceAll("^'|'(\\.format.*)?$", "");
   }
 
   private void columns(CustomResourceDefinitionVersion version, String plural) {
+    page.append("\n## What `kubectl get %s -o wide` shows\n\n".formatted(plural));
     page.append(
-        """
-
-        ## What `kubectl get %s` shows
-
-        | column | from | |
-        |---|---|---|
-        """
-            .formatted(plural));
-    version
-        .getAdditionalPrinterColumns()
-        .forEach(
-            column ->
-                page.append(
-                    "| %s | `%s` | %s |\n"
-                        .formatted(
-                            column.getName(),
-                            column.getJsonPath(),
-                            column.getPriority() == null ? "" : "with `-o wide`")));
+        version.getAdditionalPrinterColumns().stream()
+            .map(column -> "%s (`%s`)".formatted(column.getName(), column.getJsonPath()))
+            .collect(joining(", ", "", ".\n")));
   }
 
   private static String code(String text) {

@@ -71,7 +71,7 @@ final class ClassNamesTest {
       for (Path entry : entries) {
         if (Files.isDirectory(entry) && !entry.endsWith("target")) {
           collect(entry, files);
-        } else if (entry.toString().matches(".*\\.(java|proto|yaml)")) {
+        } else if (entry.toString().matches(".*\\.(java|proto|tla|yaml)")) {
           files.add(entry);
         }
       }
