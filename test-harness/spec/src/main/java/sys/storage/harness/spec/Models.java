@@ -24,8 +24,9 @@ final class Models {
     return List.of(
         Model.exhaustive("safe: elections", THREE.withCampaigns(2).withWrites(more)),
         Model.exhaustive("safe: writes", THREE.withCampaigns(1).withWrites(1 + more).withFaults(1)),
-        Model.exhaustive("safe: replace the leader", REPLACE.withCampaigns(1).withWrites(more)),
-        Model.exhaustive("safe: shrink", SHRINK.withCampaigns(1 + more)),
+        Model.exhaustive(
+            "safe: replace the leader", REPLACE.withLearners(1 - more).withCampaigns(1)),
+        Model.exhaustive("safe: shrink", SHRINK.withCampaigns(1).withWrites(more)),
         Model.exhaustive(
             "safe: faults",
             Bounds.ofVoters(2).changingTo(2, 3).withCampaigns(1).withFaults(1 + more)),
