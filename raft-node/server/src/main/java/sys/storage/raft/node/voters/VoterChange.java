@@ -298,10 +298,14 @@ public final class VoterChange {
       if (!left.finished()) {
         throw new NotYet(names(left.waiting()) + " must confirm the new configuration");
       }
+      // The lost disk of a replaced member cannot answer, and its name now means the new member.
+      List<String> confirmed = left.confirmed().stream().map(Member::name).toList();
+      List<Member> silent =
+          left.waiting().stream().filter(it -> !confirmed.contains(it.name())).toList();
       progress.accept(
           "LeaveJoint: confirmed by "
               + names(left.confirmed())
-              + (left.waiting().isEmpty() ? "" : "; no answer from " + names(left.waiting())));
+              + (silent.isEmpty() ? "" : "; no answer from " + names(silent)));
     }
   }
 

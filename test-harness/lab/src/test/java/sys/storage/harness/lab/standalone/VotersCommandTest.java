@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.lab.cluster.Await;
 import sys.storage.harness.lab.laboratory.LabHome;
 import sys.storage.harness.lab.laboratory.LocalMembers;
 import sys.storage.harness.spec.TraceChecker;
@@ -73,9 +75,10 @@ class VotersCommandTest {
       Thread writer = Thread.ofPlatform().start(() -> write(client));
       awaitWrites();
       voters(0, "1 2 3 4 5");
-      assertThat(voterNames(4)).containsExactly("1", "2", "3", "4", "5");
-      await().until(() -> status(4).leader().isPresent());
-      int leader = Integer.parseInt(status(4).leader().orElseThrow().name());
+      awaitVoters(4, "1", "2", "3", "4", "5");
+      int leader =
+          Integer.parseInt(
+              Await.value("a leader", LIMIT, () -> status(4).leader(), () -> "none").name());
       nodes.get(leader - 1).process().kill();
       awaitWrites();
       nodes.set(leader - 1, launch(leader));
@@ -84,7 +87,7 @@ class VotersCommandTest {
       writing = false;
       writer.join();
 
-      assertThat(voterNames(5)).containsExactly("3", "4", "5");
+      awaitVoters(5, "3", "4", "5");
       for (String key : acknowledged) {
         var read =
             (Outcome.Done<Optional<KvReply.Value>>) client.get(key, Consistency.LINEARIZABLE);
@@ -108,7 +111,7 @@ class VotersCommandTest {
         .containsSubsequence("created", "AddLearner", "EnterJoint", "CommitNew");
     assertThat(interruptedAfterEachStep("2", "3"))
         .containsSubsequence("AddLearner", "EnterJoint", "CommitNew");
-    assertThat(voterNames(3)).containsExactly("2", "3");
+    awaitVoters(3, "2", "3");
     await().until(() -> status(1).state().equals(NodeStatus.REMOVED));
   }
 
@@ -123,7 +126,25 @@ class VotersCommandTest {
     voters(0, "--create 3");
     assertThat(voters(1, "1 2 3")).contains("different clusters");
     assertThat(voters(1, "1")).contains("would remove 2");
-    assertThat(voterNames(1)).containsExactly("1", "2");
+    awaitVoters(1, "1", "2");
+  }
+
+  @Test
+  void aMemberWithALostDiskIsReplaced() throws IOException {
+    start(3);
+    voters(0, "--create 1 2 3");
+    nodes.getLast().process().kill();
+    Files.move(directory.resolve("members/data-3"), directory.resolve("lost"));
+    nodes.set(2, launch(3));
+    awaitAll();
+
+    assertThat(voters(0, "1 2 3")).contains("AddLearner: 3");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(status(1).configuration().voters())
+                    .hasSize(3)
+                    .contains(status(3).member()));
   }
 
   @Test
@@ -162,6 +183,10 @@ class VotersCommandTest {
 
   private void start(int count) {
     IntStream.rangeClosed(1, count).forEach(number -> nodes.add(launch(number)));
+    awaitAll();
+  }
+
+  private void awaitAll() {
     await()
         .atMost(LIMIT)
         .until(
@@ -195,8 +220,13 @@ class VotersCommandTest {
     return ((Answer.Ok<NodeStatus>) nodes.get(number - 1).admin().status(false)).value();
   }
 
-  private List<String> voterNames(int asked) {
-    return status(asked).configuration().voters().stream().map(Member::name).toList();
+  private void awaitVoters(int asked, String... names) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(status(asked).configuration().voters())
+                    .map(Member::name)
+                    .containsExactly(names));
   }
 
   private void write(KvClient client) {
