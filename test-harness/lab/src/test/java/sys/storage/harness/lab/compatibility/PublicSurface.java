@@ -83,18 +83,13 @@ final class PublicSurface {
     CommandSpec command = program.getCommandSpec();
     var names = new ArrayList<>(List.of(command.qualifiedName()));
     for (var option : command.options()) {
-      Stream.concat(Stream.of(option.names()), found(VARIABLE, declaredDefault(option)))
+      Stream.concat(
+              Stream.of(option.names()),
+              found(VARIABLE, String.valueOf(option.defaultValueString())))
           .forEach(name -> names.add(command.qualifiedName() + " " + name));
     }
     return Stream.concat(
         names.stream(), program.getSubcommands().values().stream().flatMap(PublicSurface::flags));
-  }
-
-  /** Reads the annotation, because picocli has already replaced the variables in its own model. */
-  private static String declaredDefault(CommandLine.Model.OptionSpec option) {
-    return option.userObject() instanceof Field field
-        ? field.getAnnotation(CommandLine.Option.class).defaultValue()
-        : "";
   }
 
   /** The fields of a CRD, with their types and the values of their enums. */
