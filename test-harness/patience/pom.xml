@@ -6,5 +6,5 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>patience</artifactId>
-  <name>Test harness: waiting on a busy machine</name>
+  <name>Test harness: sharing a busy machine</name>
 </project>

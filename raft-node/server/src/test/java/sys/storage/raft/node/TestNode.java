@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
+import sys.storage.harness.patience.FreePorts;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminSecrets;
@@ -26,7 +27,6 @@ import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 import sys.storage.raft.node.telemetry.LogSetup;
-import sys.storage.raft.node.testing.FreePorts;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** A whole node in this process, on loopback ports that the system chooses. */

@@ -1,7 +1,6 @@
 /**
- * How long to wait for something on a machine that does other work as well. Limits are given for a
- * quiet machine; they grow as other processes take the processors away. Tests and laboratory ask
- * here alone, so that both may be slow on a busy machine, and never wrong.
+ * Lets tests and the lab share a machine with other work. Timeouts are given for a quiet machine,
+ * and grow as other processes take CPU time. Ports are reserved across processes.
  */
 @NullMarked
 package sys.storage.harness.patience;

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.MoveLeaderRequest;
 import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.StatusResponse;
 import sys.storage.raft.node.testing.EtcdClient;
-import sys.storage.raft.node.testing.FreePorts;
 import sys.storage.raft.node.testing.RealEtcd;
 import sys.storage.raft.node.testing.TestCluster;
 

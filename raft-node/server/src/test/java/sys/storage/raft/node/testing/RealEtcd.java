@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import sys.storage.harness.patience.FreePorts;
 
 /** A member of an etcd cluster: the program that {@code -Detcd.bin} names. */
 public record RealEtcd(Process process, String address) implements AutoCloseable {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;

@@ -13,11 +13,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
-import sys.storage.harness.lab.laboratory.FreePorts;
 import sys.storage.harness.lab.laboratory.LabHome;
 import sys.storage.harness.lab.laboratory.LaboratoryException;
 import sys.storage.harness.lab.laboratory.Launcher;
 import sys.storage.harness.lab.laboratory.Waiting;
+import sys.storage.harness.patience.FreePorts;
 
 /**
  * An Apache Ratis cluster that runs Ratis's counter example. {@code make bench-ratis} builds the

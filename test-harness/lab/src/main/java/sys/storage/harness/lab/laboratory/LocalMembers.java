@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.NodeStatus;

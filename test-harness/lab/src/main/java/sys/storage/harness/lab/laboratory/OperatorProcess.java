@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import sys.storage.harness.patience.FreePorts;
 
 /** The operator as a background process. */
 final class OperatorProcess {
