@@ -223,6 +223,7 @@ public final class TestNode implements AutoCloseable {
     private volatile AdminSecrets secret = AdminSecrets.NONE;
     private final ConcurrentHashMap<String, String> tlsDirs = new ConcurrentHashMap<>();
     private volatile HttpClient http = HTTP;
+    private volatile Optional<String> advertisedClient = Optional.empty();
 
     /** What is known now: a node that is started with it stays unknown here. */
     public Addresses asTheyAre() {
@@ -269,6 +270,16 @@ public final class TestNode implements AutoCloseable {
     /** Lets a node speak plain text alone when it starts from now on. */
     public void speakPlainText(String name) {
       tlsDirs.remove(name);
+    }
+
+    /** Sets the URL that all members give to clients. */
+    public void advertiseClient(Optional<String> url) {
+      advertisedClient = url;
+    }
+
+    @Override
+    public Optional<String> advertisedClient(MemberId member) {
+      return advertisedClient;
     }
 
     /** 0 for none. */

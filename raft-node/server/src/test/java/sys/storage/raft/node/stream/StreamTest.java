@@ -116,6 +116,22 @@ class StreamTest extends SharedCluster {
   }
 
   @Test
+  void aFollowerNamesTheLeaderByItsAdvertisedUrl() throws Exception {
+    cluster().addresses().advertiseClient(Optional.of("https://leader.invalid"));
+    try {
+      Map<Long, StreamReply> replies =
+          exchange(
+              cluster().follower().api(),
+              List.of(new StreamRequest.Put(7, CLIENT, 0, key("k"), key("v"))));
+
+      assertThat(new String(reply(replies, 7).payload(), UTF_8))
+          .isEqualTo("https://leader.invalid");
+    } finally {
+      cluster().addresses().advertiseClient(Optional.empty());
+    }
+  }
+
+  @Test
   void aFollowerForwardsOnAStreamThatAsksForIt() throws Exception {
     URI follower = cluster().follower().api();
     Duration patience = TestCluster.PATIENCE;
