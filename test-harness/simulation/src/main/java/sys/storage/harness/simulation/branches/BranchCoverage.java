@@ -3,13 +3,13 @@ package sys.storage.harness.simulation.branches;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.jacoco.core.analysis.Analyzer;
@@ -29,12 +29,8 @@ public final class BranchCoverage {
   /** The name prefix of the classes that are measured. */
   private static final String MEASURED = "sys.storage.raft.core.";
 
-  private static final String RUN = "sys.storage.harness.simulation.SeedRun";
-  private static final String MODE = "sys.storage.raft.core.SafetyMode";
+  private static final String RUN = "sys.storage.harness.simulation.SeedVariants";
   private static final double ENOUGH_PERCENT = 90;
-
-  /** One seed in this many also runs in the unsafe modes, which have branches of their own. */
-  private static final int UNSAFE_INTERVAL = 20;
 
   private final long first;
   private final long seeds;
@@ -104,17 +100,10 @@ public final class BranchCoverage {
 
   private void run(ClassLoader loader, long seed, AtomicLong failures) {
     try {
-      Class<?> kind = loader.loadClass(RUN);
-      Class<?> modes = loader.loadClass(MODE);
-      for (Object mode : modes.getEnumConstants()) {
-        if (mode.toString().equals("SAFE") || seed % UNSAFE_INTERVAL == 0) {
-          Object made = kind.getConstructor(long.class, modes).newInstance(seed, mode);
-          var unused = kind.getMethod("run").invoke(made);
-        }
-      }
-    } catch (InvocationTargetException failed) {
+      ((LongConsumer) loader.loadClass(RUN).getConstructor().newInstance()).accept(seed);
+    } catch (RuntimeException | Error failed) {
       failures.incrementAndGet();
-      out.println(failed.getTargetException().getMessage());
+      out.println(failed.getMessage());
     } catch (ReflectiveOperationException impossible) {
       throw new IllegalStateException(impossible);
     }
