@@ -58,7 +58,10 @@ class RealPageTest {
     await(browser, ".reached .count", "✓ 5 of 5 members: a majority");
     MemberView leader = members.leader().orElseThrow();
     await(browser, ".member.leader", "term " + leader.term());
-    assertThat(leader.name()).endsWith(browser.element(".member.leader b").getText());
+    // One call, because the page may replace the element between two calls.
+    assertThat(leader.name())
+        .endsWith(
+            (String) browser.run("return document.querySelector('.member.leader b').textContent"));
 
     press(browser, "cut 2");
     await(browser, ".reached .count", "✓ 3 of 5 members: a majority");
