@@ -81,10 +81,21 @@ final class Machine {
     signal("CONT", pod);
   }
 
+  /** Returns an action that sends SIGKILL at once, because the processes are found in advance. */
+  Runnable prepareKill(Pod pod) {
+    List<ProcessHandle> found =
+        processes(pod).stream().flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
+    return () -> found.forEach(ProcessHandle::destroyForcibly);
+  }
+
   private static void signal(String name, Pod pod) {
+    processes(pod).forEach(pid -> Commands.run("kill", "-" + name, pid.toString()));
+  }
+
+  private static List<Long> processes(Pod pod) {
     List<Long> processes = processes(pod.getMetadata().getUid());
     assertThat(processes).as("processes of %s", pod.getMetadata().getName()).isNotEmpty();
-    processes.forEach(pid -> Commands.run("kill", "-" + name, pid.toString()));
+    return processes;
   }
 
   /** Those in the pod's control group, but for the one that only holds its network. */

@@ -60,7 +60,7 @@ class OperatorKillTest {
             new Members(
                 test.cluster(), laboratory.reach(), laboratory.processes(), Members.PATIENT)) {
       test.awaitWrites(50);
-      try (var moment = new JointMoment(test.cluster(), members, laboratory::killOperator)) {
+      try (var moment = new JointMoment(test.cluster(), members, immediateKill(laboratory))) {
         test.cluster().scale(5);
         test.awaitThat("the kill", moment::hasStruck);
       }
@@ -70,5 +70,14 @@ class OperatorKillTest {
       test.awaitReady(5);
     }
     test.assertNothingLost();
+  }
+
+  /** Deleting the operator's pod takes longer than the joint phase lasts. */
+  private static Runnable immediateKill(Laboratory laboratory) {
+    return switch (laboratory.ground()) {
+      case EMBEDDED -> laboratory::killOperator;
+      case CURRENT ->
+          Machine.assumed().prepareKill(new Operators(laboratory.kubernetes()).active());
+    };
   }
 }
