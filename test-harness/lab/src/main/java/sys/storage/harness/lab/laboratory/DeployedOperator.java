@@ -20,6 +20,9 @@ final class DeployedOperator {
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
   private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
 
+  /** The kubelet lets a process run for two seconds, even if its pod has no grace period. */
+  private static final long KILL_DELAY_MILLIS = 3_000;
+
   private final KubernetesClient kubernetes;
   private final String namespace;
   private final String name;
@@ -78,6 +81,8 @@ final class DeployedOperator {
   /** Deletes the operator's pods with no grace period. Kubernetes starts new ones. */
   void kill() {
     pods().forEach(pod -> kubernetes.resource(pod).withGracePeriod(0).delete());
+    // The pod objects are gone at once, so the API cannot show when the processes end.
+    Await.pause(KILL_DELAY_MILLIS);
   }
 
   /** Scales the operator to zero pods, until {@link #start} is called. */
