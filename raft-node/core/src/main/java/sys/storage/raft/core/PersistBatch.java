@@ -57,7 +57,7 @@ public record PersistBatch(
     /** Merges the consecutive chunks of a turn into one write. */
     static Optional<SnapshotChunkWrite> merge(List<SnapshotChunkWrite> chunks) {
       if (chunks.size() <= 1) {
-        return chunks.stream().findFirst();
+        return chunks.isEmpty() ? Optional.empty() : Optional.of(chunks.getFirst());
       }
       var data = new ByteArrayOutputStream();
       chunks.forEach(chunk -> data.writeBytes(chunk.data()));

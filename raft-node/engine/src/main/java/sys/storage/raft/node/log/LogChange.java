@@ -81,7 +81,11 @@ public record LogChange(
 
   /** Size of the entries in bytes. */
   long entryBytes() {
-    return entries.stream().mapToLong(Entry::size).sum();
+    long bytes = 0;
+    for (Entry entry : entries) {
+      bytes += entry.size();
+    }
+    return bytes;
   }
 
   /**

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.member;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -140,7 +141,7 @@ final class Applier implements Work {
   private static int length(Effects.ToApply toApply) {
     return switch (toApply) {
       case Effects.ToApply.Entries(List<Entry> entries) ->
-          entries.size() > SHORT_ENTRIES || entries.stream().anyMatch(Applier::mayBeLong)
+          entries.size() > SHORT_ENTRIES || Iterables.any(entries, Applier::mayBeLong)
               ? SHORT_ENTRIES + 1
               : entries.size();
       case Effects.ToApply.Restore _ -> SHORT_ENTRIES + 1;

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.member;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -153,7 +154,7 @@ final class CoreLoop implements Work {
       statusNanos = now;
       observers.forEach(observer -> observer.accept(fresh));
       meetExpectations(fresh, now);
-    } else if (!events.stream().allMatch(CoreLoop::isUsual)) {
+    } else if (!Iterables.all(events, CoreLoop::isUsual)) {
       dueNanos = Math.min(dueNanos, now + STATUS_DELAY_NANOS);
     }
   }

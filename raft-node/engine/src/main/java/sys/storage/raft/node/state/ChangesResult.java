@@ -29,7 +29,11 @@ public sealed interface ChangesResult {
 
     @Override
     public int bytes() {
-      return events.stream().mapToInt(ChangeEvent::bytes).sum();
+      int bytes = 0;
+      for (ChangeEvent event : events) {
+        bytes += event.bytes();
+      }
+      return bytes;
     }
   }
 

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.watch;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangeIndex;
 import sys.storage.raft.node.state.SkippedRevisions;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
 
 /**
  * The watches of one client stream. A new watch first reads the past events that it needs,
@@ -288,7 +290,16 @@ public final class WatchMultiplexer implements AutoCloseable {
   /**
    * @param next the first revision that the batch does not concern
    */
-  private record Batch(Kind kind, List<ChangeEvent> changes, long next) {}
+  private record Batch(Kind kind, List<ChangeEvent> changes, long next) {
+
+    Batch only(BitSet positions) {
+      var some = new ArrayList<ChangeEvent>(positions.cardinality());
+      for (int i = positions.nextSetBit(0); i >= 0; i = positions.nextSetBit(i + 1)) {
+        some.add(changes.get(i));
+      }
+      return new Batch(kind, some, next);
+    }
+  }
 
   private Batch read(Selection wanted, long from, Pin kept) {
     int pieceBytes = largeRevisions.pieceBytes();
@@ -305,21 +316,20 @@ public final class WatchMultiplexer implements AutoCloseable {
 
   /** Returns the watches that did not get their events, because the client's buffer was full. */
   private List<Watcher> sendWhileReady(Batch batch) {
-    var concerned = new LinkedHashMap<Watcher, List<ChangeEvent>>();
-    for (ChangeEvent change : batch.changes()) {
-      // A watch with several changes filters the batch itself. A list for each watch could fill the
-      // heap.
-      List<ChangeEvent> alone = List.of(change);
+    List<ChangeEvent> changes = batch.changes();
+    // Each watch gets the positions of its changes as bits, because lists could fill the heap.
+    var concerned = new LinkedHashMap<Watcher, BitSet>();
+    for (int i = 0; i < changes.size(); i++) {
+      int position = i;
+      Key key = changes.get(i).key();
       byRange.forEachOverlapping(
-          change.key(),
-          change.key(),
-          watcher -> concerned.merge(watcher, alone, (_, _) -> batch.changes()));
+          key, key, watcher -> concerned.computeIfAbsent(watcher, _ -> new BitSet()).set(position));
     }
     var behind = new ArrayList<Watcher>();
     boolean ready = true;
-    for (Map.Entry<Watcher, List<ChangeEvent>> one : concerned.entrySet()) {
+    for (Map.Entry<Watcher, BitSet> one : concerned.entrySet()) {
       if (ready) {
-        send(one.getKey(), new Batch(Kind.SMALL, one.getValue(), batch.next()));
+        send(one.getKey(), batch.only(one.getValue()));
         ready = client.isReady();
       } else {
         behind.add(one.getKey());

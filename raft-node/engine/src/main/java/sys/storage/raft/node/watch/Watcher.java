@@ -2,13 +2,13 @@ package sys.storage.raft.node.watch;
 
 import com.google.protobuf.ByteString;
 import java.util.Optional;
-import java.util.stream.Stream;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchCreateRequest.FilterType;
 import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
 
 /** One watch on a stream: its key range and filters, and its position in the history. */
 final class Watcher {
@@ -64,11 +64,11 @@ final class Watcher {
 
   /** Returns the heap that this watch takes. */
   int heapBytes() {
-    return OBJECT_BYTES
-        + Stream.of(range().from(), range().to())
-            .flatMap(Optional::stream)
-            .mapToInt(key -> key.bytes().length)
-            .sum();
+    return OBJECT_BYTES + length(range().from()) + length(range().to());
+  }
+
+  private static int length(Optional<Key> key) {
+    return key.isPresent() ? key.get().bytes().length : 0;
   }
 
   long next() {

@@ -52,7 +52,7 @@ public final class RequestWeight {
   static long of(Descriptor type, Payload message) throws IOException {
     var weight = new RequestWeight();
     try {
-      weight.count(type, CodedInputStream.newInstance(message.input()), 0);
+      weight.count(type, CodedInputStream.newInstance(message.input(), Payload.TINY_BYTES), 0);
     } catch (InvalidProtocolBufferException _) {
       // The parser will stop at the same place, and report the error.
     }

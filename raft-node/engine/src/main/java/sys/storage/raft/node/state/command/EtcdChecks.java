@@ -124,7 +124,7 @@ public final class EtcdChecks {
   private record Written(Set<ByteString> puts, List<DeleteRangeRequest> deletions) {
 
     private boolean deletes(ByteString key) {
-      return deletions.stream().anyMatch(deletion -> covers(deletion, key));
+      return !deletions.isEmpty() && deletions.stream().anyMatch(deletion -> covers(deletion, key));
     }
   }
 

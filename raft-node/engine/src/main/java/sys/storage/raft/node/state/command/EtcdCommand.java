@@ -43,6 +43,7 @@ public final class EtcdCommand {
 
   private static final byte DONE = 0;
   private static final byte REFUSED = 1;
+  private static final Kind[] KINDS = Kind.values();
 
   /** The type of a request. The numbers are part of the log format. */
   public enum Kind {
@@ -109,7 +110,7 @@ public final class EtcdCommand {
     ByteBuffer request =
         command.slice(command.position() + HEAD_BYTES, command.remaining() - HEAD_BYTES);
     try {
-      for (Kind kind : Kind.values()) {
+      for (Kind kind : KINDS) {
         if (kind.number == number) {
           return kind.parser.parseFrom(request);
         }

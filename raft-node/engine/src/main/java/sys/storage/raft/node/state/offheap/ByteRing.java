@@ -95,6 +95,9 @@ public final class ByteRing implements AutoCloseable {
   public void dropBefore(long position) {
     start = position;
     int dropped = (int) (position / CHUNK_BYTES - firstChunk);
+    if (dropped == 0) {
+      return;
+    }
     List<OffHeapChunk> old = chunks.subList(0, Math.min(dropped, chunks.size()));
     spare.addAll(old);
     firstChunk += old.size();
