@@ -23,6 +23,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
   private final LargeRevisions largeRevisions;
   private final LocalMember self;
   private final CallerAuthenticator authenticator;
+  private final SharedThread thread = new SharedThread();
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
 
   WatchService(
@@ -45,11 +46,11 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
             self.present(),
             (ServerCallStreamObserver<WatchResponse>) out,
             authenticator,
+            thread,
             client -> new WatchMultiplexer(state, client, largeRevisions, account, client::wake),
             streams::remove);
     streams.add(stream);
     stream.begin();
-
     return stream;
   }
 
@@ -65,7 +66,6 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
 
   @Override
   public void close() {
-
     streams.forEach(WatchStream::stop);
   }
 }

@@ -18,7 +18,6 @@ import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Payload;
@@ -56,7 +55,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   private final ServerCallStreamObserver<WatchResponse> out;
   private final ApiCall call = ApiCall.current();
   private final CallerAuthenticator authenticator;
-
+  private final SharedThread thread;
   private final Consumer<WatchStream> ended;
   private final CallMemory memory = CallMemory.current();
   private final Context context = Context.current().fork();
@@ -77,18 +76,22 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   private volatile boolean over;
   private volatile boolean stopped;
 
+  /** Whether the stream has begun its one batch of events on the shared thread. */
+  private boolean hadTurn;
+
   WatchStream(
       KeyValueState state,
       MemberView member,
       ServerCallStreamObserver<WatchResponse> out,
       CallerAuthenticator authenticator,
+      SharedThread thread,
       Function<WatchStream, WatchMultiplexer> watches,
       Consumer<WatchStream> ended) {
     this.state = state;
     this.member = member;
     this.out = out;
     this.authenticator = authenticator;
-
+    this.thread = thread;
     this.ended = ended;
     this.watches = watches.apply(this);
   }
@@ -110,7 +113,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   void wake() {
     hasNews = true;
     if (!working.get() && working.compareAndSet(false, true)) {
-      Thread.startVirtualThread(UncaughtErrors.reporting(context.wrap(this::run)));
+      thread.execute(context.wrap(this::run));
     }
   }
 
@@ -172,6 +175,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   public void onCompleted() {}
 
   private void run() {
+    hadTurn = false;
     try {
       do {
         hasNews = false;
@@ -196,6 +200,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
     for (WatchRequest request = requests.poll();
         request != null && !over;
         request = requests.poll()) {
+      thread.leave(); // A new watch may read a long history.
       watches.take(request);
       out.request(1);
     }
@@ -205,7 +210,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       lastProgressNanos = System.nanoTime();
       watches.tellProgress();
     }
-    call.flush();
+    thread.afterBatch(call::flush);
   }
 
   private RuntimeException endReason() {
@@ -215,6 +220,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   }
 
   private void fail(RuntimeException reason) {
+    thread.leave();
     watches.close();
     ended.accept(this);
     if (!out.isCancelled()) {
@@ -265,6 +271,12 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
 
   @Override
   public void awaitReady() throws InterruptedException {
+    boolean isFirst = !hadTurn;
+    hadTurn = true;
+    if (isFirst && out.isReady()) {
+      return;
+    }
+    thread.leave();
     clientRead.drainPermits();
     call.flush();
     if (out.isReady()

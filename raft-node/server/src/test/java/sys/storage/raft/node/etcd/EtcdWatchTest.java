@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.EtcdClient.bytes;
 
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +107,28 @@ class EtcdWatchTest extends SharedCluster {
     requests.onNext(watch(request));
     assertThat(inbox.next().getCreated()).isTrue();
     return requests;
+  }
+
+  @Test
+  void aStreamThatIsNotReadDelaysNoOtherStream() throws Exception {
+    EtcdClient client = cluster().etcd(cluster().leader());
+    var request = WatchCreateRequest.newBuilder().setKey(bytes("unread"));
+    ClientCall<WatchRequest, WatchResponse> unread =
+        client.channel().newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+    unread.start(new ClientCall.Listener<>() {}, new Metadata());
+    unread.sendMessage(watch(request));
+    var inbox = new Inbox<WatchResponse>();
+    watch(inbox, request);
+
+    try {
+      // The values exceed the client's largest flow-control window of 8 MiB.
+      for (int i = 0; i < 200; i++) {
+        long revision = client.put("unread", "x".repeat(50_000));
+        assertThat(inbox.next().getEvents(0).getKv().getModRevision()).isEqualTo(revision);
+      }
+    } finally {
+      unread.cancel("the test has ended", null);
+    }
   }
 
   /** So do grpcurl, and programs in Rust that let go of what they send by. */
