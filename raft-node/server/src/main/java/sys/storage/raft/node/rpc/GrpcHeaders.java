@@ -26,15 +26,16 @@ final class GrpcHeaders {
   private static final AsciiString ENCODING = AsciiString.cached("grpc-encoding");
   private static final AsciiString ACCEPTED = AsciiString.cached("grpc-accept-encoding");
 
-  /** Headers of the protocol itself, which no service reads. */
-  private static final Set<AsciiString> OF_PROTOCOL =
+  /** Headers that clients send with each call, and that no service reads. */
+  private static final Set<AsciiString> UNREAD =
       Set.of(
           HttpHeaderNames.CONTENT_TYPE,
           HttpHeaderNames.TE,
           HttpHeaderNames.USER_AGENT,
           TIMEOUT,
           ENCODING,
-          ACCEPTED);
+          ACCEPTED,
+          AsciiString.cached("client-api-version"));
 
   /** The overhead of one header, as HTTP/2 counts it towards the size of a header list. */
   private static final int ENTRY_BYTES = 32;
@@ -66,8 +67,7 @@ final class GrpcHeaders {
     var metadata = new Metadata();
     for (Map.Entry<CharSequence, CharSequence> header : request) {
       AsciiString name = AsciiString.of(header.getKey());
-      if (!Http2Headers.PseudoHeaderName.hasPseudoHeaderFormat(name)
-          && !OF_PROTOCOL.contains(name)) {
+      if (!Http2Headers.PseudoHeaderName.hasPseudoHeaderFormat(name) && !UNREAD.contains(name)) {
         try {
           metadata.put(key(name.toString()), header.getValue().toString());
         } catch (IllegalArgumentException _) {
