@@ -1,6 +1,8 @@
 package sys.storage.harness.lab.compare;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
 import java.util.function.Consumer;
 
 /** Measures how the CPU time per operation grows with idle clients, leases and keys. */
@@ -8,6 +10,7 @@ public final class CostGrowth {
 
   private static final int KEYS_PER_TXN = 100;
   private static final String SMALL_KEYS = " --key-size=16 --val-size=8";
+  private static final Duration SNAPSHOT_INTERVAL = Duration.ofSeconds(30);
 
   private final LoadedStore store;
   private final Consumer<Growth> results;
@@ -36,10 +39,10 @@ public final class CostGrowth {
             renewalsAmong(2_000),
             renewalsAmong(20_000)));
     double puts = putsAmong(100_000);
-    double ranges = settled(Workload.RANGE);
+    double ranges = withSnapshot(Workload.RANGE);
     results.accept(new Growth("put, from 100,000 to 1,000,000 keys", puts, putsAmong(1_000_000)));
     results.accept(
-        new Growth("range, from 100,000 to 1,000,000 keys", ranges, settled(Workload.RANGE)));
+        new Growth("range, from 100,000 to 1,000,000 keys", ranges, withSnapshot(Workload.RANGE)));
   }
 
   private void putsBeside(String others, Consumer<IdleClients> add)
@@ -65,7 +68,21 @@ public final class CostGrowth {
     // The workload txn-put writes its keys in sequence, so this run writes each key once.
     store.measure(
         new Workload("txn-put", keys / KEYS_PER_TXN, "--txn-ops=" + KEYS_PER_TXN + " " + space));
-    return settled(new Workload("put", Workload.PUT.operations(), space));
+    return withSnapshot(new Workload("put", Workload.PUT.operations(), space));
+  }
+
+  /**
+   * Returns the mean over the members' default snapshot interval. A snapshot of a million keys
+   * costs more than one run, so a single run would either miss that cost or overstate it.
+   */
+  private double withSnapshot(Workload workload) throws IOException, InterruptedException {
+    store.measure(workload);
+    var micros = new DoubleSummaryStatistics();
+    long start = System.nanoTime();
+    while (System.nanoTime() - start < SNAPSHOT_INTERVAL.toNanos()) {
+      micros.accept(store.measure(workload));
+    }
+    return micros.getAverage();
   }
 
   /** Discards a first run, in which the members still finish the work of the previous step. */
