@@ -8,8 +8,6 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.eclipse.jetty.http.UriCompliance;
-import org.eclipse.jetty.io.ArrayByteBufferPool;
-import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -54,9 +52,6 @@ public final class HttpPort implements AutoCloseable {
    * KiB.
    */
   static final int MAX_REQUEST_HEAD_BYTES = 28 << 10;
-
-  private static final int MAX_POOLED_BUFFER_BYTES = 64 << 10;
-  private static final long MAX_POOLED_BYTES = 2 << 20;
 
   private static final Duration ANSWER_TIME = Duration.ofMillis(300);
   private static final long LOOK_AGAIN_MILLIS = 5;
@@ -143,7 +138,7 @@ public final class HttpPort implements AutoCloseable {
                         new InlineWebSocketConnector(
                             server,
                             quick.isPresent() ? threads : null,
-                            buffers(),
+                            PortBuffers.pool(memory.account().limits()),
                             protocols(new HttpConnectionFactory(http), tls));
                     var reading = new SelectorExecutor(connector);
                     threads.readWith(reading);
@@ -170,6 +165,7 @@ public final class HttpPort implements AutoCloseable {
                     // a second request.
                     http.setHeaderCacheSize(0);
                     http.setRequestHeaderSize(MAX_REQUEST_HEAD_BYTES);
+                    http.setResponseHeaderSize(PortBuffers.RESPONSE_HEAD_BYTES);
                     // Accept paths that Jetty considers ambiguous, because a key may contain
                     // slashes, dots and anything else. The routes decode the raw path themselves.
                     http.setUriCompliance(
@@ -205,12 +201,6 @@ public final class HttpPort implements AutoCloseable {
   private static void insert(FastPathHandler route, Server server) {
     server.insertHandler(route);
     server.setDynamic(false);
-  }
-
-  /** Creates a small buffer pool, because idle buffers use memory that could hold values. */
-  private static ByteBufferPool buffers() {
-    return new ArrayByteBufferPool(
-        -1, -1, MAX_POOLED_BUFFER_BYTES, Integer.MAX_VALUE, MAX_POOLED_BYTES, MAX_POOLED_BYTES);
   }
 
   private static QueuedThreadPool threadPool(String name) {

@@ -37,6 +37,7 @@ class HttpPortTest {
   }
 
   private static final int LIMIT = 5;
+  private static final String LONG_HEADER = "x".repeat(3 * PortBuffers.RESPONSE_HEAD_BYTES);
 
   /** With this heap, an internal port has memory for one value of 1 MiB. */
   private final MemoryAccount memory = TestAccounts.withHeap(64 << 20);
@@ -52,6 +53,7 @@ class HttpPortTest {
           Optional.empty(),
           config -> {
             config.routes.get("/health", ctx -> ctx.result("well"));
+            config.routes.get("/long-header", ctx -> ctx.header("Long", LONG_HEADER));
             config.routes.get("/kv", ctx -> ctx.result("value"));
             config.routes.put(
                 "/kv", ctx -> ctx.result("" + RequestBodyReader.read(ctx, 1 << 20).length));
@@ -121,6 +123,12 @@ class HttpPortTest {
             socket, new BufferedReader(new InputStreamReader(socket.getInputStream(), ISO_8859_1)));
     clients.add(client);
     return client;
+  }
+
+  @Test
+  void responseHeadersMayExceedTheirFirstBuffer() throws IOException {
+    assertThat(connect().ask("GET /long-header"))
+        .contains("HTTP/1.1 200 OK", "Long: " + LONG_HEADER);
   }
 
   @Test
