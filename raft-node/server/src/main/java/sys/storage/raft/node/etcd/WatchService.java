@@ -9,6 +9,7 @@ import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.threads.SharedThread;
 import sys.storage.raft.node.watch.LargeRevisions;
 import sys.storage.raft.node.watch.WatchMultiplexer;
 

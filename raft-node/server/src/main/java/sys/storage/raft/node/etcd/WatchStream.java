@@ -27,6 +27,7 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.threads.SharedThread;
 import sys.storage.raft.node.watch.WatchMultiplexer;
 import sys.storage.raft.node.watch.WatchResponseSink;
 

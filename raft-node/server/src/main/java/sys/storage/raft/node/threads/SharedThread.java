@@ -1,4 +1,4 @@
-package sys.storage.raft.node.etcd;
+package sys.storage.raft.node.threads;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -9,11 +9,12 @@ import sys.storage.raft.node.member.UncaughtErrors;
 
 /**
  * Runs short tasks in batches on one virtual thread. One write can wake thousands of watch streams,
- * and a thread and a socket write for each would cost more than their events.
+ * and one frame can hold hundreds of reads. A thread and a socket write for each would cost more
+ * than the work.
  *
  * <p>A task must call {@link #leave} before it waits or works for long. Thread-safe.
  */
-final class SharedThread {
+public final class SharedThread {
 
   /** Limits the delay of the actions that wait for the end of a batch. */
   static final int BATCH_TASKS = 64;
@@ -25,7 +26,7 @@ final class SharedThread {
   private final List<Runnable> afterBatch = new ArrayList<>();
 
   /** Queues a task. Never blocks. */
-  synchronized void execute(Runnable task) {
+  public synchronized void execute(Runnable task) {
     waiting.add(task);
     if (shared == null) {
       startNextBatch();
@@ -33,7 +34,7 @@ final class SharedThread {
   }
 
   /** Runs an action when the batch ends, or at once if the calling task has left its batch. */
-  void afterBatch(Runnable action) {
+  public void afterBatch(Runnable action) {
     if (isShared()) {
       afterBatch.add(action);
     } else {
@@ -42,7 +43,7 @@ final class SharedThread {
   }
 
   /** Ends the batch. The calling task keeps its thread, and the waiting tasks get a new one. */
-  void leave() {
+  public void leave() {
     if (isShared()) {
       try {
         afterBatch.forEach(Runnable::run);

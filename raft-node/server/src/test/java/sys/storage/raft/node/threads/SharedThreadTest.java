@@ -1,4 +1,4 @@
-package sys.storage.raft.node.etcd;
+package sys.storage.raft.node.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
