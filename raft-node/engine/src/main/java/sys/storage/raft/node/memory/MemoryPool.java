@@ -226,6 +226,11 @@ public final class MemoryPool {
      * @throws MemoryExhaustedException if the wait takes too long
      */
     public <T> T read(Supplier<T> read, ToIntFunction<T> size) {
+      return read(read, size, () -> {});
+    }
+
+    /** Like {@link #read(Supplier, ToIntFunction)}, and runs an action before each wait. */
+    public <T> T read(Supplier<T> read, ToIntFunction<T> size, Runnable beforeWait) {
       var needed = new AtomicInteger();
       while (true) {
         Optional<T> found = tryRead(read, size, needed);
@@ -234,6 +239,7 @@ public final class MemoryPool {
         }
         // Two readers that each kept a part while they waited for more would block each other.
         giveBack();
+        beforeWait.run();
         take(needed.get());
       }
     }

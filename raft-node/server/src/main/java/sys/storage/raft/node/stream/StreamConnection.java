@@ -42,6 +42,7 @@ import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.telemetry.StreamMetrics.Method;
+import sys.storage.raft.node.threads.SharedThread;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
@@ -55,6 +56,9 @@ final class StreamConnection {
 
   /** The heap for the objects of an operation in progress. */
   private static final int OPERATION_BYTES = 256;
+
+  /** Members of lower feature levels may forward their clients' writes over a stream. */
+  private static final int LEVEL_OF_LEADER_LINK = 8;
 
   private static final byte[] NOTHING = new byte[0];
 
@@ -70,6 +74,7 @@ final class StreamConnection {
   /** How many more operations may be accepted before earlier ones are answered. */
   private final Semaphore window = new Semaphore(WINDOW);
 
+  private final SharedThread reads = new SharedThread();
   private final StreamReplyWriter answers;
 
   /** A request in progress, with the memory that it holds until its reply is written. */
@@ -92,7 +97,7 @@ final class StreamConnection {
     this.user = user;
     this.metrics = metrics;
     this.session = session;
-    this.answers = new StreamReplyWriter(node, session, memory);
+    this.answers = new StreamReplyWriter(node, session, memory, reads);
   }
 
   /**
@@ -206,7 +211,9 @@ final class StreamConnection {
             .thenAccept(
                 result -> {
                   written(member, asked, result);
-                  if (retry.isEmpty() && router instanceof StreamRouter.Redirecting(Store store)) {
+                  if (retry.isEmpty()
+                      && member.featureLevel() < LEVEL_OF_LEADER_LINK
+                      && router instanceof StreamRouter.Redirecting(Store store)) {
                     // Send the new commit index to the followers soon. A write without a session
                     // may have been forwarded by a follower, which answers its client only after it
                     // learns that the write is committed.
@@ -263,7 +270,7 @@ final class StreamConnection {
     if (consistency == Consistency.LOCAL) {
       // Use another thread, because the read may block while it waits for memory.
       var unused =
-          CompletableFuture.runAsync(() -> found(asked, key, payload), Thread::startVirtualThread)
+          CompletableFuture.runAsync(() -> found(asked, key, payload), reads::execute)
               .exceptionally(failure -> failed(asked, failure));
       return;
     }
@@ -279,7 +286,7 @@ final class StreamConnection {
                     case RetryableRefusal notNow -> refused(member, asked, notNow);
                   }
                 },
-                Thread::startVirtualThread)
+                reads::execute)
             .exceptionally(failure -> failed(asked, failure));
   }
 
@@ -294,7 +301,12 @@ final class StreamConnection {
     }
     answers.awaitRoom();
     StateReadResult.Found<Optional<KeyValue>> read =
-        asked.memory().read(() -> state.get(key), it -> it.value().map(KeyValue::bytes).orElse(0));
+        asked
+            .memory()
+            .read(
+                () -> state.get(key),
+                it -> it.value().map(KeyValue::bytes).orElse(0),
+                reads::leave);
     answer(
         asked,
         read.value()

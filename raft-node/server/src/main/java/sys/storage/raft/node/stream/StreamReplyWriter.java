@@ -17,6 +17,7 @@ import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.Payload;
+import sys.storage.raft.node.threads.SharedThread;
 
 /**
  * The sending side of a {@code /stream} WebSocket. Replies are sent as soon as they are ready, with
@@ -33,6 +34,7 @@ final class StreamReplyWriter {
   private final NodeView node;
   private final Session session;
   private final MemoryAccount account;
+  private final SharedThread reads;
 
   private final Object lock = new Object();
   private final Queue<Answer> waiting = new ArrayDeque<>();
@@ -52,7 +54,8 @@ final class StreamReplyWriter {
   /** A reply that has a frame of its own, and waits for the client in a spool. */
   private record Large(Payload frame) implements Answer {}
 
-  StreamReplyWriter(NodeView node, Session session, MemoryAccount account) {
+  StreamReplyWriter(NodeView node, Session session, MemoryAccount account, SharedThread reads) {
+    this.reads = reads;
     this.account = account;
     this.node = node;
     this.session = session;
@@ -76,6 +79,7 @@ final class StreamReplyWriter {
     synchronized (lock) {
       try {
         while (spooledBytes > MAX_SPOOLED_BYTES) {
+          reads.leave();
           lock.wait();
         }
       } catch (InterruptedException e) {
@@ -86,6 +90,7 @@ final class StreamReplyWriter {
 
   /** Only the reply to a read is large, so an error in its place hides no write. */
   private Answer spool(StreamReply reply, Runnable left) {
+    reads.leave(); // The spool may write to a file.
     try {
       Payload frame = account.hold(StreamCodec.encodeReplies(List.of(reply)).array(), 0);
       left.run();
@@ -128,18 +133,18 @@ final class StreamReplyWriter {
     if (lost) {
       free(answer);
     } else if (begins
-        && !node.view().map(member -> member.afterAnswers(this::sendWrites)).orElse(false)) {
-      // The caller is not the thread that answers writes, so send from a new thread. Other reads
-      // can finish while that thread starts, and their replies then share the frame.
-      Thread.startVirtualThread(this::send);
+        && !node.view().map(member -> member.afterAnswers(this::sendFirstFrame)).orElse(false)) {
+      // The caller is not the thread that answers writes, so send after the queued reads. Their
+      // replies then share the frame.
+      reads.execute(this::sendFirstFrame);
     }
   }
 
   /**
-   * Sends one frame and leaves any further frames to a new thread. The calling thread answers the
-   * writes of all streams, so one stream must not keep it busy.
+   * Sends one frame and leaves any further frames to a new thread. The calling thread also answers
+   * other requests, so a long queue of replies must not keep it busy.
    */
-  private void sendWrites() {
+  private void sendFirstFrame() {
     if (sendFrame()) {
       Thread.startVirtualThread(this::send);
     }

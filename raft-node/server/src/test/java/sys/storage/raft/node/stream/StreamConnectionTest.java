@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -23,19 +24,29 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.client.Consistency;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamRequest;
+import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryPool;
+import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.memory.TestAccounts;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.Command;
+import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.Operation;
+import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.store.LeaderAccess;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.StreamMetrics;
@@ -103,6 +114,32 @@ class StreamConnectionTest {
     }
   }
 
+  @Test
+  void aReadThatWaitsForMemoryDelaysNoOtherRead(@TempDir Path directory) throws Exception {
+    byte[] key = {'k'};
+    var put = new Operation.Put(Key.of(key), Value.of(new byte[MemoryPool.SMALL_BYTES + 1]));
+    byte[] command = CommandCodec.encode(new Command(Optional.empty(), List.of(), List.of(put)));
+    var unused = state.apply(List.of(Entry.create(1, 1, 1, Entry.Kind.COMMAND, command)));
+    MemberView member = proxy(MemberView.class, (_, _) -> false);
+    MemoryPool requests = account.pool(Share.REQUESTS);
+    try (RaftNode node = blankNode(directory);
+        var others = requests.newReservation()) {
+      others.setTo(requests.limitBytes() * 3 / 4);
+
+      connection(node, proxy(NodeView.class, (_, _) -> Optional.of(member)))
+          .accept(
+              List.of(
+                  new StreamRequest.Get(1, Consistency.LOCAL, key),
+                  new StreamRequest.Get(2, Consistency.LOCAL, new byte[] {'x'})));
+
+      Sent first = nextFrame();
+      assertThat(first.ids()).containsExactly(2L);
+      first.taken().succeed();
+      others.giveBack();
+      assertThat(nextFrame().ids()).containsExactly(1L);
+    }
+  }
+
   /** What a thread does not catch ends the node. */
   @Test
   void aConnectionThatEndsWithinALargeFrameEndsNothingElse(@TempDir Path directory)
@@ -133,6 +170,10 @@ class StreamConnectionTest {
   }
 
   private StreamConnection connection(RaftNode node) {
+    return connection(node, node);
+  }
+
+  private StreamConnection connection(RaftNode node, NodeView view) {
     StreamAuthenticator user;
     try {
       user = new StreamAuthenticator(state, () -> Caller.ANONYMOUS);
@@ -140,7 +181,7 @@ class StreamConnectionTest {
       throw new AssertionError(impossible);
     }
     return new StreamConnection(
-        node,
+        view,
         state,
         new StreamRouter.Redirecting(
             new Store(
