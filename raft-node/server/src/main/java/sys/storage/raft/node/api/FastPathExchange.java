@@ -210,7 +210,7 @@ final class FastPathExchange {
       fallBack();
       return;
     }
-    response.getHeaders().put(NOT_STORED);
+    response.getHeaders().add(NOT_STORED);
     position(read.appliedIndex(), read.revision());
     read.value()
         .ifPresentOrElse(
@@ -218,7 +218,7 @@ final class FastPathExchange {
             () -> fail(KvRoutes.absent(simple.key(), read)));
   }
 
-  // Responses.
+  // Responses. Each header is set once, so `add` saves the search that `put` makes.
 
   private void written(boolean existed, long revision, long index) {
     String deleted =
@@ -233,7 +233,7 @@ final class FastPathExchange {
             + ",\"index\":"
             + index
             + '}';
-    response.getHeaders().put(JSON);
+    response.getHeaders().add(JSON);
     position(index, revision);
     write(200, body.getBytes(US_ASCII));
   }
@@ -246,9 +246,9 @@ final class FastPathExchange {
               : found.value().bytes();
       response
           .getHeaders()
-          .put(simple.json() ? JSON : BYTES)
-          .put(HttpHeader.ETAG, "\"" + found.modRevision() + "\"")
-          .put(BY_ACCEPT);
+          .add(simple.json() ? JSON : BYTES)
+          .add(HttpHeader.ETAG, "\"" + found.modRevision() + "\"")
+          .add(BY_ACCEPT);
       write(200, body);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot write an answer as JSON", e);
@@ -258,19 +258,19 @@ final class FastPathExchange {
   private void position(long index, long revision) {
     response
         .getHeaders()
-        .put(KvHeaders.INDEX, Long.toString(index))
-        .put(KvHeaders.REVISION, Long.toString(revision));
+        .add(KvHeaders.INDEX, Long.toString(index))
+        .add(KvHeaders.REVISION, Long.toString(revision));
   }
 
   private void fail(ProblemException problem) {
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, ProblemRenderer.MEDIA_TYPE);
+    response.getHeaders().add(HttpHeader.CONTENT_TYPE, ProblemRenderer.MEDIA_TYPE);
     write(
         problem.problem().status(),
         ProblemRenderer.bytes(problem.problem(), request.getHeaders().contains(HttpHeader.ACCEPT)));
   }
 
   private void identify(String name, int status) {
-    response.getHeaders().put(RequestId.HEADER, name);
+    response.getHeaders().add(RequestId.HEADER, name);
     if (RequestLog.isOn()) {
       String asked =
           RequestLog.describe(request.getMethod(), RequestParser.KEY_PATH + simple.name());

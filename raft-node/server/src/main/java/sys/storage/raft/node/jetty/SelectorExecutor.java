@@ -2,7 +2,9 @@ package sys.storage.raft.node.jetty;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Suppliers;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.ManagedSelector;
 import org.eclipse.jetty.server.ServerConnector;
@@ -18,16 +20,18 @@ import org.eclipse.jetty.websocket.core.WebSocketConnection;
  */
 public final class SelectorExecutor implements Executor {
 
-  private final ServerConnector connector;
+  private final Supplier<ManagedSelector> selector;
 
   SelectorExecutor(ServerConnector connector) {
-    this.connector = connector;
+    // The selector exists only after the connector has started.
+    this.selector =
+        Suppliers.memoize(
+            () -> requireNonNull(connector.getSelectorManager().getBean(ManagedSelector.class)));
   }
 
   @Override
   public void execute(Runnable work) {
-    requireNonNull(connector.getSelectorManager().getBean(ManagedSelector.class))
-        .submit(_ -> work.run());
+    selector.get().submit(_ -> work.run());
   }
 
   /**

@@ -50,7 +50,7 @@ public final class NodeMetrics {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final ConcurrentHashMap<String, Timer> requestTimers = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<RequestKind, Timer> requestTimers = new ConcurrentHashMap<>();
   private final RaftNode node;
 
   private final Timer logWrite;
@@ -299,15 +299,16 @@ public final class NodeMetrics {
     etcdFsync.record(nanos, TimeUnit.NANOSECONDS);
   }
 
+  private record RequestKind(String method, int statusClass) {}
+
   /** Records a completed request on the client port. */
   public void request(String method, int status, long nanos) {
-    String outcome = status / 100 + "xx";
     requestTimers
         .computeIfAbsent(
-            method + outcome,
-            _ ->
+            new RequestKind(method, status / 100),
+            kind ->
                 RequestMetrics.timer("raft.http.requests", "Requests on the client port")
-                    .tags("method", method, "outcome", outcome)
+                    .tags("method", kind.method(), "outcome", kind.statusClass() + "xx")
                     .register(registry))
         .record(nanos, TimeUnit.NANOSECONDS);
   }
