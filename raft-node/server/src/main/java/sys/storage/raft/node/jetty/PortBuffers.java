@@ -18,7 +18,9 @@ final class PortBuffers {
   static final int RESPONSE_HEAD_BYTES = 4 << 10;
 
   private static final int MAX_BUFFER_BYTES = 64 << 10;
-  private static final long HEAP_BYTES = 2 << 20;
+
+  // The pool is small, because idle buffers use memory that could hold values.
+  private static final long MAX_HEAP_BYTES = 2 << 20;
   private static final long MIN_DIRECT_BYTES = 2 << 20;
   private static final long MAX_DIRECT_BYTES = 8 << 20;
 
@@ -30,6 +32,7 @@ final class PortBuffers {
   static ByteBufferPool pool(ProcessLimits limits) {
     long direct =
         Math.clamp(limits.directBytes() / DIRECT_PART, MIN_DIRECT_BYTES, MAX_DIRECT_BYTES);
-    return new ArrayByteBufferPool(-1, -1, MAX_BUFFER_BYTES, Integer.MAX_VALUE, HEAP_BYTES, direct);
+    return new ArrayByteBufferPool(
+        -1, -1, MAX_BUFFER_BYTES, Integer.MAX_VALUE, MAX_HEAP_BYTES, direct);
   }
 }
