@@ -99,9 +99,12 @@ public final class Store implements AutoCloseable {
     return node.member().filter(leader::isReady).isPresent();
   }
 
-  /** Starts connecting to the leader if necessary, so that a later command need not wait. */
+  /**
+   * Starts connecting to the leader if necessary, so that a later command need not wait. An open
+   * connection gets a request, because only sending reveals that a connection has broken.
+   */
   public void connect() {
-    var unused = takesCommands();
+    var unused = takesCommands() && leaderExecutesLong();
   }
 
   public NodeView node() {

@@ -67,12 +67,12 @@ final class TimeoutSweeper implements AutoCloseable {
   private void look() {
     try {
       while (true) {
+        parkWhileIdle();
         long before = System.nanoTime();
         Thread.sleep(LOOK_INTERVAL_MILLIS);
         long slept = System.nanoTime() - before;
         excusedNanos.addAndGet(
             busy.getAsBoolean() ? slept : Math.max(0, slept - LONGEST_INTERVAL_NANOS));
-        parkIfIdle();
         awaited.removeIf(one -> one.answer().isDone() || isTooLate(one));
       }
     } catch (InterruptedException e) {
@@ -85,9 +85,10 @@ final class TimeoutSweeper implements AutoCloseable {
    * read, so that a concurrent {@link #watch} is never missed: either this method sees the new
    * future, or {@code watch} sees the flag and unparks the thread.
    */
-  private void parkIfIdle() {
+  private void parkWhileIdle() {
     parked = true;
-    if (awaited.isEmpty()) {
+    // A virtual thread that has slept returns from its next park at once.
+    while (awaited.isEmpty() && !Thread.currentThread().isInterrupted()) {
       LockSupport.park(this);
     }
     parked = false;

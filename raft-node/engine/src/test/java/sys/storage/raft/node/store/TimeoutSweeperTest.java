@@ -39,4 +39,27 @@ class TimeoutSweeperTest {
       await().until(answer::isCompletedExceptionally);
     }
   }
+
+  /** On a follower, each check sends a request to the leader. */
+  @Test
+  void anIdleSweeperChecksNothingUntilItGetsAFuture() {
+    var idleChecks = new AtomicInteger();
+    var activeChecks = new AtomicInteger();
+    try (var idle = new TimeoutSweeper(150, () -> idleChecks.incrementAndGet() < 0);
+        var active = new TimeoutSweeper(150, () -> activeChecks.incrementAndGet() > 0)) {
+      var answer = new CompletableFuture<String>();
+      idle.watch(answer);
+      await().until(answer::isCompletedExceptionally);
+      int checksWhileWatching = idleChecks.get();
+
+      active.watch(new CompletableFuture<String>());
+      int begin = activeChecks.get();
+      await().until(() -> activeChecks.get() > begin + 3);
+      assertThat(idleChecks).hasValue(checksWhileWatching);
+
+      var next = new CompletableFuture<String>();
+      idle.watch(next);
+      await().until(next::isCompletedExceptionally);
+    }
+  }
 }
