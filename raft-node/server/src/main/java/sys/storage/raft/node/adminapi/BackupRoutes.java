@@ -16,7 +16,6 @@ import sys.storage.raft.node.admin.AdminErrorMapper;
 import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.export.BackupSnapshotTaker;
 import sys.storage.raft.node.export.ExportedSnapshot;
-import sys.storage.raft.node.export.OpenSnapshotRegistry;
 import sys.storage.raft.node.export.SnapshotOffer;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.member.RaftMember;

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.export;
+package sys.storage.raft.node.adminapi;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.export.ExportedSnapshot;
 
 /**
  * Keeps snapshots open while backups read them. Each snapshot stays open for at least a minute
  * after the last read. It therefore stays readable even if the member saves newer snapshots.
  * Thread-safe.
  */
-public final class OpenSnapshotRegistry {
+final class OpenSnapshotRegistry {
 
   private static final Logger log = LoggerFactory.getLogger(OpenSnapshotRegistry.class);
   private static final Duration IDLE = Duration.ofMinutes(1);
@@ -30,7 +31,7 @@ public final class OpenSnapshotRegistry {
   }
 
   /** Takes ownership of a snapshot, and closes the snapshot once it is idle. */
-  public synchronized void hold(ExportedSnapshot snapshot) throws IOException {
+  synchronized void hold(ExportedSnapshot snapshot) throws IOException {
     Held before = held.put(snapshot.metadata().index(), new Held(snapshot));
     if (before != null) {
       before.snapshot.close(); // The same file, opened once more.
@@ -46,8 +47,7 @@ public final class OpenSnapshotRegistry {
    * @param index the log index of the snapshot
    * @return empty when the snapshot was never registered or has been closed
    */
-  public synchronized Optional<byte[]> read(long index, long offset, int length)
-      throws IOException {
+  synchronized Optional<byte[]> read(long index, long offset, int length) throws IOException {
     Held found = held.get(index);
     if (found == null) {
       return Optional.empty();
