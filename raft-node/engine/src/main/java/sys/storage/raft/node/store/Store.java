@@ -213,6 +213,11 @@ public final class Store implements AutoCloseable {
     }
   }
 
+  /** Times out a call that the leader handles. The leader's own timeout expires first. */
+  public void timeOutForwarded(CompletableFuture<?> call) {
+    limit.watch(call, TimeUnit.SECONDS.toNanos(2));
+  }
+
   /** Returns whether {@link #renew} can be used, which requires a remote leader that offers it. */
   public boolean forwardsRenewals() {
     return node.member().filter(leader::forwardsRenewals).isPresent();

@@ -55,10 +55,15 @@ final class TimeoutSweeper implements AutoCloseable {
 
   /** Starts the timeout for a future. */
   void watch(CompletableFuture<?> answer) {
+    watch(answer, 0);
+  }
+
+  /** Starts a timeout that is longer than the limit. */
+  void watch(CompletableFuture<?> answer, long extraNanos) {
     if (answer.isDone()) {
       return;
     }
-    awaited.add(new Awaited(System.nanoTime(), excusedNanos.get(), answer));
+    awaited.add(new Awaited(System.nanoTime() + extraNanos, excusedNanos.get(), answer));
     if (parked) {
       LockSupport.unpark(watcher);
     }

@@ -85,7 +85,7 @@ final class EtcdRequestRouter implements AutoCloseable {
     this.node = node;
     this.addresses = addresses;
     this.store = store;
-    this.channel = new LeaderChannel(tls);
+    this.channel = new LeaderChannel(tls, store::timeOutForwarded);
     this.authenticator = authenticator;
     this.mark = CallHeadersInterceptor.forwardedBy(node.self().name());
   }

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.etcd;
 
 import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptors;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Context;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.tls.NodeTls;
@@ -32,7 +34,6 @@ import sys.storage.raft.node.tls.NodeTls;
  */
 final class LeaderChannel implements AutoCloseable {
 
-  private static final long CALL_MILLIS = 7_000;
   private static final int CONNECT_MILLIS = 1_000;
 
   /** The minimum pause between attempts to reconnect to an unreachable leader. */
@@ -45,6 +46,7 @@ final class LeaderChannel implements AutoCloseable {
   private static final String TOO_LARGE = "gRPC message exceeds maximum size";
 
   private final Optional<NodeTls> tls;
+  private final Consumer<CompletableFuture<?>> timeout;
   private Optional<Open> open = Optional.empty();
   private long lookedNanos = System.nanoTime() - REST_NANOS;
 
@@ -58,9 +60,12 @@ final class LeaderChannel implements AutoCloseable {
 
   /**
    * @param tls empty if the node does not use TLS
+   * @param timeout fails a future that takes too long with a {@code TimeoutException}. A fixed
+   *     deadline would also expire while the leader executes a long command
    */
-  LeaderChannel(Optional<NodeTls> tls) {
+  LeaderChannel(Optional<NodeTls> tls, Consumer<CompletableFuture<?>> timeout) {
     this.tls = tls;
+    this.timeout = timeout;
   }
 
   /**
@@ -107,7 +112,6 @@ final class LeaderChannel implements AutoCloseable {
     CallOptions options =
         CallOptions.DEFAULT
             .withMaxInboundMessageSize(maxResponseBytes(method))
-            .withDeadlineAfter(CALL_MILLIS, TimeUnit.MILLISECONDS)
             .withStreamTracerFactory(
                 new ClientStreamTracer.Factory() {
                   @Override
@@ -123,9 +127,11 @@ final class LeaderChannel implements AutoCloseable {
                 });
     ManagedChannel channel = channel(leader);
     var answer = new CompletableFuture<A>();
-    ClientCalls.asyncUnaryCall(
+    ClientCall<Q, A> call =
         ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers))
-            .newCall(method, options),
+            .newCall(method, options);
+    ClientCalls.asyncUnaryCall(
+        call,
         request,
         new StreamObserver<A>() {
           @Override
@@ -151,7 +157,24 @@ final class LeaderChannel implements AutoCloseable {
             answer.completeExceptionally(EtcdErrors.timedOut());
           }
         });
+    onTimeout(
+        answer,
+        () -> {
+          lookAgain(channel);
+          call.cancel("the leader did not answer in time", null);
+        });
     return answer;
+  }
+
+  private void onTimeout(CompletableFuture<?> answer, Runnable action) {
+    CompletableFuture<Boolean> ended = answer.handle((_, _) -> true);
+    timeout.accept(ended);
+    var unused =
+        ended.exceptionally(
+            _ -> {
+              action.run();
+              return false;
+            });
   }
 
   /**

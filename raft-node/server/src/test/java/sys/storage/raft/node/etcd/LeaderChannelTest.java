@@ -3,6 +3,7 @@ package sys.storage.raft.node.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
+import io.grpc.Context;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.Metadata;
 import io.grpc.NameResolver;
@@ -16,9 +17,12 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
@@ -88,13 +92,23 @@ class LeaderChannelTest {
   }
 
   private static Server serve(String address, int port) throws IOException {
+    return serve(
+        address,
+        port,
+        out -> {
+          out.onNext(PutResponse.getDefaultInstance());
+          out.onCompleted();
+        });
+  }
+
+  private static Server serve(
+      String address, int port, Consumer<StreamObserver<PutResponse>> respond) throws IOException {
     return NettyServerBuilder.forAddress(new InetSocketAddress(address, port))
         .addService(
             new KVGrpc.KVImplBase() {
               @Override
               public void put(PutRequest request, StreamObserver<PutResponse> out) {
-                out.onNext(PutResponse.getDefaultInstance());
-                out.onCompleted();
+                respond.accept(out);
               }
             })
         .build()
@@ -109,12 +123,35 @@ class LeaderChannelTest {
         new Metadata());
   }
 
+  @Test
+  void aCallThatTimesOutIsCancelledAtTheLeaderAndIsNotRepeated() throws Exception {
+    var received = new CompletableFuture<Context>();
+    var timed = new ArrayList<CompletableFuture<?>>();
+    Server silent = serve(address, 0, _ -> received.complete(Context.current()));
+    try (var channel = new LeaderChannel(Optional.empty(), timed::add)) {
+      URI leader = URI.create("http://" + address + ":" + silent.getPort());
+      var answer =
+          channel.call(
+              KVGrpc.getPutMethod(), PutRequest.getDefaultInstance(), leader, new Metadata());
+      await("the call").until(received::isDone);
+
+      timed.getFirst().completeExceptionally(new TimeoutException());
+
+      await("the cancellation").until(() -> answer.isDone() && received.get().isCancelled());
+      assertThat(EtcdErrors.of(answer.exceptionNow()))
+          .hasMessage("UNAVAILABLE: etcdserver: request timed out");
+      assertThat(EtcdErrors.isNotExecuted(answer.exceptionNow())).isFalse();
+    } finally {
+      silent.shutdownNow();
+    }
+  }
+
   /** So it is when the leader's pod is replaced. */
   @Test
   void aLeaderThatHasAnotherAddressIsFoundSoon() throws Exception {
     var names = new Names();
     NameResolverRegistry.getDefaultRegistry().register(names);
-    try (var channel = new LeaderChannel(Optional.empty())) {
+    try (var channel = new LeaderChannel(Optional.empty(), _ -> {})) {
       Server before = serve(address, 0);
       int port = before.getPort();
       assertThat(put(channel, port).get()).isNotNull();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Answer;
@@ -16,6 +17,7 @@ import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LeaseKeepAliveRequest;
 import sys.storage.raft.etcd.api.LeaseKeepAliveResponse;
+import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.KeyValueState;
@@ -76,29 +78,39 @@ class SlowLeaderTest {
     Uninterruptibles.joinUninterruptibly(writer);
   }
 
+  /** A deletion reaches the leader on its peer port, and a revocation on its etcd port. */
   @Test
   void aFollowerWaitsForALeaderThatNeedsLongerForALargeCommand(@TempDir Path directory)
       throws IOException {
     try (var cluster = new TestCluster(directory, TestNode.patientOptions())) {
       cluster.growWithEtcd(2);
       EtcdClient follower = cluster.etcd(cluster.follower());
+      long lease = follower.grant(1_000);
+      follower.put("leased", "v", lease);
       follower.put("a", "v");
       var leader = (KeyValueState) cluster.leader().process().node().member().orElseThrow().state();
 
       var range =
           DeleteRangeRequest.newBuilder()
               .setKey(EtcdClient.bytes("a"))
-              .setRangeEnd(EtcdClient.bytes("z"));
+              .setRangeEnd(EtcdClient.bytes("b"));
+      assertThat(slowly(leader, () -> follower.keys.deleteRange(range.build())).getDeleted())
+          .isOne();
 
-      // A reader is woken on the apply thread, so the leader's command takes this long.
-      Duration delay = Duration.ofMillis(Store.TIMEOUT_MILLIS + 1_500);
-      try (var reader = leader.subscribe(() -> Uninterruptibles.sleepUninterruptibly(delay))) {
-        reader.resume();
-        reader.add(KeyRange.ALL);
-        assertThat(reader.pause(leader.revision() + 1)).isTrue();
+      var revocation = LeaseRevokeRequest.newBuilder().setID(lease).build();
+      slowly(leader, () -> follower.leases.leaseRevoke(revocation));
+      assertThat(follower.get("leased")).isEmpty();
+    }
+  }
 
-        assertThat(follower.keys.deleteRange(range.build()).getDeleted()).isOne();
-      }
+  private static <T> T slowly(KeyValueState leader, Supplier<T> write) {
+    // A reader is woken on the apply thread, so the leader's command takes this long.
+    Duration delay = Duration.ofMillis(Store.TIMEOUT_MILLIS + 3_000);
+    try (var reader = leader.subscribe(() -> Uninterruptibles.sleepUninterruptibly(delay))) {
+      reader.resume();
+      reader.add(KeyRange.ALL);
+      assertThat(reader.pause(leader.revision() + 1)).isTrue();
+      return write.get();
     }
   }
 }
