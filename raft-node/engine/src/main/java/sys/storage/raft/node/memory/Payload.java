@@ -104,6 +104,13 @@ public final class Payload implements AutoCloseable {
     return length;
   }
 
+  /** Copies the bytes to the heap. */
+  public byte[] toByteArray() throws IOException {
+    var bytes = new byte[Math.toIntExact(size())];
+    var unused = read(0, ByteBuffer.wrap(bytes));
+    return bytes;
+  }
+
   /** Returns an unbuffered stream of the bytes, which is valid until this payload is closed. */
   public InputStream input() {
     return new Input();

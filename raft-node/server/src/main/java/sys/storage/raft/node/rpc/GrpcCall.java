@@ -175,9 +175,7 @@ final class GrpcCall extends ApiCall {
 
   private Message parse(Payload request) throws IOException {
     try (request) {
-      var bytes = new byte[(int) request.size()];
-      var unused = request.read(0, ByteBuffer.wrap(bytes));
-      return requestType.getParserForType().parseFrom(bytes);
+      return requestType.getParserForType().parseFrom(request.toByteArray());
     }
   }
 

@@ -52,11 +52,18 @@ public final class RequestWeight {
   static long of(Descriptor type, Payload message) throws IOException {
     var weight = new RequestWeight();
     try {
-      weight.count(type, CodedInputStream.newInstance(message.input(), Payload.TINY_BYTES), 0);
+      weight.count(type, decoder(message), 0);
     } catch (InvalidProtocolBufferException _) {
       // The parser will stop at the same place, and report the error.
     }
     return of(message.size(), weight.fields);
+  }
+
+  /** Decoding an array is faster, but no memory is reserved yet for a copy of a large message. */
+  private static CodedInputStream decoder(Payload message) throws IOException {
+    return message.isLarge()
+        ? CodedInputStream.newInstance(message.input(), Payload.TINY_BYTES)
+        : CodedInputStream.newInstance(message.toByteArray());
   }
 
   private void count(Descriptor type, CodedInputStream in, int depth) throws IOException {
