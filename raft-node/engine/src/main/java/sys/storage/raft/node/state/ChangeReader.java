@@ -31,10 +31,15 @@ final class ChangeReader {
       long end = history.startOf(revision + 1);
       long position = history.mayTouch(revision, range) ? start + (first ? from.offset() : 0) : end;
       for (; position < end && bytes <= maxBytes && looked < History.SLICE_CHANGES; looked++) {
-        Key key = history.keyAt(position);
+        ChangeEvent event = history.recentEvents().find(position, withBefore);
+        Key key = event == null ? history.keyAt(position) : event.key();
         if (range.contains(key)) {
-          events.add(event(keyspace, key, position, withBefore));
-          bytes += events.getLast().bytes();
+          if (event == null) {
+            event = event(keyspace, key, position, withBefore);
+            history.recentEvents().keep(position, withBefore, event);
+          }
+          events.add(event);
+          bytes += event.bytes();
         }
         position = history.after(position);
       }

@@ -23,6 +23,7 @@ final class History implements AutoCloseable {
   static final int SLICE_CHANGES = 512;
 
   private final ByteRing ring = new ByteRing();
+  private final RecentEvents recentEvents = new RecentEvents();
 
   /** The position of the first change of each retained revision, as a circular array. */
   private long[] positions = new long[1024];
@@ -50,6 +51,10 @@ final class History implements AutoCloseable {
   History(long revision) {
     this.forgotten = revision;
     this.newest = revision;
+  }
+
+  RecentEvents recentEvents() {
+    return recentEvents;
   }
 
   long memoryBytes() {

@@ -18,8 +18,9 @@ record Selection(KeyRange range, boolean puts, boolean deletes, boolean previous
 
   static final Selection ALL = new Selection(KeyRange.ALL, true, true, true);
 
+  /** Whether a change within the range passes the filters. */
   boolean wants(ChangeEvent change) {
-    return (change instanceof ChangeEvent.Deleted ? deletes : puts) && range.contains(change.key());
+    return change instanceof ChangeEvent.Deleted ? deletes : puts;
   }
 
   Selection withoutPrevious() {

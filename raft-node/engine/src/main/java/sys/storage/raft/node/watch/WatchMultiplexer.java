@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
@@ -265,15 +266,13 @@ public final class WatchMultiplexer implements AutoCloseable {
   private void sendNextBatch() throws InterruptedException {
     Pin kept = subscription.pin();
     long from = next;
-    Batch batch =
-        read(
-            watchers.size() == 1 ? all().getFirst().selection(Long.MAX_VALUE) : Selection.ALL,
-            from,
-            kept);
+    Selection wanted =
+        watchers.size() == 1 ? all().getFirst().selection(Long.MAX_VALUE) : Selection.ALL;
+    Batch batch = read(wanted, from, kept);
     next = batch.next();
-    // A watch is behind if its events do not fit into the batch, the client's buffer or the
-    // history.
-    for (Watcher behind : batch.kind() == Kind.SMALL ? sendWhileReady(batch) : all()) {
+    // A watch is behind if its events do not fit into the batch, or are no longer in the history.
+    for (Watcher behind :
+        batch.kind() == Kind.SMALL ? deliver(batch, () -> read(wanted, from, kept)) : all()) {
       behind.seenUpTo(from - 1);
       catchUp(behind, kept);
     }
@@ -292,12 +291,12 @@ public final class WatchMultiplexer implements AutoCloseable {
    */
   private record Batch(Kind kind, List<ChangeEvent> changes, long next) {
 
-    Batch only(BitSet positions) {
+    Batch only(BitSet positions, long following) {
       var some = new ArrayList<ChangeEvent>(positions.cardinality());
       for (int i = positions.nextSetBit(0); i >= 0; i = positions.nextSetBit(i + 1)) {
         some.add(changes.get(i));
       }
-      return new Batch(kind, some, next);
+      return new Batch(kind, some, following);
     }
   }
 
@@ -314,10 +313,30 @@ public final class WatchMultiplexer implements AutoCloseable {
     };
   }
 
-  /** Returns the watches that did not get their events, because the client's buffer was full. */
-  private List<Watcher> sendWhileReady(Batch batch) {
-    List<ChangeEvent> changes = batch.changes();
-    // Each watch gets the positions of its changes as bits, because lists could fill the heap.
+  /**
+   * Sends each watch its part of a batch, and returns the watches that did not get their part.
+   *
+   * @param readAgain reads the batch after a wait for the client. Newer changes may follow it then
+   */
+  private List<Watcher> deliver(Batch batch, Supplier<Batch> readAgain)
+      throws InterruptedException {
+    var behind = new ArrayList<Watcher>();
+    for (Map.Entry<Watcher, BitSet> part : positionsByWatch(batch.changes()).entrySet()) {
+      if (!client.isReady()) {
+        client.awaitReady();
+        batch = readAgain.get();
+      }
+      if (part.getValue().length() <= batch.changes().size()) {
+        send(part.getKey(), batch.only(part.getValue(), next));
+      } else {
+        behind.add(part.getKey());
+      }
+    }
+    return behind;
+  }
+
+  /** The positions are bits, because lists could fill the heap. */
+  private Map<Watcher, BitSet> positionsByWatch(List<ChangeEvent> changes) {
     var concerned = new LinkedHashMap<Watcher, BitSet>();
     for (int i = 0; i < changes.size(); i++) {
       int position = i;
@@ -325,17 +344,7 @@ public final class WatchMultiplexer implements AutoCloseable {
       byRange.forEachOverlapping(
           key, key, watcher -> concerned.computeIfAbsent(watcher, _ -> new BitSet()).set(position));
     }
-    var behind = new ArrayList<Watcher>();
-    boolean ready = true;
-    for (Map.Entry<Watcher, BitSet> one : concerned.entrySet()) {
-      if (ready) {
-        send(one.getKey(), batch.only(one.getValue()));
-        ready = client.isReady();
-      } else {
-        behind.add(one.getKey());
-      }
-    }
-    return behind;
+    return concerned;
   }
 
   private void send(Watcher watcher, Batch batch) {

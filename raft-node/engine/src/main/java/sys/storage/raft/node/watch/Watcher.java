@@ -105,6 +105,7 @@ final class Watcher {
     return change.revision() >= next;
   }
 
+  /** Whether a change within the range must be sent. */
   boolean wants(ChangeEvent change) {
     return isNew(change) && selection.wants(change);
   }

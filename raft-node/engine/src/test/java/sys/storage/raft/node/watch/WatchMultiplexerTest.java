@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -218,6 +219,67 @@ class WatchMultiplexerTest {
 
     assertThat(otherAnswers.of(1)).hasSize(1).isEqualTo(answers.of(1));
     assertThat(held.getLast()).isGreaterThan(LARGE_BYTES).isEqualTo(held.getFirst());
+  }
+
+  /** The streams read the same changes with and without previous values, at different times. */
+  @Test
+  void everyWatchGetsEachEventOnceWhileWritesArriveDuringWaits() throws InterruptedException {
+    var random = new Random(1);
+    var sizes = new ArrayList<Integer>();
+    Step write =
+        () -> {
+          sizes.add(random.nextInt(1, 30));
+          put("p", sizes.getLast());
+        };
+    var otherAnswers = new Answers();
+    var other = new WatchMultiplexer(state, otherAnswers, largeRevisions, account, () -> {});
+    other.take(ofPrefix(it -> it.setWatchId(1)));
+    watches.take(ofPrefix(it -> it.setWatchId(1)));
+    watches.take(ofPrefix(it -> it.setWatchId(2).setPrevKv(true)));
+    answers.meanwhile =
+        () -> {
+          if (random.nextInt(4) == 0) {
+            write.run();
+          }
+        };
+
+    while (sizes.size() < 2_000) {
+      write.run();
+      (random.nextBoolean() ? watches : other).follow();
+    }
+    watches.follow();
+    other.follow();
+
+    for (var responses : List.of(otherAnswers.of(1), answers.of(1), answers.of(2))) {
+      assertThat(responses)
+          .flatExtracting(WatchResponse::getEventsList)
+          .extracting(event -> event.getKv().getValue().size())
+          .isEqualTo(sizes);
+    }
+    sizes.addFirst(0);
+    sizes.removeLast();
+    assertThat(answers.of(2))
+        .flatExtracting(WatchResponse::getEventsList)
+        .extracting(event -> event.getPrevKv().getValue().size())
+        .isEqualTo(sizes);
+  }
+
+  @Test
+  void watchesEndIfTheirBatchIsLostDuringAWait() throws InterruptedException {
+    watch(1);
+    watch(2);
+    put(1);
+    answers.meanwhile =
+        () -> {
+          if (!answers.of(1).isEmpty()) {
+            answers.meanwhile = () -> {};
+            IntStream.range(0, 10).forEach(_ -> put("large", LARGE_BYTES));
+          }
+        };
+    watches.follow();
+
+    assertThat(answers.of(1)).extracting(WatchResponse::getCanceled).containsExactly(false, true);
+    assertThat(answers.of(2)).extracting(WatchResponse::getCanceled).containsExactly(true);
   }
 
   @Test
