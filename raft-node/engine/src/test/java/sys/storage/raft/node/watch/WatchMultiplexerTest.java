@@ -280,6 +280,9 @@ class WatchMultiplexerTest {
 
     assertThat(answers.of(1)).extracting(WatchResponse::getCanceled).containsExactly(false, true);
     assertThat(answers.of(2)).extracting(WatchResponse::getCanceled).containsExactly(true);
+    assertThat(answers.of(2).getFirst().getHeader())
+        .as("the second watch ends before the stream reads another batch")
+        .isEqualTo(answers.of(1).getFirst().getHeader());
   }
 
   @Test
