@@ -23,6 +23,7 @@ import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.http.RequestParser;
+import sys.storage.raft.node.jetty.FastPathHandler;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.ReadResult;
@@ -36,6 +37,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.CommandWithCaller;
+import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.OperationResult;
@@ -69,6 +71,7 @@ final class FastPathExchange {
   private final Response response;
   private final Callback callback;
   private final SimpleKvRequest simple;
+  private final Key key;
   private final Caller caller;
   private final Optional<String> id;
   private final Reservation taken;
@@ -92,6 +95,7 @@ final class FastPathExchange {
     this.response = response;
     this.callback = callback;
     this.simple = simple;
+    this.key = simple.key();
     this.taken = taken;
   }
 
@@ -107,9 +111,8 @@ final class FastPathExchange {
       case PUT ->
           body.flatMap(this::value)
               .ifPresentOrElse(
-                  value -> write(member, new Operation.Put(simple.key(), Value.of(value))),
-                  this::fallBack);
-      case DELETE -> write(member, new Operation.Delete(simple.key()));
+                  value -> write(member, new Operation.Put(key, Value.of(value))), this::fallBack);
+      case DELETE -> write(member, new Operation.Delete(key));
     }
   }
 
@@ -125,33 +128,35 @@ final class FastPathExchange {
     route.giveUp(request, response, callback);
   }
 
+  private void fallBack(Throwable failure) {
+    UncaughtErrors.report(failure);
+    fallBack();
+  }
+
   /**
    * Passes the outcome to {@code next} once it is available. If the future fails, the request has
    * had no effect, so the request falls back to the regular path.
    */
   private <T> void then(CompletableFuture<T> outcome, Executor answers, Consumer<T> next) {
     var unused =
-        outcome
-            .handleAsync(
-                (found, failure) -> {
-                  if (failure == null) {
-                    next.accept(found);
-                  } else {
-                    UncaughtErrors.report(failure);
-                    fallBack();
-                  }
-                  return true;
-                },
-                answers)
-            .exceptionally(
-                fault -> {
-                  route.giveUp(request, response, callback, fault);
-                  return false;
-                });
+        outcome.whenCompleteAsync(
+            (found, failure) ->
+                guarded(failure == null ? () -> next.accept(found) : () -> fallBack(failure)),
+            answers);
+  }
+
+  /** A step runs after Jetty's call has returned, so Jetty cannot answer if the step fails. */
+  private void guarded(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException | Error fault) {
+      taken.giveBack();
+      route.giveUp(request, response, callback, fault);
+    }
   }
 
   private void write(MemberView member, Operation operation) {
-    if (!route.users().permits(caller, PermissionChecker.Use.WRITE, simple.key())) {
+    if (!route.users().permits(caller, PermissionChecker.Use.WRITE, key)) {
       fallBack();
       return;
     }
@@ -182,40 +187,42 @@ final class FastPathExchange {
   }
 
   private void read() {
-    CompletableFuture<ReadResult> readable =
-        simple.local()
-            ? CompletableFuture.completedFuture(new ReadResult.Ready(0))
-            : route.store().readable(false, route.answers());
+    if (simple.local()) {
+      // Deferred, so that the selector thread reads all waiting requests before it answers any.
+      route.answers().execute(() -> guarded(this::readState));
+      return;
+    }
     then(
-        readable,
+        route.store().readable(false, route.answers()),
         route.answers(),
         result -> {
-          // Leave the read to the regular path while a snapshot is being restored. The lookup could
-          // then block for seconds, and this code runs on the selector thread, which must not
-          // block.
-          if (result instanceof ReadResult.Ready && !route.state().isRestoring()) {
-            answer(route.state().get(simple.key()));
+          if (result instanceof ReadResult.Ready) {
+            readState();
           } else {
             fallBack();
           }
         });
   }
 
+  private void readState() {
+    // While a snapshot is being restored, the lookup could block the selector thread for seconds.
+    if (route.state().isRestoring()) {
+      fallBack();
+    } else {
+      answer(route.state().get(key));
+    }
+  }
+
   private void answer(StateReadResult.Found<Optional<KeyValue>> read) {
-    int bytes = read.value().map(KeyValue::bytes).orElse(0);
+    int bytes = KvRoutes.valueBytes(read);
     // Permissions are checked last, because a follower may have applied a change of them meanwhile.
-    if (!route.users().permits(caller, PermissionChecker.Use.READ, simple.key())
+    if (!route.users().permits(caller, PermissionChecker.Use.READ, key)
         || bytes > MAX_VALUE_BYTES
         || !taken.tryTake(bytes)) {
       fallBack();
       return;
     }
-    response.getHeaders().add(NOT_STORED);
-    position(read.appliedIndex(), read.revision());
-    read.value()
-        .ifPresentOrElse(
-            found -> found(found, read.appliedIndex()),
-            () -> fail(KvRoutes.absent(simple.key(), read)));
+    read.value().ifPresentOrElse(found -> found(found, read), () -> absent(read));
   }
 
   // Responses. Each header is set once, so `add` saves the search that `put` makes.
@@ -238,21 +245,34 @@ final class FastPathExchange {
     write(200, body.getBytes(US_ASCII));
   }
 
-  private void found(KeyValue found, long index) {
+  private void found(KeyValue found, StateReadResult.Found<?> read) {
+    byte[] body = simple.json() ? json(found, read.appliedIndex()) : found.value().bytes();
+    if (body.length > FastPathHandler.MAX_RESPONSE_BYTES) {
+      fallBack(); // JSON escapes can make a value six times as long.
+      return;
+    }
+    response.getHeaders().add(NOT_STORED);
+    position(read.appliedIndex(), read.revision());
+    response
+        .getHeaders()
+        .add(simple.json() ? JSON : BYTES)
+        .add(HttpHeader.ETAG, "\"" + found.modRevision() + "\"")
+        .add(BY_ACCEPT);
+    write(200, body);
+  }
+
+  private byte[] json(KeyValue found, long index) {
     try {
-      byte[] body =
-          simple.json()
-              ? Json.MAPPER.writeValueAsBytes(new KeyValueJson.Value(found, index, simple.local()))
-              : found.value().bytes();
-      response
-          .getHeaders()
-          .add(simple.json() ? JSON : BYTES)
-          .add(HttpHeader.ETAG, "\"" + found.modRevision() + "\"")
-          .add(BY_ACCEPT);
-      write(200, body);
+      return Json.MAPPER.writeValueAsBytes(new KeyValueJson.Value(found, index, simple.local()));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot write an answer as JSON", e);
     }
+  }
+
+  private void absent(StateReadResult.Found<Optional<KeyValue>> read) {
+    response.getHeaders().add(NOT_STORED);
+    position(read.appliedIndex(), read.revision());
+    fail(KvRoutes.absent(key, read));
   }
 
   private void position(long index, long revision) {

@@ -1,42 +1,32 @@
 package sys.storage.raft.node.jetty;
 
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import sys.storage.raft.node.member.UncaughtErrors;
 
 /**
  * The fast path: handles common requests directly on Jetty's selector thread, without a thread
- * handoff or a route lookup. All other requests take the regular path, which runs the Javalin
- * routes on another thread.
+ * handoff or a route lookup. All other requests go on to the {@link RegularPathHandler}.
  */
 public abstract class FastPathHandler extends Handler.Wrapper {
 
-  private final AtomicInteger inHand = new AtomicInteger();
-
-  private Optional<RequestIntakeHandler> gate = Optional.empty();
+  /**
+   * A response body on the fast path is not spooled, so a slow client keeps all of it in memory.
+   */
+  public static final int MAX_RESPONSE_BYTES = SpooledResponse.PART_BYTES;
 
   private Executor answers =
       _ -> {
         throw new RejectedExecutionException("the port is not open");
       };
 
-  /**
-   * Connects this handler to its port. Call this before the port opens.
-   *
-   * @param gate chooses the threads for the regular path, where requests may block
-   * @param thread the executor that writes the fast path's responses
-   */
-  final void standBehind(RequestIntakeHandler gate, SelectorExecutor thread) {
-    this.gate = Optional.of(gate);
+  /** Sets the executor that writes responses. Call this before the port opens. */
+  final void answerOn(SelectorExecutor thread) {
     this.answers = thread;
   }
 
@@ -51,27 +41,10 @@ public abstract class FastPathHandler extends Handler.Wrapper {
     return InvocationType.NON_BLOCKING;
   }
 
-  /** Returns the number of requests that were accepted and are not answered yet. */
-  final int inHand() {
-    return inHand.get();
-  }
-
   @Override
   public final boolean handle(Request request, Response response, Callback callback) {
-    var answered =
-        new Callback.Nested(callback) {
-          @Override
-          public void completed() {
-            inHand.decrementAndGet();
-          }
-        };
-    inHand.incrementAndGet();
-    try {
-      if (!take(request, response, answered)) {
-        goOn(request, response, answered);
-      }
-    } catch (RuntimeException | Error e) {
-      crashed(request, response, answered, e);
+    if (!take(request, response, callback)) {
+      goOn(request, response, callback);
     }
     return true;
   }
@@ -86,26 +59,13 @@ public abstract class FastPathHandler extends Handler.Wrapper {
 
   /** Passes a request to the regular path, even if {@link #take} has accepted it. */
   protected final void goOn(Request request, Response response, Callback callback) {
-    gate.orElseThrow()
-        .run(
-            request,
-            () -> {
-              try {
-                if (!getHandler().handle(request, response, callback)) {
-                  Response.writeError(request, response, callback, HttpStatus.NOT_FOUND_404);
-                }
-              } catch (Exception | Error e) {
-                crashed(request, response, callback, e);
-              }
-            },
-            getServer().getThreadPool());
+    Handlers.call(getHandler(), request, response, callback);
   }
 
   /** Answers a request that hit an internal error. After an {@link Error}, the node exits. */
   protected static void crashed(
       Request request, Response response, Callback callback, Throwable fault) {
-    UncaughtErrors.report(fault);
-    Response.writeError(request, response, callback, fault);
+    Handlers.fail(request, response, callback, fault);
   }
 
   /**

@@ -23,8 +23,11 @@ import sys.storage.raft.node.tls.PortTls;
 
 /**
  * A listening HTTP port. Each port has its own threads and connection quota, so that the clients of
- * one port cannot starve another port. Requests pass through {@link RequestIntakeHandler} before
- * they reach a route.
+ * one port cannot starve another port.
+ *
+ * <p>On its way to a route, a request passes {@link RequestIntakeHandler}, {@link
+ * TlsRequirementHandler}, {@link FastPathHandler} and {@link RegularPathHandler}, in this order.
+ * The second and the third are optional.
  */
 public final class HttpPort implements AutoCloseable {
 
@@ -35,7 +38,7 @@ public final class HttpPort implements AutoCloseable {
    * The pool is larger than the number of requests that may block its threads, so that some threads
    * are always free to read, write and accept connections.
    */
-  private static final int MAX_THREADS = RequestIntakeHandler.PLATFORM_SLOTS + 64;
+  private static final int MAX_THREADS = RegularPathHandler.PLATFORM_SLOTS + 64;
 
   /**
    * The connection limit of an internal port. It is low because the only clients are a few members,
@@ -57,9 +60,7 @@ public final class HttpPort implements AutoCloseable {
   private static final long LOOK_AGAIN_MILLIS = 5;
 
   private final Javalin javalin;
-
   private final RequestIntakeHandler gate;
-  private final Optional<FastPathHandler> quick;
 
   /**
    * Where the requests of a port take their memory.
@@ -69,10 +70,9 @@ public final class HttpPort implements AutoCloseable {
    */
   public record PortMemory(MemoryAccount account, Share exchanges, Share bodies) {}
 
-  private HttpPort(Javalin javalin, RequestIntakeHandler gate, Optional<FastPathHandler> quick) {
+  private HttpPort(Javalin javalin, RequestIntakeHandler gate) {
     this.javalin = javalin;
     this.gate = gate;
-    this.quick = quick;
   }
 
   /**
@@ -120,6 +120,9 @@ public final class HttpPort implements AutoCloseable {
     var limit = new ConnectionLimiter(quota);
     var rate = new MinimumDataRateEnforcer(memory.account());
     var gate = new RequestIntakeHandler(memory, limit, rate);
+    QueuedThreadPool pool = threadPool(name);
+    // Without a fast path, Jetty already calls the handlers on a thread of the pool.
+    var regular = new RegularPathHandler(memory, rate, quick.isPresent() ? pool : Runnable::run);
     Javalin javalin =
         Javalin.create(
             config -> {
@@ -132,8 +135,7 @@ public final class HttpPort implements AutoCloseable {
               config.http.compressionStrategy = CompressionStrategy.NONE;
               config.jetty.addConnector(
                   (server, http) -> {
-                    var threads =
-                        new SelectorExecutor.Threads((QueuedThreadPool) server.getThreadPool());
+                    var threads = new SelectorExecutor.Threads(pool);
                     var connector =
                         new InlineWebSocketConnector(
                             server,
@@ -142,7 +144,7 @@ public final class HttpPort implements AutoCloseable {
                             protocols(new HttpConnectionFactory(http), tls));
                     var reading = new SelectorExecutor(connector);
                     threads.readWith(reading);
-                    quick.ifPresent(route -> route.standBehind(gate, reading));
+                    quick.ifPresent(route -> route.answerOn(reading));
                     connector.addBean(
                         tls.<Connection.Listener>map(
                                 _ -> new TlsConnectionFactory.ConnectionCounter(limit))
@@ -154,7 +156,7 @@ public final class HttpPort implements AutoCloseable {
                     connector.setAcceptQueueSize(ACCEPT_QUEUE);
                     return connector;
                   });
-              config.jetty.threadPool = threadPool(name);
+              config.jetty.threadPool = pool;
               // No stop timeout is needed: the node answers accepted requests before it closes its
               // ports.
               config.jetty.modifyServer(server -> server.setStopTimeout(0));
@@ -179,6 +181,7 @@ public final class HttpPort implements AutoCloseable {
               config.routes.before(RequestLog::begun);
               config.requestLogger.http(RequestLog::answered);
               routes.accept(config);
+              config.jetty.modifyServer(server -> server.insertHandler(regular));
               quick.ifPresent(route -> config.jetty.modifyServer(server -> insert(route, server)));
               tls.ifPresent(
                   it ->
@@ -186,7 +189,7 @@ public final class HttpPort implements AutoCloseable {
                           server -> server.insertHandler(new TlsRequirementHandler(it))));
             });
     javalin.start();
-    return new HttpPort(javalin, gate, quick);
+    return new HttpPort(javalin, gate);
   }
 
   private static ConnectionFactory[] protocols(HttpConnectionFactory http, Optional<PortTls> tls) {
@@ -224,8 +227,7 @@ public final class HttpPort implements AutoCloseable {
   private void awaitIdle() {
     long deadline = System.nanoTime() + ANSWER_TIME.toNanos();
     try {
-      while (gate.inHand() + quick.map(FastPathHandler::inHand).orElse(0) > 0
-          && System.nanoTime() < deadline) {
+      while (gate.inHand() > 0 && System.nanoTime() < deadline) {
         Thread.sleep(LOOK_AGAIN_MILLIS);
       }
     } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
@@ -26,7 +27,7 @@ final class SpooledRequest extends Request.Wrapper {
 
   private final MinimumDataRateEnforcer rate;
   private final Spool spool;
-  private final Runnable onSpooled;
+  private final Consumer<Request> onSpooled;
 
   /** The bytes that did not fit in the spool. They are read after the spooled bytes. */
   private ByteBuffer left = ByteBuffer.allocate(0);
@@ -41,9 +42,11 @@ final class SpooledRequest extends Request.Wrapper {
    *     returned false; must not block
    */
   SpooledRequest(
-      Request request, MemoryAccount account, MinimumDataRateEnforcer rate, Runnable onSpooled) {
+      Request request,
+      MemoryAccount account,
+      MinimumDataRateEnforcer rate,
+      Consumer<Request> onSpooled) {
     super(request);
-
     this.rate = rate;
     this.spool = account.newSpool();
     this.onSpooled = onSpooled;
@@ -80,7 +83,6 @@ final class SpooledRequest extends Request.Wrapper {
       spool.append(part);
       return true;
     } catch (IOException e) {
-
       left = ByteBuffer.allocate(part.remaining()).put(part).flip();
       return false;
     }
@@ -114,7 +116,7 @@ final class SpooledRequest extends Request.Wrapper {
             () -> {
               if (collect()) {
                 slow.ifPresent(rate::finish);
-                onSpooled.run();
+                onSpooled.accept(this);
               }
             });
   }

@@ -74,7 +74,6 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
       Runnable whenWritten) {
     super(request, response);
     this.exchange = exchange;
-
     this.rate = rate;
     this.client = request.getConnectionMetaData().getConnection().getEndPoint();
     this.whenWritten = whenWritten;
@@ -85,7 +84,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   /** Returns the response of a request. */
   public static SpooledResponse of(Context ctx) {
     return Objects.requireNonNull(
-        ctx.<SpooledResponse>attribute(ATTRIBUTE), "a request that passed no gate");
+        ctx.<SpooledResponse>attribute(ATTRIBUTE), "a request outside the regular path");
   }
 
   @Override
@@ -152,7 +151,6 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
       lastWritten |= last;
       return true;
     } catch (IOException e) {
-
       return false;
     }
   }

@@ -30,7 +30,7 @@ final class TlsRequirementHandler extends Handler.Wrapper {
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     Optional<ProblemException> refusal =
-        RequestIntakeHandler.isHealthCheck(request) ? Optional.empty() : refusal(request);
+        RequestTraits.isHealthCheck(request) ? Optional.empty() : refusal(request);
     if (refusal.isEmpty()) {
       return super.handle(request, response, callback);
     }

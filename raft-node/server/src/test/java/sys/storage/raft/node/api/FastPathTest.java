@@ -88,6 +88,19 @@ class FastPathTest extends SharedCluster {
     }
   }
 
+  /** The fast path gives up on this request only after it has built the body. */
+  @Test
+  void aSmallValueWithLongJsonGetsTheSameAnswer() throws Exception {
+    TestNode leader = cluster().leader();
+    send(leader, new Asked("PUT", "/kv/escaped", BYTES, "\1".repeat(4_000)), false);
+    var asked = new Asked("GET", "/kv/escaped", JSON, "");
+
+    HttpResponse<String> answer = send(leader, asked, false);
+
+    assertThat(answer.body()).contains("\\u0001".repeat(4_000));
+    assertThat(described(answer)).isEqualTo(described(send(leader, asked, true)));
+  }
+
   @Test
   void whatIsWrittenQuicklyIsThereAtOnce() throws Exception {
     for (TestNode writer : cluster().nodes()) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
+import io.javalin.config.JavalinConfig;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -16,12 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestMemory;
@@ -184,14 +189,8 @@ class HttpPortTest {
   void requestsThatWaitKeepNoThreadFromOthers() throws Exception {
     var end = new CountDownLatch(1);
     try (HttpPort quick =
-        HttpPort.open(
-            "test",
-            "127.0.0.1",
-            0,
-            new HttpPort.PortMemory(memory, Share.CONNECTIONS, Share.REQUESTS),
-            ClientQuota.shared("test", 1_000),
-            Optional.empty(),
-            Optional.of(new TakesNothing()),
+        openWith(
+            new TakesNothing(),
             config -> {
               config.routes.get("/kv", ctx -> ctx.result("value"));
               config.routes.get("/wait", _ -> end.await());
@@ -203,6 +202,50 @@ class HttpPortTest {
       assertThat(connect(quick).ask("GET /kv").getFirst()).contains("200");
       end.countDown();
     }
+  }
+
+  /** The fast path neither reads the body nor passes the request to the regular path. */
+  @ParameterizedTest
+  @ValueSource(ints = {204, 500})
+  void aRequestThatEndsOnTheFastPathFreesItsMemory(int status) throws IOException {
+    var held = new AtomicLong();
+    var fastPath =
+        new FastPathHandler() {
+          @Override
+          protected boolean take(Request request, Response response, Callback callback) {
+            held.set(used(Share.BUFFERS));
+            if (status == 500) {
+              throw new IllegalStateException("a fault for the test");
+            }
+            response.setStatus(status);
+            callback.succeeded();
+            return true;
+          }
+        };
+    try (HttpPort quick = openWith(fastPath, _ -> {})) {
+      Client client = connect(quick);
+      client.send("PUT /kv HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\nx");
+
+      assertThat(client.head().getFirst()).contains("" + status);
+      assertThat(held).hasPositiveValue();
+      await().until(() -> used(Share.BUFFERS) + used(Share.CONNECTIONS) == 0);
+    }
+  }
+
+  private long used(Share share) {
+    return memory.pool(share).usage().usedBytes();
+  }
+
+  private HttpPort openWith(FastPathHandler fastPath, Consumer<JavalinConfig> routes) {
+    return HttpPort.open(
+        "test",
+        "127.0.0.1",
+        0,
+        new HttpPort.PortMemory(memory, Share.CONNECTIONS, Share.REQUESTS),
+        ClientQuota.shared("test", 1_000),
+        Optional.empty(),
+        Optional.of(fastPath),
+        routes);
   }
 
   @Test

@@ -1,0 +1,38 @@
+package sys.storage.raft.node.jetty;
+
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.http.HttpRoute.Trait;
+
+/** Looks up the {@linkplain Trait traits} of a request that has not been routed yet. */
+final class RequestTraits {
+
+  private RequestTraits() {}
+
+  /**
+   * Detects a WebSocket upgrade. Other upgrades do not count: Java's HTTP client, for example,
+   * offers an upgrade to HTTP/2 with every request.
+   */
+  static boolean isWebSocket(Request request) {
+    return request.getHeaders().contains(HttpHeader.UPGRADE, "websocket")
+        && HttpRoute.has(canonicalPath(request), Trait.WEB_SOCKET);
+  }
+
+  /**
+   * Uses the raw path, as routing does: {@code /kv/../health} names a key and is not a health
+   * check.
+   */
+  static boolean isHealthCheck(Request request) {
+    // The path is null in a CONNECT request.
+    return HttpRoute.has(String.valueOf(request.getHttpURI().getPath()), Trait.HEALTH_CHECK);
+  }
+
+  static boolean stays(Request request) {
+    return HttpRoute.has(canonicalPath(request), Trait.STAYS);
+  }
+
+  private static String canonicalPath(Request request) {
+    return String.valueOf(request.getHttpURI().getCanonicalPath());
+  }
+}
