@@ -103,6 +103,10 @@ final class FastPathExchange {
    * @param body empty if the body has not fully arrived
    */
   void begin(MemberView member, Optional<ByteBuffer> body) {
+    guarded(() -> dispatch(member, body));
+  }
+
+  private void dispatch(MemberView member, Optional<ByteBuffer> body) {
     if (RequestLog.isOn() && !simple.local()) {
       id.ifPresent(route.store()::announce);
     }
@@ -145,7 +149,7 @@ final class FastPathExchange {
             answers);
   }
 
-  /** A step runs after Jetty's call has returned, so Jetty cannot answer if the step fails. */
+  /** Without this guard, a step that throws would keep its memory, and might never answer. */
   private void guarded(Runnable step) {
     try {
       step.run();
