@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.workload.BackupPods;
@@ -16,9 +17,6 @@ final class ArchiveEvidence {
 
   /** A healthy archive is less than ten seconds behind. */
   static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
-
-  /** Members report the archive's progress from this feature level on. */
-  private static final int REPORTING_LEVEL = 10;
 
   /** A container that cannot archive exits sooner than this. */
   private static final Duration STEADY = Duration.ofMinutes(1);
@@ -79,6 +77,7 @@ final class ArchiveEvidence {
   }
 
   private static boolean cannotReport(NodeStatus member) {
-    return member.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(0) < REPORTING_LEVEL;
+    return member.featureLevel().map(NodeStatus.FeatureLevel::highest).orElse(0)
+        < FeatureLevel.ARCHIVE_PROGRESS.number();
   }
 }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
@@ -22,9 +23,6 @@ import sys.storage.raftcluster.operator.observe.ObservedPrimary;
  * must not block other work, because the remedy may be a rolling update.
  */
 public final class StandbyTransition {
-
-  /** The feature level that introduced standby clusters. */
-  private static final int FEATURE_LEVEL = 7;
 
   private StandbyTransition() {}
 
@@ -165,7 +163,10 @@ public final class StandbyTransition {
         .forEach(calls::add);
     boolean possible =
         hasAccess(seen, leader)
-            && leader.featureLevel().filter(it -> it.present() >= FEATURE_LEVEL).isPresent();
+            && leader
+                .featureLevel()
+                .filter(it -> FeatureLevel.STANDBY_CLUSTERS.isActiveAt(it.present()))
+                .isPresent();
     if (possible && !status(leader).role().equals(StandbyStatus.STANDBY)) {
       calls.add(new Action.Follow(addressee(seen, leader, leader), status(leader).roleVersion()));
     }
@@ -254,11 +255,13 @@ public final class StandbyTransition {
                 HoldReason.UPGRADE_NEEDED,
                 ("a member runs a release that does not support standby clusters: set spec.image"
                         + " to a release with feature level %d or higher")
-                    .formatted(FEATURE_LEVEL)));
+                    .formatted(FeatureLevel.STANDBY_CLUSTERS.number())));
   }
 
   private static boolean knowsStandbys(NodeStatus node) {
-    return node.featureLevel().filter(level -> level.highest() >= FEATURE_LEVEL).isPresent();
+    return node.featureLevel()
+        .filter(level -> FeatureLevel.STANDBY_CLUSTERS.isActiveAt(level.highest()))
+        .isPresent();
   }
 
   private static boolean isPostponed(Observation seen, Action.StandbyCall call) {

@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
@@ -89,22 +90,22 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
   private Duration untilNextLook() {
     boolean canRise =
         node.member()
-            .map(member -> member.state().featureLevel() < KeyValueState.HIGHEST_FEATURE_LEVEL)
+            .map(member -> member.state().featureLevel() < FeatureLevel.HIGHEST)
             .orElse(true);
     return canRise ? interval.dividedBy(HASTE) : interval;
   }
 
   private void raise(RaftMember member) throws InterruptedException {
     int present = state.featureLevel();
-    int next = KeyValueState.HIGHEST_FEATURE_LEVEL;
+    int next = FeatureLevel.HIGHEST;
     CoreStatus core = member.status();
     if (core.role() != Role.LEADER) {
       return;
     }
     // A standby takes the level and the limits from the log of its primary, but not the secret.
     if (!state.lineage().standing().acceptsWrites()) {
-      if (!state.secret().exists() && areSupported(ClusterSecret.LEVEL)) {
-        propose(member, ClusterSecret.LEVEL);
+      if (!state.secret().exists() && areSupported(FeatureLevel.CLUSTER_SECRET.number())) {
+        propose(member, FeatureLevel.CLUSTER_SECRET.number());
       }
       return;
     }
@@ -130,7 +131,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
   }
 
   private void propose(RaftMember member, int level) {
-    boolean needsSecret = level >= ClusterSecret.LEVEL && !state.secret().exists();
+    boolean needsSecret = FeatureLevel.CLUSTER_SECRET.isActiveAt(level) && !state.secret().exists();
     var _ =
         member.changeRules(
             new ReplicatedSettings(level, limits)
@@ -141,10 +142,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
   public boolean areSupported(int level) throws InterruptedException {
     RaftMember member = node.member().orElseThrow();
     for (MemberId peer : member.status().configuration().members()) {
-      int known =
-          peer.equals(member.self())
-              ? KeyValueState.HIGHEST_FEATURE_LEVEL
-              : highestLevel(member, peer);
+      int known = peer.equals(member.self()) ? FeatureLevel.HIGHEST : highestLevel(member, peer);
       if (known < level) {
         return false;
       }

@@ -9,6 +9,7 @@ import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.SafetyMode;
@@ -18,7 +19,6 @@ import sys.storage.raft.node.member.CopiedDataDirectory;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
-import sys.storage.raft.node.state.KeyValueState;
 
 /** Builds a member's status as the admin API returns it. Thread-safe. */
 public final class MemberStatusBuilder {
@@ -97,7 +97,7 @@ public final class MemberStatusBuilder {
         List.of(),
         safetyMode.text(),
         List.of(),
-        Optional.of(new NodeStatus.FeatureLevel(0, KeyValueState.HIGHEST_FEATURE_LEVEL)),
+        Optional.of(new NodeStatus.FeatureLevel(0, FeatureLevel.HIGHEST)),
         Optional.empty(),
         tls.get(),
         Optional.of(new NodeStatus.Copy(copy.home(), copy.here())));
@@ -128,7 +128,7 @@ public final class MemberStatusBuilder {
                 violations.all(),
                 Optional.of(
                     new NodeStatus.FeatureLevel(
-                        member.state().featureLevel(), KeyValueState.HIGHEST_FEATURE_LEVEL)),
+                        member.state().featureLevel(), FeatureLevel.HIGHEST)),
                 member.full(),
                 tls.get(),
                 Optional.empty())
@@ -156,7 +156,7 @@ public final class MemberStatusBuilder {
             List.of(),
             safetyMode.text(),
             List.of(),
-            Optional.of(new NodeStatus.FeatureLevel(0, KeyValueState.HIGHEST_FEATURE_LEVEL)),
+            Optional.of(new NodeStatus.FeatureLevel(0, FeatureLevel.HIGHEST)),
             Optional.empty(),
             tls.get(),
             Optional.empty())

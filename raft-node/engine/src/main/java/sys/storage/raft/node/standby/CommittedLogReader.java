@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.StateHash;
-import sys.storage.raft.node.state.lineage.KnownStandbys;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
@@ -51,7 +51,8 @@ public final class CommittedLogReader {
     if (!lineage.standing().acceptsWrites()) {
       return Optional.empty();
     }
-    if (state.featureLevel() < KnownStandbys.LEVEL || lineage.epochs().isEmpty()) {
+    if (!FeatureLevel.KNOWN_STANDBYS.isActiveAt(state.featureLevel())
+        || lineage.epochs().isEmpty()) {
       return lineage.standbyTerm() < term
           ? Optional.of(new StandbyCommand.StandbySeen(newId.get()))
           : Optional.empty();

@@ -6,11 +6,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 import sys.storage.raft.node.store.Store;
@@ -33,10 +33,10 @@ public record MemberClusterAccess(
 
   @Override
   public void execute(StandbyCommand command) throws IOException, InterruptedException {
-    if (state.featureLevel() < Lineage.LEVEL) {
+    if (!FeatureLevel.STANDBY_CLUSTERS.isActiveAt(state.featureLevel())) {
       throw new IOException(
           "standbys need feature level %d, but the cluster is at level %d: upgrade all its members"
-              .formatted(Lineage.LEVEL, state.featureLevel()));
+              .formatted(FeatureLevel.STANDBY_CLUSTERS.number(), state.featureLevel()));
     }
     try {
       switch (store.execute(StandbyCodec.encode(command), Store.WhenBehind.FAIL).get()) {

@@ -16,9 +16,6 @@ public record ClusterSecret(ByteString bytes) {
 
   public static final int BYTES = 32;
 
-  /** From this feature level on, a cluster has a secret. */
-  public static final int LEVEL = 10;
-
   public static final ClusterSecret NONE = new ClusterSecret(ByteString.copyFrom(new byte[BYTES]));
 
   /** Creates a new secret. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
@@ -33,10 +34,10 @@ final class DeduplicatingExecutor {
     Command command;
     try {
       call =
-          level() >= KeyValueState.LEVEL_OF_USERS
+          FeatureLevel.USERS.isActiveAt(level())
               ? CommandWithCaller.decode(payload)
               : new CommandWithCaller(Caller.ANONYMOUS, payload);
-      if (level() >= KeyValueState.LEVEL_OF_ETCD && EtcdCommand.isOne(call.command())) {
+      if (FeatureLevel.ETCD_API.isActiveAt(level()) && EtcdCommand.isOne(call.command())) {
         return EtcdExecutor.execute(call.command(), call.caller(), keyspace, level());
       }
       command = CommandCodec.decode(call.command());
@@ -53,7 +54,7 @@ final class DeduplicatingExecutor {
     // Only a user with permission may see a stored reply. Also, a denial must not be stored,
     // because a retry would then fail even after the permission is granted.
     Optional<Outcome> refusal =
-        level() >= ReplicatedSettings.LEVEL
+        FeatureLevel.REPLICATED_SETTINGS.isActiveAt(level())
             ? CommandAuthorizer.refusal(command, call.caller(), keyspace)
             : Optional.empty();
     return refusal.isPresent()

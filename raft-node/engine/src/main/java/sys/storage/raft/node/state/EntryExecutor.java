@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.StandbyStatus.Promotion;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.ClusterRoleState;
@@ -66,7 +67,8 @@ final class EntryExecutor implements AutoCloseable {
   byte[] execute(Entry entry) throws IOException {
     switch (entry.kind()) {
       case COMMAND -> {
-        if (data.sessions().level() < Lineage.LEVEL || !StandbyCodec.isOne(entry)) {
+        if (!FeatureLevel.STANDBY_CLUSTERS.isActiveAt(data.sessions().level())
+            || !StandbyCodec.isOne(entry)) {
           return lineage.standing().acceptsWrites()
               ? data.execute(entry, clockAt(entry))
               : StandbyCodec.readOnlyReply();

@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
@@ -23,18 +24,6 @@ import sys.storage.raft.node.state.command.KeyValue;
  * that does not fit would crash all members, and crash them again when they replay the log.
  */
 final class EtcdCommandDataBudget {
-
-  /**
-   * From this feature level on, all reads count toward the limit, including reads of the command's
-   * own writes and of the previous value in a put.
-   */
-  static final int LEVEL = 8;
-
-  /**
-   * From this feature level on, a range counts only what it returns, and each deleted key counts as
-   * at least {@link #MIN_DELETED_BYTES}.
-   */
-  static final int LEVEL_OF_RESULTS = 9;
 
   /**
    * The most bytes that one command may read or delete. Besides protecting the heap, this limits
@@ -69,8 +58,8 @@ final class EtcdCommandDataBudget {
 
   EtcdCommandDataBudget(Keyspace keyspace, int featureLevel) {
     this.keyspace = keyspace;
-    this.countsAllReads = featureLevel >= LEVEL;
-    this.countsResults = featureLevel >= LEVEL_OF_RESULTS;
+    this.countsAllReads = FeatureLevel.ALL_READS_COUNTED.isActiveAt(featureLevel);
+    this.countsResults = FeatureLevel.RESULTS_COUNTED.isActiveAt(featureLevel);
   }
 
   void add(PutRequest put) throws EtcdFailure {
@@ -229,9 +218,9 @@ final class EtcdCommandDataBudget {
   }
 
   /**
-   * Counts bytes for the feature levels below {@link #LEVEL}, which count whole slices of the state
-   * as it was before the command. This method must not change, because log entries from those
-   * levels must have the same effect when they are replayed.
+   * Counts bytes for the feature levels below {@link FeatureLevel#ALL_READS_COUNTED}, which count
+   * whole slices of the state as it was before the command. This method must not change, because
+   * log entries from those levels must have the same effect when they are replayed.
    */
   private void addSlices(KeyRange range, long at, long limit) throws EtcdFailure {
     long items = 0;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthEnableResponse;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.CompactionResponse;
@@ -43,9 +44,6 @@ import sys.storage.raft.node.state.command.Value;
 
 /** Executes one etcd API command as one transaction: all checks run before any change. */
 final class EtcdExecutor {
-
-  /** From this feature level on, a revocation deletes as much as a range deletion may. */
-  private static final int LEVEL_OF_WHOLE_REVOCATIONS = 10;
 
   /** The most keys that one revocation deletes at lower levels. */
   private static final int FORMER_KEYS_PER_REVOCATION = 10_000;
@@ -326,7 +324,7 @@ final class EtcdExecutor {
 
   /** Deletes the keys of a lease, as far as one command may. The rest need further revocations. */
   private void deleteKeysOf(long lease) {
-    boolean whole = featureLevel >= LEVEL_OF_WHOLE_REVOCATIONS;
+    boolean whole = FeatureLevel.WHOLE_REVOCATIONS.isActiveAt(featureLevel);
     int leastBytes = whole ? EtcdCommandDataBudget.MIN_DELETED_BYTES : 0;
     int bytes = 0;
     for (int keys = 0; whole || keys < FORMER_KEYS_PER_REVOCATION; keys += KEYS_PER_READ) {

@@ -1,10 +1,12 @@
 package sys.storage.raft.node.state;
 
+import sys.storage.raft.client.settings.FeatureLevel;
+
 /**
  * Tracks how far back the state can be read and watched, and compacts the history. Not thread-safe.
  *
- * <p>From {@link ReplicatedSettings#LEVEL} on, the log sets the history limits, so that a command
- * sees the same history on all members. Below that level, each member uses its own setting.
+ * <p>From {@link FeatureLevel#REPLICATED_SETTINGS} on, the log sets the history limits, so that a
+ * command sees the same history on all members. Below that level, each member uses its own setting.
  */
 final class HistoryCompactor {
 

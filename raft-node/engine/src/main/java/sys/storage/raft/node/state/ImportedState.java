@@ -5,10 +5,12 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.SortedMap;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.session.Retention;
 import sys.storage.raft.node.state.session.SessionTable;
 
 /**
@@ -36,8 +38,8 @@ public record ImportedState(
 
   @Override
   public void writeTo(DataOutputStream body) throws IOException {
-    int level = KeyValueState.HIGHEST_FEATURE_LEVEL;
-    var table = new SessionTable(KeyValueState.LEVELS);
+    int level = FeatureLevel.HIGHEST;
+    var table = new SessionTable(Retention.BY_LEVEL);
     table.raise(level);
     var sessions = new ByteArrayOutputStream();
     table.writeTo(new DataOutputStream(sessions));

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,7 +13,7 @@ import java.util.SortedMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
@@ -24,7 +23,6 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.lineage.Lineage;
-import sys.storage.raft.node.state.session.Retention;
 
 /**
  * The replicated state machine.
@@ -34,21 +32,6 @@ import sys.storage.raft.node.state.session.Retention;
  * command. A long read releases the lock between slices, and continues at the same revision.
  */
 public final class KeyValueState implements StateMachine, AutoCloseable {
-
-  static final List<Retention> LEVELS =
-      Stream.concat(
-              Stream.of(Retention.OF_A_THOUSAND),
-              Collections.nCopies(ClusterSecret.LEVEL - 1, Retention.OF_TWO_MINUTES).stream())
-          .toList();
-
-  /** The feature level that adds leases and the commands of the etcd API. */
-  public static final int LEVEL_OF_ETCD = 3;
-
-  /** The feature level that adds users and roles. */
-  public static final int LEVEL_OF_USERS = 4;
-
-  /** The highest {@link #featureLevel} that this release supports. */
-  public static final int HIGHEST_FEATURE_LEVEL = LEVELS.size();
 
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final LongReads longReads = new LongReads();
@@ -196,7 +179,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
           applied,
           bytes.toByteArray(),
           // A standby has its own secret, even while its primary is at a lower level.
-          SnapshotBody.version(secret.exists() ? ClusterSecret.LEVEL : featureLevel),
+          SnapshotBody.version(
+              secret.exists() ? FeatureLevel.CLUSTER_SECRET.number() : featureLevel),
           executor);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);

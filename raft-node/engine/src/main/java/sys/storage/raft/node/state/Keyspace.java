@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -77,7 +78,7 @@ final class Keyspace implements AutoCloseable {
    *     that the history it needs has been discarded
    */
   Keyspace goingOnBy(ReplicatedSettings rules) {
-    if (rules.level() < ReplicatedSettings.LEVEL) {
+    if (!FeatureLevel.REPLICATED_SETTINGS.isActiveAt(rules.level())) {
       return this;
     }
     compactor.setLimits(rules.history(), revision);

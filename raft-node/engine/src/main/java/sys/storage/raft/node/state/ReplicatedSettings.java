@@ -3,6 +3,7 @@ package sys.storage.raft.node.state;
 import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 
 /**
@@ -12,10 +13,10 @@ import sys.storage.raft.core.log.Entry;
  * execute the entry differently, and their states would diverge permanently. The leader therefore
  * writes its own settings into the log.
  *
- * <p>The binary form, with sizes in bytes, starts with the level (1). From {@link #LEVEL} on,
- * historyRevisions, historyBytes and usedRevisions follow (8 each), and then uncommitted (8) unless
- * it is 0 and nothing follows. From {@link ClusterSecret#LEVEL} on, restored (1) may follow, and
- * then the secret (32).
+ * <p>The binary form, with sizes in bytes, starts with the level (1). From {@link
+ * FeatureLevel#REPLICATED_SETTINGS} on, historyRevisions, historyBytes and usedRevisions follow (8
+ * each), and then uncommitted (8) unless it is 0 and nothing follows. From {@link
+ * FeatureLevel#CLUSTER_SECRET} on, restored (1) may follow, and then the secret (32).
  *
  * @param level the feature level, from 1
  * @param history the history limits
@@ -36,9 +37,6 @@ public record ReplicatedSettings(
     boolean restored,
     ClusterSecret secret) {
 
-  /** From this feature level on, the log sets the history limits. */
-  public static final int LEVEL = 5;
-
   private static final int BYTES = 1 + 3 * Long.BYTES;
   private static final int NANOS_PER_MICRO = 1_000;
 
@@ -58,8 +56,7 @@ public record ReplicatedSettings(
    * @param wallNanos the current time in nanoseconds since 1970
    */
   public static ReplicatedSettings ofNewCluster(HistoryLimits history, long wallNanos) {
-    return new ReplicatedSettings(
-        KeyValueState.HIGHEST_FEATURE_LEVEL, history, usedRevisionsAt(wallNanos));
+    return new ReplicatedSettings(FeatureLevel.HIGHEST, history, usedRevisionsAt(wallNanos));
   }
 
   /**
@@ -104,7 +101,7 @@ public record ReplicatedSettings(
 
   /** Returns the payload of a feature level entry. */
   public byte[] encode() {
-    if (level < LEVEL) {
+    if (!FeatureLevel.REPLICATED_SETTINGS.isActiveAt(level)) {
       return new byte[] {(byte) level};
     }
     ByteBuffer out =

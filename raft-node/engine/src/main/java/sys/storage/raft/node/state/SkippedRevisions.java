@@ -1,5 +1,7 @@
 package sys.storage.raft.node.state;
 
+import sys.storage.raft.client.settings.FeatureLevel;
+
 /**
  * Decides how many revisions a cluster skips when it is created from another cluster's data (rule
  * 22 in docs/protocol.md).
@@ -16,14 +18,6 @@ public final class SkippedRevisions {
 
   /** Revisions to skip when the clock is wrong: more than a cluster uses in hours. */
   static final long LEAST_GAP = 1_000_000_000;
-
-  /** Below this feature level, a cluster always skips at least {@link #LEAST_GAP}. */
-  private static final int LEVEL_OF_CLOCK = 6;
-
-  /**
-   * Below this feature level, the clock counts the microseconds since 1970, which has 16 digits.
-   */
-  private static final int LEVEL_OF_SHORT_CLOCK = 10;
 
   /** September 2020 in microseconds. A clock that shows an earlier time was never set. */
   private static final long EARLIEST_MICROS = 1_600_000_000_000_000L;
@@ -46,10 +40,11 @@ public final class SkippedRevisions {
    * @param revision the newest revision of the data
    */
   static long last(int featureLevel, long micros, long revision) {
-    boolean isShort = featureLevel >= LEVEL_OF_SHORT_CLOCK && revision < FIRST_LONG;
+    boolean isShort =
+        FeatureLevel.SHORT_REVISIONS.isActiveAt(featureLevel) && revision < FIRST_LONG;
     long clock = isShort ? (micros - SHORT_CLOCK_START_MICROS) / MICROS_PER_SHORT_REVISION : micros;
     boolean isPlausible = micros > EARLIEST_MICROS && clock > revision;
-    return featureLevel >= LEVEL_OF_CLOCK && isPlausible
+    return FeatureLevel.REVISIONS_BY_CLOCK.isActiveAt(featureLevel) && isPlausible
         ? clock
         : Math.max(clock, revision + LEAST_GAP);
   }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Key;
@@ -60,19 +61,19 @@ final class SnapshotBody {
 
   /** Returns the body version that all members can read at a feature level. */
   static int version(int featureLevel) {
-    if (featureLevel >= ClusterSecret.LEVEL) {
+    if (FeatureLevel.CLUSTER_SECRET.isActiveAt(featureLevel)) {
       return WITH_SECRET;
     }
-    if (featureLevel >= Lineage.LEVEL) {
+    if (FeatureLevel.STANDBY_CLUSTERS.isActiveAt(featureLevel)) {
       return WITH_LINEAGE;
     }
-    if (featureLevel >= ReplicatedSettings.LEVEL) {
+    if (FeatureLevel.REPLICATED_SETTINGS.isActiveAt(featureLevel)) {
       return WITH_RULES;
     }
-    if (featureLevel >= KeyValueState.LEVEL_OF_USERS) {
+    if (FeatureLevel.USERS.isActiveAt(featureLevel)) {
       return WITH_USERS;
     }
-    return featureLevel >= KeyValueState.LEVEL_OF_ETCD ? WITH_LEASES : WITHOUT_LEASES;
+    return FeatureLevel.ETCD_API.isActiveAt(featureLevel) ? WITH_LEASES : WITHOUT_LEASES;
   }
 
   /** The first revision whose changes a body holds. */

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.state.session.Retention;
 import sys.storage.raft.node.state.session.SessionTable;
 
 /**
@@ -14,7 +15,7 @@ final class StoredData implements AutoCloseable {
 
   private final HistoryLimits options;
   private final DeduplicatingExecutor sessions =
-      new DeduplicatingExecutor(new SessionTable(KeyValueState.LEVELS));
+      new DeduplicatingExecutor(new SessionTable(Retention.BY_LEVEL));
   private Keyspace keyspace;
   private volatile boolean replacing;
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
@@ -84,7 +85,7 @@ class DeduplicatingExecutorTest {
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining(
               "feature level 99, but this member supports only levels up to %d"
-                  .formatted(KeyValueState.HIGHEST_FEATURE_LEVEL));
+                  .formatted(FeatureLevel.HIGHEST));
     }
   }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
@@ -87,11 +88,11 @@ class EtcdCommandDataBudgetTest {
 
   /** The new level refuses the transaction. A log of the previous level keeps its effect. */
   private void assertRefusedFromTheLevelOn(List<RequestOp> operations) {
-    activate(EtcdCommandDataBudget.LEVEL - 1);
+    activate(FeatureLevel.ALL_READS_COUNTED.number() - 1);
     assertThat(reply(operations).length).isGreaterThan(TOO_LARGE.length);
     driver.apply(StateDriver.delete("new"));
     fill();
-    activate(EtcdCommandDataBudget.LEVEL);
+    activate(FeatureLevel.ALL_READS_COUNTED.number());
     long revision = driver.state.revision();
     assertThat(reply(operations).length).isEqualTo(TOO_LARGE.length);
     assertThat(reply(operations)).isEqualTo(TOO_LARGE);
@@ -142,9 +143,9 @@ class EtcdCommandDataBudgetTest {
   void aLimitAppliesToARangeInKeyOrder() {
     List<RequestOp> first =
         List.of(read(range("b", "c").setLimit(1).setSortOrder(SortOrder.ASCEND)));
-    activate(EtcdCommandDataBudget.LEVEL - 1);
+    activate(FeatureLevel.ALL_READS_COUNTED.number() - 1);
     assertThat(reply(first)).isEqualTo(TOO_LARGE);
-    activate(EtcdCommandDataBudget.LEVEL);
+    activate(FeatureLevel.ALL_READS_COUNTED.number());
     assertThat(reply(first).length).isBetween(LARGE.length(), LARGE.length() + 100);
   }
 
@@ -154,16 +155,16 @@ class EtcdCommandDataBudgetTest {
     List<RequestOp> last =
         List.of(read(range("b", "c").setLimit(1).setSortOrder(SortOrder.DESCEND)));
     List<RequestOp> keys = List.of(read(range("b", "c").setKeysOnly(true)));
-    activate(EtcdCommandDataBudget.LEVEL_OF_RESULTS - 1);
+    activate(FeatureLevel.RESULTS_COUNTED.number() - 1);
     assertThat(List.of(reply(last), reply(keys))).containsOnly(TOO_LARGE);
-    activate(EtcdCommandDataBudget.LEVEL_OF_RESULTS);
+    activate(FeatureLevel.RESULTS_COUNTED.number());
     assertThat(reply(last).length).isBetween(LARGE.length(), LARGE.length() + 100);
     assertThat(reply(keys).length).isBetween(LARGE_KEYS * 10, LARGE_KEYS * 20);
   }
 
   @Test
   void tinyDeletedKeysCountWithTheirHistory() {
-    activate(EtcdCommandDataBudget.LEVEL_OF_RESULTS);
+    activate(FeatureLevel.RESULTS_COUNTED.number());
     // The 16 large values leave less room than 25,000 keys take with 32 bytes each.
     driver.apply(StateDriver.delete("b0"), StateDriver.delete("b1"));
     for (int first = 0; first < 25_000; first += 1_000) {
@@ -177,7 +178,7 @@ class EtcdCommandDataBudgetTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {EtcdCommandDataBudget.LEVEL, EtcdCommandDataBudget.LEVEL_OF_RESULTS})
+  @ValueSource(ints = {8, 9})
   void noRandomTransactionHasAResponseBeyondTheLimit(int level) {
     activate(level);
     var random = new Random(1);
@@ -196,7 +197,7 @@ class EtcdCommandDataBudgetTest {
         String from = keys.get(random.nextInt(keys.size()));
         String to = keys.get(random.nextInt(keys.size()));
         RangeRequest.Builder range = range(from, to).setLimit(random.nextInt(12));
-        if (level >= EtcdCommandDataBudget.LEVEL_OF_RESULTS) {
+        if (FeatureLevel.RESULTS_COUNTED.isActiveAt(level)) {
           range.setSortOrderValue(random.nextInt(3)).setSortTargetValue(random.nextInt(5));
           range.setKeysOnly(random.nextInt(4) == 0).setMinModRevision(random.nextInt(10));
         }

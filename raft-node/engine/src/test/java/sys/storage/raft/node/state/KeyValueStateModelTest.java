@@ -127,7 +127,7 @@ final class KeyValueStateModelTest {
   void aCaptureIsTheStateOfItsMoment(
       @ForAll("transactions") List<List<Operation>> before,
       @ForAll("transactions") List<List<Operation>> after,
-      @ForAll @IntRange(min = 1, max = ReplicatedSettings.LEVEL) int level)
+      @ForAll @IntRange(min = 1, max = 5) int level)
       throws IOException {
     var options = new HistoryLimits(30, 3000);
     var model = new Model();

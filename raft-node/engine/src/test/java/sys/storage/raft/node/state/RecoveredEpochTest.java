@@ -7,8 +7,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.lineage.EpochHistory;
-import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 class RecoveredEpochTest {
@@ -17,7 +17,8 @@ class RecoveredEpochTest {
   @Test
   void theUncommittedWritesOfASurvivorAreNotCommonToItAndAStandby() {
     try (var driver = StateDriver.keepingAll()) {
-      driver.goOnBy(new ReplicatedSettings(Lineage.LEVEL, HistoryLimits.DEFAULTS));
+      driver.goOnBy(
+          new ReplicatedSettings(FeatureLevel.STANDBY_CLUSTERS.number(), HistoryLimits.DEFAULTS));
       driver.apply(new StandbyCommand.StandbySeen(new UUID(0, 1)));
       EpochHistory ofStandby = driver.state.lineage().epochs();
       for (int i = 0; i < 5; i++) {
@@ -34,7 +35,8 @@ class RecoveredEpochTest {
   @ValueSource(booleans = {true, false})
   void aRecoveredStandbyFencesOnlyAPrimaryThatItWasToldAbout(boolean hasAccess) {
     try (var driver = StateDriver.keepingAll()) {
-      driver.goOnBy(new ReplicatedSettings(Lineage.LEVEL, HistoryLimits.DEFAULTS));
+      driver.goOnBy(
+          new ReplicatedSettings(FeatureLevel.STANDBY_CLUSTERS.number(), HistoryLimits.DEFAULTS));
       driver.apply(new StandbyCommand.StandbySeen(new UUID(0, 1)));
       driver.apply(new StandbyCommand.Follow(0));
       driver.goOnBy(ReplicatedSettings.ofNewCluster(HistoryLimits.DEFAULTS, 1L << 61));

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
@@ -57,7 +58,8 @@ class ReplicatedSettingsTest {
           member.apply(put("k", "v" + i));
         }
         member.goOnBy(
-            new ReplicatedSettings(ReplicatedSettings.LEVEL, new HistoryLimits(30, 1 << 20)));
+            new ReplicatedSettings(
+                FeatureLevel.REPLICATED_SETTINGS.number(), new HistoryLimits(30, 1 << 20)));
       }
       for (int i = 0; i < 60; i++) {
         long revision = much.state.revision() + 1 - i % 40;

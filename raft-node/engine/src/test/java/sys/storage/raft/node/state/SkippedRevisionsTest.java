@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.client.settings.FeatureLevel;
 
 class SkippedRevisionsTest {
 
-  private static final int LEVEL = KeyValueState.HIGHEST_FEATURE_LEVEL;
+  private static final int LEVEL = FeatureLevel.HIGHEST;
 
   private static long micros(String time) {
     return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.parse(time));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
 import sys.storage.raft.etcd.api.AuthRoleAddRequest;
@@ -89,7 +90,7 @@ class UsersInStateTest {
   void aCommandIsCheckedWhereItStandsInTheLog() {
     try (var driver = StateDriver.keepingAll()) {
       KeyValueState state = driver.state;
-      raise(state, KeyValueState.HIGHEST_FEATURE_LEVEL);
+      raise(state, FeatureLevel.HIGHEST);
       addUsers(state);
       Caller alice = state.rights().accounts().caller("alice");
       Caller root = state.rights().accounts().caller(Accounts.ROOT);
@@ -122,7 +123,7 @@ class UsersInStateTest {
   void whoRepeatsAWriteNeedsTheRightToItAndARefusalIsNotRemembered() {
     try (var driver = StateDriver.keepingAll()) {
       KeyValueState state = driver.state;
-      raise(state, KeyValueState.HIGHEST_FEATURE_LEVEL);
+      raise(state, FeatureLevel.HIGHEST);
       addUsers(state);
       Caller alice = state.rights().accounts().caller("alice");
       Caller root = state.rights().accounts().caller(Accounts.ROOT);
@@ -141,7 +142,7 @@ class UsersInStateTest {
   void aLeaseIsForThoseWhoMayWriteAllItsKeys() {
     try (var driver = StateDriver.keepingAll()) {
       KeyValueState state = driver.state;
-      raise(state, KeyValueState.HIGHEST_FEATURE_LEVEL);
+      raise(state, FeatureLevel.HIGHEST);
       addUsers(state);
       Caller alice = state.rights().accounts().caller("alice");
       Caller root = state.rights().accounts().caller(Accounts.ROOT);
@@ -160,9 +161,9 @@ class UsersInStateTest {
   @Test
   void aSnapshotHoldsTheUsersFromTheLevelOnThatKnowsThem() throws IOException {
     try (var driver = StateDriver.keepingAll()) {
-      raise(driver.state, KeyValueState.LEVEL_OF_ETCD);
+      raise(driver.state, FeatureLevel.ETCD_API.number());
       assertThat(driver.snapshot()).startsWith(0, 0, 0, SnapshotBody.WITH_LEASES);
-      raise(driver.state, KeyValueState.LEVEL_OF_USERS);
+      raise(driver.state, FeatureLevel.USERS.number());
       addUsers(driver.state);
       byte[] body = driver.snapshot();
       assertThat(body).startsWith(0, 0, 0, SnapshotBody.WITH_USERS);

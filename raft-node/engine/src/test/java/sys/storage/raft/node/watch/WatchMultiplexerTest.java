@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
@@ -120,7 +121,7 @@ class WatchMultiplexerTest {
     var history = new HistoryLimits(KEPT_REVISIONS, 1 << 20);
     execute(
         Entry.Kind.FEATURE_LEVEL,
-        new ReplicatedSettings(ReplicatedSettings.LEVEL, history).encode());
+        new ReplicatedSettings(FeatureLevel.REPLICATED_SETTINGS.number(), history).encode());
   }
 
   @AfterEach

@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthDisableRequest;
 import sys.storage.raft.etcd.api.AuthDisableResponse;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
@@ -101,7 +102,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         request,
         out,
         (member, asked) ->
-            member.featureLevel() < KeyValueState.LEVEL_OF_USERS
+            !FeatureLevel.USERS.isActiveAt(member.featureLevel())
                 ? CompletableFuture.failedFuture(
                     EtcdErrors.notHere(
                         "etcdserver: some members still run a release that knows no users"))

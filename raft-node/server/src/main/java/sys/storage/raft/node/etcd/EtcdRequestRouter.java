@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.etcd.api.ClusterGrpc;
@@ -28,8 +29,6 @@ import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.rpc.CallMemory;
-import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand;
@@ -287,11 +286,12 @@ final class EtcdRequestRouter implements AutoCloseable {
       EtcdCommand.Kind kind,
       MessageLite request,
       Decoder<A> decoder) {
-    if (member.featureLevel() < KeyValueState.LEVEL_OF_ETCD) {
+    if (!FeatureLevel.ETCD_API.isActiveAt(member.featureLevel())) {
       return CompletableFuture.failedFuture(
           EtcdErrors.notHere("etcdserver: some members still run a release without this API"));
     }
-    if (member.featureLevel() < ReplicatedSettings.LEVEL && EtcdChecks.writesLongValue(request)) {
+    if (!FeatureLevel.REPLICATED_SETTINGS.isActiveAt(member.featureLevel())
+        && EtcdChecks.writesLongValue(request)) {
       return CompletableFuture.failedFuture(new EtcdFailure(EtcdFailure.Reason.VALUE_TOO_LONG));
     }
     byte[] command = authenticator.named(caller, EtcdCommand.encode(kind, request));

@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.eclipse.jetty.websocket.api.Session;
 import sys.storage.raft.client.Consistency;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.client.stream.StreamRecord;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamReply.Status;
@@ -56,9 +57,6 @@ final class StreamConnection {
 
   /** The heap for the objects of an operation in progress. */
   private static final int OPERATION_BYTES = 256;
-
-  /** Members of lower feature levels may forward their clients' writes over a stream. */
-  private static final int LEVEL_OF_LEADER_LINK = 8;
 
   private static final byte[] NOTHING = new byte[0];
 
@@ -212,7 +210,7 @@ final class StreamConnection {
                 result -> {
                   written(member, asked, result);
                   if (retry.isEmpty()
-                      && member.featureLevel() < LEVEL_OF_LEADER_LINK
+                      && !FeatureLevel.LEADER_LINK.isActiveAt(member.featureLevel())
                       && router instanceof StreamRouter.Redirecting(Store store)) {
                     // Send the new commit index to the followers soon. A write without a session
                     // may have been forwarded by a follower, which answers its client only after it

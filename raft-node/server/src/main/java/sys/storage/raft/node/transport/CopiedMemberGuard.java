@@ -3,6 +3,7 @@ package sys.storage.raft.node.transport;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
@@ -18,9 +19,6 @@ import sys.storage.raft.node.member.RaftNode;
  * original demo-0 would then return without entries that the leader believes it has.
  */
 public final class CopiedMemberGuard {
-
-  /** From this feature level on, every member runs a release that reports its place. */
-  private static final int LEVEL = 5;
 
   private final Optional<String> here;
   private final BooleanSupplier allNameTheirs;
@@ -69,9 +67,10 @@ public final class CopiedMemberGuard {
   }
 
   /**
-   * Reports whether the cluster has reached the feature level {@link #LEVEL}. A member that has
-   * just started learns the level only by replaying its log. Until it has executed all entries that
-   * it knew to be committed at startup, the answer is therefore true, which is the stricter choice.
+   * Reports whether the cluster has reached the feature level {@link
+   * FeatureLevel#MEMBER_LOCATIONS}. A member that has just started learns the level only by
+   * replaying its log. Until it has executed all entries that it knew to be committed at startup,
+   * the answer is therefore true, which is the stricter choice.
    */
   private static final class Level implements BooleanSupplier {
 
@@ -92,7 +91,7 @@ public final class CopiedMemberGuard {
       if (knownAtStart.isEmpty()) {
         knownAtStart = OptionalLong.of(status.commitIndex());
       }
-      return member.get().state().featureLevel() >= LEVEL
+      return FeatureLevel.MEMBER_LOCATIONS.isActiveAt(member.get().state().featureLevel())
           || status.appliedIndex() < knownAtStart.getAsLong();
     }
   }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Role;
@@ -35,9 +36,6 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
 
   /** The pause between attempts to connect to a leader that refuses or is unreachable. */
   private static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
-
-  /** Members of lower feature levels know no activity requests, renewals or request ids. */
-  private static final int LEVEL_OF_RENEWALS = 10;
 
   private static final byte[] NOTHING = {};
 
@@ -89,7 +87,7 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
 
   @Override
   public boolean forwardsRenewals(RaftMember member) {
-    return member.state().featureLevel() >= LEVEL_OF_RENEWALS
+    return FeatureLevel.FORWARDED_RENEWALS.isActiveAt(member.state().featureLevel())
         && to(member, member.status()).isPresent();
   }
 
@@ -122,13 +120,13 @@ public final class LeaderLink implements LeaderAccess, AutoCloseable {
 
   @Override
   public boolean leaderExecutesLong(RaftMember member) {
-    return member.state().featureLevel() >= LEVEL_OF_RENEWALS
+    return FeatureLevel.FORWARDED_RENEWALS.isActiveAt(member.state().featureLevel())
         && to(member, member.status()).filter(ForwardingConnection::pollExecutesLong).isPresent();
   }
 
   @Override
   public void announce(RaftMember member, String requestId) {
-    if (member.featureLevel() >= LEVEL_OF_RENEWALS) {
+    if (FeatureLevel.FORWARDED_RENEWALS.isActiveAt(member.featureLevel())) {
       byte[] id = requestId.getBytes(StandardCharsets.US_ASCII);
       var unused =
           to(member, member.status())

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.Route;
 import sys.storage.raft.node.testing.TestCluster;
@@ -107,7 +107,7 @@ class AdminSecretsTest {
           .until(
               () ->
                   ok(cluster.leader().admin().status(false)).featureLevel().orElseThrow().present()
-                      == KeyValueState.HIGHEST_FEATURE_LEVEL);
+                      == FeatureLevel.HIGHEST);
     }
   }
 

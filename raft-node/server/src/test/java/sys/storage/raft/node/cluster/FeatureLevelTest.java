@@ -23,12 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.NodeStatus;
-import sys.storage.raft.client.admin.NodeStatus.FeatureLevel;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
@@ -37,13 +35,13 @@ import sys.storage.raft.node.testing.TestCluster;
 /** The end of a rolling update: the level rises when the last member has the new release. */
 class FeatureLevelTest {
 
-  private static final int HIGHEST = KeyValueState.HIGHEST_FEATURE_LEVEL;
+  private static final int HIGHEST = FeatureLevel.HIGHEST;
 
   @Test
   void theLevelRisesWhenEveryMemberKnowsTheNextOne(@TempDir Path directory) throws Exception {
     try (var cluster = TestCluster.of(directory, 1, withoutLooking())) {
       cluster.start("n1");
-      assertThat(level(cluster.node("n1"))).contains(new FeatureLevel(0, HIGHEST));
+      assertThat(level(cluster.node("n1"))).contains(new NodeStatus.FeatureLevel(0, HIGHEST));
       cluster.addLearner("n1");
       cluster.catchUp();
     }
@@ -55,7 +53,7 @@ class FeatureLevelTest {
         cluster.addresses().pretendAdmin("n1", older.getAddress().getPort());
         TestNode leader = cluster.start("n0");
         await().atMost(PATIENCE).until(() -> asked.get() > 2);
-        assertThat(level(leader)).contains(new FeatureLevel(1, HIGHEST));
+        assertThat(level(leader)).contains(new NodeStatus.FeatureLevel(1, HIGHEST));
 
         cluster.addresses().pretendAdmin("n1", learner.adminUri().getPort());
         cluster.nodes().forEach(FeatureLevelTest::awaitHighest);
@@ -81,13 +79,18 @@ class FeatureLevelTest {
               learner,
               new AtomicInteger(),
               status ->
-                  status.withObject("/featureLevel").put("highest", ReplicatedSettings.LEVEL - 1));
+                  status
+                      .withObject("/featureLevel")
+                      .put("highest", FeatureLevel.REPLICATED_SETTINGS.number() - 1));
       try {
         cluster.addresses().pretendAdmin("n1", older.getAddress().getPort());
         TestNode leader = cluster.start("n0");
         await()
             .atMost(PATIENCE)
-            .until(() -> level(leader).orElseThrow().present() == ReplicatedSettings.LEVEL - 1);
+            .until(
+                () ->
+                    level(leader).orElseThrow().present()
+                        == FeatureLevel.REPLICATED_SETTINGS.number() - 1);
         EtcdClient etcd = cluster.etcd(leader);
         etcd.put("short", "x".repeat(Value.MAX_BYTES_FOR_ALL));
         String longest = "x".repeat(Value.MAX_BYTES);
@@ -126,7 +129,8 @@ class FeatureLevelTest {
   private static void awaitHighest(TestNode node) {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(() -> assertThat(level(node)).contains(new FeatureLevel(HIGHEST, HIGHEST)));
+        .untilAsserted(
+            () -> assertThat(level(node)).contains(new NodeStatus.FeatureLevel(HIGHEST, HIGHEST)));
   }
 
   /** Reads the third of twenty revisions until it is answered so. */
@@ -158,7 +162,7 @@ class FeatureLevelTest {
         interval);
   }
 
-  private static Optional<FeatureLevel> level(TestNode node) {
+  private static Optional<NodeStatus.FeatureLevel> level(TestNode node) {
     return ok(node.admin().status(false)).featureLevel();
   }
 

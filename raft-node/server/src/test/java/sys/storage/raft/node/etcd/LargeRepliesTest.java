@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.RealNode;
@@ -49,7 +49,7 @@ class LargeRepliesTest {
         .until(
             () ->
                 ok(node.admin().status(false)).featureLevel().orElseThrow().present()
-                    == KeyValueState.HIGHEST_FEATURE_LEVEL);
+                    == FeatureLevel.HIGHEST);
   }
 
   private static TxnRequest.Builder reads(int times, String key) {

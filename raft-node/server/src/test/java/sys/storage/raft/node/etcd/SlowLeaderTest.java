@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LeaseKeepAliveRequest;
@@ -38,8 +39,7 @@ class SlowLeaderTest {
       cluster.growWithEtcd(2);
       TestNode leader = cluster.leader();
       var state = (KeyValueState) leader.process().node().member().orElseThrow().state();
-      await("the last feature level")
-          .until(() -> state.featureLevel() == KeyValueState.HIGHEST_FEATURE_LEVEL);
+      await("the last feature level").until(() -> state.featureLevel() == FeatureLevel.HIGHEST);
       List<EtcdClient> clients = List.of(cluster.etcd(leader), cluster.etcd(cluster.follower()));
       long lease = clients.getFirst().grant(1_000);
 

@@ -12,10 +12,10 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.SkippedRevisions;
 import sys.storage.raft.node.testing.EtcdClient;
@@ -76,7 +76,7 @@ class RoundedRevisionsTest {
   @Test
   void aNewRestoreGivesRevisionsThatLuaDoesNotRound(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.withEtcd(directory, 1)) {
-      skip(cluster.leader(), KeyValueState.HIGHEST_FEATURE_LEVEL);
+      skip(cluster.leader(), FeatureLevel.HIGHEST);
 
       assertThat(Long.toString(cluster.etcd(cluster.leader()).put("k", "v"))).hasSize(13);
       assertThat(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
 import sys.storage.raft.etcd.api.AuthRoleAddRequest;
@@ -20,7 +21,6 @@ import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
@@ -65,7 +65,7 @@ public final class RandomLog {
   /** What a leader writes: the highest level that all know, and its own limits of the history. */
   private byte[] rules() {
     return ByteBuffer.allocate(1 + 3 * Long.BYTES)
-        .put((byte) KeyValueState.HIGHEST_FEATURE_LEVEL)
+        .put((byte) FeatureLevel.HIGHEST)
         .putLong(20 + random.nextInt(200))
         .putLong(1_000 + random.nextInt(50_000))
         .putLong(0)

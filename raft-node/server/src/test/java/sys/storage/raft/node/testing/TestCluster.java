@@ -22,10 +22,10 @@ import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.kv.KvClient;
 import sys.storage.raft.client.kv.KvClientOptions;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.directory.MemberLocation;
 import sys.storage.raft.node.member.MemberOptions;
-import sys.storage.raft.node.state.KeyValueState;
 
 /** Nodes of one cluster, and the operator's steps. */
 public final class TestCluster implements AutoCloseable {
@@ -128,7 +128,7 @@ public final class TestCluster implements AutoCloseable {
                     .allMatch(
                         node ->
                             ok(node.admin().status(false)).featureLevel().orElseThrow().present()
-                                >= KeyValueState.HIGHEST_FEATURE_LEVEL));
+                                >= FeatureLevel.HIGHEST));
     // A node opens its etcd port a moment after it has become a member.
     await().atMost(PATIENCE).until(() -> nodes().stream().allMatch(TestNode::listensForEtcd));
   }

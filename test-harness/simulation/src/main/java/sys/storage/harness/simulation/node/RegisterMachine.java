@@ -7,12 +7,12 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.ApplyResult;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.state.session.Retention;
@@ -147,7 +147,7 @@ public final class RegisterMachine implements StateMachine {
 
   @Override
   public int featureLevel() {
-    return KeyValueState.HIGHEST_FEATURE_LEVEL;
+    return FeatureLevel.HIGHEST;
   }
 
   @Override

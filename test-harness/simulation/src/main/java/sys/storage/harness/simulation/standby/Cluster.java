@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import sys.storage.harness.simulation.state.Replica;
 import sys.storage.raft.client.admin.PromotionMode;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.state.KeyValueState;
@@ -78,7 +79,7 @@ final class Cluster implements AutoCloseable {
     ReplicatedSettings settings =
         from.isPresent()
             ? ReplicatedSettings.ofNewCluster(world.settings(), world.wallNanos())
-            : new ReplicatedSettings(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings());
+            : new ReplicatedSettings(FeatureLevel.HIGHEST, world.settings());
     append((isRestored ? settings.fromBackup() : settings).with(world.newSecret()));
     commit();
     this.first = reference.replica().backup();

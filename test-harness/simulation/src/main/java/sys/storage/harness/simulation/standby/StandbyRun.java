@@ -11,7 +11,7 @@ import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.invariant.Violation;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 
@@ -206,7 +206,7 @@ public final class StandbyRun {
       }
       case 12, 13 ->
           cluster.append(
-              new ReplicatedSettings(KeyValueState.HIGHEST_FEATURE_LEVEL, world.settings())
+              new ReplicatedSettings(FeatureLevel.HIGHEST, world.settings())
                   .with(world.newSecret()));
       case 14 -> world.isolate(cluster.region());
       case 15 -> world.pass(draws.between(1, MAX_PAUSE_MILLIS));

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.invariant.Violation;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.ReplicatedSettings;
 
 /**
@@ -60,12 +60,13 @@ public final class StateRun {
     try {
       execute(
           Entry.Kind.FEATURE_LEVEL,
-          new ReplicatedSettings(KeyValueState.LEVEL_OF_USERS, settings()));
+          new ReplicatedSettings(FeatureLevel.USERS.number(), settings()));
       for (int i = 0; i < ENTRIES_BEFORE; i++) {
         execute(commands.put());
       }
       execute(
-          Entry.Kind.FEATURE_LEVEL, new ReplicatedSettings(ReplicatedSettings.LEVEL, settings()));
+          Entry.Kind.FEATURE_LEVEL,
+          new ReplicatedSettings(FeatureLevel.REPLICATED_SETTINGS.number(), settings()));
       commands.users().forEach(this::execute);
       for (int i = 0; i < ENTRIES; i++) {
         step();
@@ -87,8 +88,7 @@ public final class StateRun {
     if (what < 4) {
       execute(
           Entry.Kind.FEATURE_LEVEL,
-          new ReplicatedSettings(
-              KeyValueState.HIGHEST_FEATURE_LEVEL, draws.pick(replicas).settings()));
+          new ReplicatedSettings(FeatureLevel.HIGHEST, draws.pick(replicas).settings()));
     } else if (what < 10) {
       Replica replica = draws.pick(replicas);
       replica.restore(replica.backup(), settings());

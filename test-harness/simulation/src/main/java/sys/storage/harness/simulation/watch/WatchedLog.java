@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import sys.storage.harness.simulation.choice.Draws;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.etcd.api.CompactionRequest;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
@@ -41,7 +42,7 @@ final class WatchedLog {
     this.history = new HistoryLimits(draws.between(5, 60), ENOUGH_BYTES);
     append(
         Entry.Kind.FEATURE_LEVEL,
-        new ReplicatedSettings(ReplicatedSettings.LEVEL, history).encode());
+        new ReplicatedSettings(FeatureLevel.REPLICATED_SETTINGS.number(), history).encode());
   }
 
   HistoryLimits history() {

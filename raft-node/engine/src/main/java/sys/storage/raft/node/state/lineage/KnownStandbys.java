@@ -16,9 +16,6 @@ import java.util.UUID;
  */
 public record KnownStandbys(SortedMap<UUID, Long> terms) {
 
-  /** From this feature level on, a primary tells its standbys apart. */
-  public static final int LEVEL = 10;
-
   public static final KnownStandbys NONE = new KnownStandbys(new TreeMap<>());
 
   /** Beyond this number, the standby that has been silent for longest is forgotten. */

@@ -26,9 +26,6 @@ public record Lineage(
     Optional<Diverged> diverged,
     KnownStandbys standbys) {
 
-  /** From this feature level on, a cluster can be a standby or have one. */
-  public static final int LEVEL = 7;
-
   /** The lineage of a cluster that never was a standby and never had one. */
   public static final Lineage NONE =
       new Lineage(

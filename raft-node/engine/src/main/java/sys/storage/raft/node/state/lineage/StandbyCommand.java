@@ -2,6 +2,7 @@ package sys.storage.raft.node.state.lineage;
 
 import java.util.List;
 import java.util.UUID;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 
 /**
@@ -64,7 +65,7 @@ public sealed interface StandbyCommand {
   record StandbySeen(UUID firstEpoch) implements StandbyCommand {}
 
   /**
-   * Records which standby has contacted the primary. Requires {@link KnownStandbys#LEVEL}.
+   * Records which standby has contacted the primary. Requires {@link FeatureLevel#KNOWN_STANDBYS}.
    *
    * @param standby the id of the standby's cluster
    */

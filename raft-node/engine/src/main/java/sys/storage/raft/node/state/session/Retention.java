@@ -1,5 +1,9 @@
 package sys.storage.raft.node.state.session;
 
+import java.util.List;
+import java.util.stream.IntStream;
+import sys.storage.raft.client.settings.FeatureLevel;
+
 /**
  * The limits of a {@link SessionTable}. They must be the same on all members, or the members would
  * execute different commands.
@@ -32,6 +36,16 @@ public record Retention(
    */
   public static final Retention OF_TWO_MINUTES =
       new Retention(250_000, 2 * 60_000, 24 * 60 * 60_000, 32 << 20);
+
+  /** The limits of each feature level, starting with level 1. */
+  public static final List<Retention> BY_LEVEL =
+      IntStream.rangeClosed(1, FeatureLevel.HIGHEST)
+          .mapToObj(
+              level ->
+                  FeatureLevel.PROTECTED_SESSIONS.isActiveAt(level)
+                      ? OF_TWO_MINUTES
+                      : OF_A_THOUSAND)
+          .toList();
 
   /**
    * @throws IllegalArgumentException when a value is out of its range

@@ -1,0 +1,64 @@
+package sys.storage.raft.client.settings;
+
+import java.util.Arrays;
+
+/**
+ * The feature level from which each behaviour is in effect. A cluster raises its level once all
+ * members support the new level; see docs/upgrade.md.
+ *
+ * <p>Logs and snapshots store these numbers, so a released number never changes. To add a level,
+ * add a constant with the next number, and a row to the table in docs/upgrade.md.
+ */
+public enum FeatureLevel {
+  /** A client's session is protected from eviction for two minutes. */
+  PROTECTED_SESSIONS(2),
+  /** Leases, and the commands of the etcd API. */
+  ETCD_API(3),
+  /** Users and roles. */
+  USERS(4),
+  /** The log sets the history limits, and all members accept the same size of values. */
+  REPLICATED_SETTINGS(5),
+  /** Every member tells its peers where it runs. */
+  MEMBER_LOCATIONS(5),
+  /** The clock decides how many revisions a restored cluster skips. */
+  REVISIONS_BY_CLOCK(6),
+  /** A cluster can be a standby or have one. */
+  STANDBY_CLUSTERS(7),
+  /** Reads of a command's own writes and of previous values count toward its size limit. */
+  ALL_READS_COUNTED(8),
+  /** Every leader takes commands and read index requests on its peer port. */
+  LEADER_LINK(8),
+  /** A range counts only what it returns, and each deleted key counts with a minimum size. */
+  RESULTS_COUNTED(9),
+  /** The cluster has a secret that backups do not contain. */
+  CLUSTER_SECRET(10),
+  /** A primary tells its standbys apart. */
+  KNOWN_STANDBYS(10),
+  /** The revocation of a lease deletes as much as a range deletion may. */
+  WHOLE_REVOCATIONS(10),
+  /** A restored cluster's revisions have fewer than 16 digits. */
+  SHORT_REVISIONS(10),
+  /** Members report the progress of the log archive. */
+  ARCHIVE_PROGRESS(10),
+  /** Every leader takes lease renewals, activity requests and request ids on its peer port. */
+  FORWARDED_RENEWALS(10);
+
+  /** The highest level that this release supports. */
+  public static final int HIGHEST =
+      Arrays.stream(values()).mapToInt(FeatureLevel::number).max().orElseThrow();
+
+  private final int number;
+
+  FeatureLevel(int number) {
+    this.number = number;
+  }
+
+  public int number() {
+    return number;
+  }
+
+  /** Returns whether a cluster of the given level has this behaviour. */
+  public boolean isActiveAt(int level) {
+    return level >= number;
+  }
+}
