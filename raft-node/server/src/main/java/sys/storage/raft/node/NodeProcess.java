@@ -1,6 +1,7 @@
 package sys.storage.raft.node;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.etcd.EtcdPort;
+import sys.storage.raft.node.etcd.PortBinding;
 import sys.storage.raft.node.export.ArchiveSource;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.jetty.HttpPort;
@@ -213,6 +215,11 @@ public final class NodeProcess implements AutoCloseable {
             standbyFiles);
     StandbyMetrics.register(metrics.registry(), standby::status);
     var archive = new ArchiveSource();
+    // A member starts even if the default port is taken, because it may run beside a real etcd.
+    var etcdBinding =
+        new PortBinding(
+            new InetSocketAddress(settings.bindAddress, settings.etcdPort),
+            settings.etcdPort != NodeSettings.ETCD_PORT);
     var view =
         new MemberStatusBuilder(
             node,
@@ -220,7 +227,8 @@ public final class NodeProcess implements AutoCloseable {
             violations,
             () -> tls.map(NodeProcess::status),
             standby::status,
-            archive::status);
+            archive::status,
+            etcdBinding::problem);
     var feed = new MemberFeed(node, view);
 
     metrics.watchArchive(archive::archivedUntilSeconds);
@@ -302,7 +310,20 @@ public final class NodeProcess implements AutoCloseable {
             bind,
             settings.adminPort),
         apiPort,
-        openEtcdPort(node, state, addresses, store, passwords, tls, metrics, account, settings),
+        settings.etcdPort == 0
+            ? Optional.empty()
+            : Optional.of(
+                EtcdPort.open(
+                    new MemberLeases(node, state),
+                    state,
+                    addresses,
+                    store,
+                    passwords,
+                    tls,
+                    metrics,
+                    account,
+                    settings.connectionsPerClient,
+                    etcdBinding)),
         drain);
   }
 
@@ -313,47 +334,6 @@ public final class NodeProcess implements AutoCloseable {
 
   private static NodeStatus.Tls status(NodeTls tls) {
     return new NodeStatus.Tls(tls.mode().wireName(), tls.notAfter().toString());
-  }
-
-  /** A busy default port is not fatal: a real etcd may use it, and earlier releases ignored it. */
-  private static Optional<EtcdPort> openEtcdPort(
-      RaftNode node,
-      KeyValueState state,
-      PeerAddresses addresses,
-      Store store,
-      Passwords passwords,
-      Optional<NodeTls> tls,
-      NodeMetrics metrics,
-      MemoryAccount account,
-      NodeSettings settings)
-      throws IOException {
-    if (settings.etcdPort == 0) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(
-          EtcdPort.open(
-              new MemberLeases(node, state),
-              state,
-              addresses,
-              store,
-              passwords,
-              tls,
-              metrics,
-              account,
-              settings.connectionsPerClient,
-              settings.bindAddress,
-              settings.etcdPort));
-    } catch (IOException e) {
-      if (settings.etcdPort != NodeSettings.ETCD_PORT) {
-        throw e;
-      }
-      log.warn(
-          "the etcd API is not available: {}. Choose another port with --etcd-port, or 0 to"
-              + " disable the API",
-          e.getMessage());
-      return Optional.empty();
-    }
   }
 
   public RaftNode node() {
@@ -372,7 +352,7 @@ public final class NodeProcess implements AutoCloseable {
     return apiPort.port();
   }
 
-  /** Returns the port of the etcd API, or empty if that API is not served. */
+  /** Returns the port of the etcd API, or empty if that API is disabled. */
   public OptionalInt etcdPort() {
     return etcdPort.map(port -> OptionalInt.of(port.port())).orElse(OptionalInt.empty());
   }

@@ -34,6 +34,7 @@ import sys.storage.raft.client.Member;
  * @param copy present if the state is {@code copy}
  * @param standby absent if it would be {@link StandbyStatus#ORDINARY}
  * @param archive absent unless a log archiver has read from this member since the member started
+ * @param portProblem why the member cannot open a port, and what to do; absent otherwise
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -63,7 +64,92 @@ public record NodeStatus(
     Optional<Tls> tls,
     Optional<Copy> copy,
     Optional<StandbyStatus> standby,
-    Optional<Archive> archive) {
+    Optional<Archive> archive,
+    Optional<String> portProblem) {
+
+  /** Creates the status of a member that has no problem with its ports. */
+  public NodeStatus(
+      Member member,
+      String state,
+      Optional<UUID> clusterId,
+      String role,
+      long term,
+      Optional<Member> leader,
+      ConfigurationView configuration,
+      long operatorEpoch,
+      long commitIndex,
+      long appliedIndex,
+      long durableIndex,
+      long lastIndex,
+      long lastTerm,
+      long snapshotIndex,
+      long revision,
+      List<Peer> peers,
+      String mode,
+      List<String> violations,
+      Optional<FeatureLevel> featureLevel,
+      Optional<String> full,
+      Optional<Tls> tls,
+      Optional<Copy> copy,
+      Optional<StandbyStatus> standby,
+      Optional<Archive> archive) {
+    this(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        archive,
+        Optional.empty());
+  }
+
+  /** Returns this status with the reason why the member cannot open a port. */
+  public NodeStatus withPortProblem(String problem) {
+    return new NodeStatus(
+        member,
+        state,
+        clusterId,
+        role,
+        term,
+        leader,
+        configuration,
+        operatorEpoch,
+        commitIndex,
+        appliedIndex,
+        durableIndex,
+        lastIndex,
+        lastTerm,
+        snapshotIndex,
+        revision,
+        peers,
+        mode,
+        violations,
+        featureLevel,
+        full,
+        tls,
+        copy,
+        standby,
+        archive,
+        Optional.of(problem));
+  }
 
   /** Creates the status of a member from which no log archiver has read. */
   public NodeStatus(
@@ -143,7 +229,8 @@ public record NodeStatus(
         tls,
         copy,
         standby,
-        Optional.of(progress));
+        Optional.of(progress),
+        portProblem);
   }
 
   /** Creates the status of a member whose cluster has never been a standby or had one. */
@@ -222,7 +309,8 @@ public record NodeStatus(
         tls,
         copy,
         Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY)),
-        archive);
+        archive,
+        portProblem);
   }
 
   /** Creates the status of a member whose data is not a copy. */

@@ -29,6 +29,7 @@ public final class MemberStatusBuilder {
   private final Supplier<Optional<NodeStatus.Tls>> tls;
   private final Supplier<StandbyStatus> standby;
   private final Supplier<Optional<NodeStatus.Archive>> archive;
+  private final Supplier<Optional<String>> portProblem;
 
   /**
    * Creates the builder for a member that uses no TLS and is not part of a standby cluster.
@@ -42,6 +43,7 @@ public final class MemberStatusBuilder {
         violations,
         Optional::empty,
         () -> StandbyStatus.ORDINARY,
+        Optional::empty,
         Optional::empty);
   }
 
@@ -56,20 +58,29 @@ public final class MemberStatusBuilder {
       SafetyViolations violations,
       Supplier<Optional<NodeStatus.Tls>> tls,
       Supplier<StandbyStatus> standby,
-      Supplier<Optional<NodeStatus.Archive>> archive) {
+      Supplier<Optional<NodeStatus.Archive>> archive,
+      Supplier<Optional<String>> portProblem) {
     this.node = node;
     this.safetyMode = safetyMode;
     this.violations = violations;
     this.tls = tls;
     this.standby = standby;
     this.archive = archive;
+    this.portProblem = portProblem;
   }
 
   /** Returns the status, which may be a few milliseconds old. */
   public NodeStatus status() {
     return node.member()
         .map(member -> of(member, member.status()))
-        .orElseGet(() -> node.copy().map(this::copy).orElseGet(() -> blank(node.clusterId())));
+        .orElseGet(
+            () ->
+                withPortProblem(
+                    node.copy().map(this::copy).orElseGet(() -> blank(node.clusterId()))));
+  }
+
+  private NodeStatus withPortProblem(NodeStatus status) {
+    return portProblem.get().map(status::withPortProblem).orElse(status);
   }
 
   /**
@@ -133,7 +144,7 @@ public final class MemberStatusBuilder {
                 tls.get(),
                 Optional.empty())
             .with(standby.get());
-    return archive.get().map(status::with).orElse(status);
+    return withPortProblem(archive.get().map(status::with).orElse(status));
   }
 
   private NodeStatus blank(Optional<UUID> clusterId) {

@@ -58,11 +58,18 @@ final class HealthRoutes {
     drain.addTo(routes);
     routes.get(HttpRoute.LIVE.path(), ctx -> answer(ctx, problemOfLife()));
     for (HttpRoute path : List.of(HttpRoute.READY, HttpRoute.HEALTH)) {
-      routes.get(path.path(), ctx -> answer(ctx, problemOfLife().or(this::problemOfService)));
+      routes.get(
+          path.path(),
+          ctx -> answer(ctx, problemOfLife().or(this::problemOfService).or(this::problemOfPorts)));
     }
     routes.get(
         HttpRoute.STATUS.path(),
         ctx -> KvResponseWriter.json(ctx, new StatusAndLog(member.status(), member.log())));
+  }
+
+  /** A port that is taken does not fail the liveness check, because a restart would not free it. */
+  private Optional<String> problemOfPorts() {
+    return member.status().portProblem();
   }
 
   private static void answer(Context ctx, Optional<String> problem) {

@@ -53,7 +53,7 @@ public final class EtcdPort implements AutoCloseable {
    * @param tls empty if the node does not use TLS
    * @param metrics records the calls, and is also served on this port
    * @param connectionsPerClient see {@link ClientQuota#divided}
-   * @throws IOException if the port cannot be opened
+   * @throws IOException if the port is required at the start and cannot be opened
    */
   public static EtcdPort open(
       MemberLeases memberLeases,
@@ -65,8 +65,7 @@ public final class EtcdPort implements AutoCloseable {
       NodeMetrics metrics,
       MemoryAccount account,
       int connectionsPerClient,
-      String bindAddress,
-      int port)
+      PortBinding binding)
       throws IOException {
 
     NodeView node = store.node();
@@ -120,7 +119,7 @@ public final class EtcdPort implements AutoCloseable {
             MaintenanceService.PROTOCOL_VERSION,
             new MemberHealth(node, keys, account),
             metrics::scrape);
-    var address = new InetSocketAddress(bindAddress, port);
+    InetSocketAddress address = binding.address();
     var server =
         new EtcdServer(
             address,
@@ -149,8 +148,8 @@ public final class EtcdPort implements AutoCloseable {
         };
     try {
       return new EtcdPort(
-          port,
-          new PortLifecycle(node, server, address, endStreams, server::failCalls),
+          address.getPort(),
+          new PortLifecycle(node, server, binding, endStreams, server::failCalls),
           threads,
           router);
     } catch (IOException e) {

@@ -130,7 +130,8 @@ final class EtcdServer extends Server {
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw new IOException("cannot bind to %s: %s".formatted(address, bound.cause()));
+      throw new IOException(
+          "cannot bind to %s: %s".formatted(address, bound.cause()), bound.cause());
     }
     listener = Optional.of(bound.channel());
     return this;

@@ -2,13 +2,10 @@ package sys.storage.raft.node.etcd;
 
 import io.grpc.Server;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.NodeView;
@@ -18,10 +15,10 @@ import sys.storage.raft.node.member.NodeView;
  * outside a cluster does not listen, because it would have to reject every call. A round-robin gRPC
  * client would report those rejections as errors, whereas it skips an endpoint that does not
  * listen.
+ *
+ * <p>A port that is taken is tried again until it is free.
  */
 final class PortLifecycle implements AutoCloseable {
-
-  private static final Logger log = LoggerFactory.getLogger(PortLifecycle.class);
 
   private static final long LOOK_MILLIS = 50;
   private static final long TRY_AGAIN_MILLIS = 1_000;
@@ -36,37 +33,37 @@ final class PortLifecycle implements AutoCloseable {
 
   private final NodeView node;
   private final Server server;
+  private final PortBinding binding;
   private final Runnable endStreams;
   private final Runnable endCalls;
   private final Thread keeper;
+  private volatile boolean listening;
   private boolean closed;
 
   /**
    * @param endStreams ends the streams at shutdown, because they would otherwise never finish
    * @param endCalls ends the calls that are still unanswered after a grace period at shutdown
-   * @throws IOException if the port cannot be bound. This is checked immediately, even if the node
-   *     is not a member yet
+   * @throws IOException if the port is required at the start and cannot be bound. This is checked
+   *     immediately, even if the node is not a member yet
    */
   PortLifecycle(
-      NodeView node,
-      Server server,
-      InetSocketAddress address,
-      Runnable endStreams,
-      Runnable endCalls)
+      NodeView node, Server server, PortBinding binding, Runnable endStreams, Runnable endCalls)
       throws IOException {
     this.node = node;
     this.server = server;
     this.endStreams = endStreams;
     this.endCalls = endCalls;
-    boolean open = isMember();
-    if (open) {
-      server.start();
-    } else {
-      try (var free = new ServerSocket()) {
-        free.bind(address);
+    this.binding = binding;
+    try {
+      bind();
+    } catch (IOException e) {
+      if (binding.isRequiredAtStart()) {
+        throw new IOException(binding.describe(e), e);
       }
+      binding.failed(e);
     }
-    keeper = Thread.ofVirtual().name("etcd-door").start(() -> keep(open));
+    keeper = Thread.ofVirtual().name("etcd-port").unstarted(this::keep);
+    keeper.start();
   }
 
   private boolean isMember() {
@@ -77,13 +74,14 @@ final class PortLifecycle implements AutoCloseable {
     return status.role() == Role.RETIRED;
   }
 
-  private void keep(boolean open) {
+  private void keep() {
     try {
-      while (!open && !isMember()) {
-        Thread.sleep(LOOK_MILLIS);
-      }
-      while (!open && !open()) {
-        Thread.sleep(TRY_AGAIN_MILLIS);
+      while (!listening) {
+        boolean failed = binding.problem().isPresent();
+        Thread.sleep(failed ? TRY_AGAIN_MILLIS : LOOK_MILLIS);
+        if (failed || isMember()) {
+          tryToBind();
+        }
       }
       while (isMember()) {
         node.view().orElseThrow().awaitStatus(PortLifecycle::isRetired, LOOK_AGAIN).get();
@@ -94,16 +92,27 @@ final class PortLifecycle implements AutoCloseable {
     }
   }
 
-  private synchronized boolean open() {
+  private synchronized void tryToBind() {
     try {
       if (!closed) {
-        server.start();
+        bind();
       }
-      return true;
     } catch (IOException e) {
-      log.warn("the port of the etcd API cannot be opened, and is tried again: {}", e.toString());
-      return false;
+      binding.failed(e);
     }
+  }
+
+  /** Opens the port of a member. Outside a cluster, only checks that the port is free. */
+  private void bind() throws IOException {
+    if (isMember()) {
+      server.start();
+      listening = true;
+    } else {
+      try (var free = new ServerSocket()) {
+        free.bind(binding.address());
+      }
+    }
+    binding.succeeded();
   }
 
   /** Ends the streams, waits briefly for other responses to be sent, and closes the port. */

@@ -70,6 +70,8 @@ public final class RealNode implements AutoCloseable {
     builder.environment().put("RAFT_JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("RAFT_HEAP", "96m");
     builder.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    // Test classes run in parallel on the same addresses, and would compete for port 2379.
+    builder.environment().put("RAFT_ETCD_PORT", "0");
     builder.environment().putAll(variables);
     return new RealNode(address, ports, output, builder.start());
   }

@@ -1,0 +1,64 @@
+package sys.storage.raft.node.etcd;
+
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The address of the etcd port, and the result of the last attempt to bind it. Thread-safe. */
+public final class PortBinding {
+
+  private static final Logger log = LoggerFactory.getLogger(PortBinding.class);
+
+  private final InetSocketAddress address;
+  private final boolean requiredAtStart;
+  private volatile Optional<String> problem = Optional.empty();
+
+  /**
+   * @param requiredAtStart whether the member refuses to start if the first attempt fails
+   */
+  public PortBinding(InetSocketAddress address, boolean requiredAtStart) {
+    this.address = address;
+    this.requiredAtStart = requiredAtStart;
+  }
+
+  InetSocketAddress address() {
+    return address;
+  }
+
+  boolean isRequiredAtStart() {
+    return requiredAtStart;
+  }
+
+  /** Returns why the last attempt failed and what to do, or empty if it did not fail. */
+  public Optional<String> problem() {
+    return problem;
+  }
+
+  /** Returns an error message for a failed attempt. */
+  String describe(IOException failure) {
+    return ("the etcd API cannot listen on port %d of %s: %s. Free the port, or set --etcd-port to"
+            + " another port, or to 0 to disable the API")
+        .formatted(
+            address.getPort(),
+            address.getHostString(),
+            Throwables.getRootCause(failure).getMessage());
+  }
+
+  synchronized void failed(IOException failure) {
+    String text = describe(failure) + ". The member keeps trying";
+    if (!problem.equals(Optional.of(text))) {
+      log.warn("{}", text);
+    }
+    problem = Optional.of(text);
+  }
+
+  synchronized void succeeded() {
+    if (problem.isPresent()) {
+      log.info("port {} of the etcd API is available now", address.getPort());
+    }
+    problem = Optional.empty();
+  }
+}
