@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -29,22 +30,26 @@ import sys.storage.raft.node.api.ShutdownDrain;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
+import sys.storage.raft.node.earlierrelease.GrpcLeaderForwarder;
+import sys.storage.raft.node.earlierrelease.HttpLeaderForwarder;
 import sys.storage.raft.node.etcd.EtcdPort;
 import sys.storage.raft.node.etcd.PortBinding;
 import sys.storage.raft.node.export.ArchiveSource;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
-import sys.storage.raft.node.lease.MemberLeases;
+import sys.storage.raft.node.lease.StoredLeases;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberDependencies;
 import sys.storage.raft.node.member.MemberListener;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
+import sys.storage.raft.node.member.Scheduler;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.page.MemberFeed;
+import sys.storage.raft.node.query.QueryExecutor;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standbylink.StandbyLink;
@@ -176,6 +181,8 @@ public final class NodeProcess implements AutoCloseable {
     MemoryAccount account = MemoryAccount.ofThisProcess();
     MemoryMetrics.register(metrics.registry(), account);
     Consumer<Message> receive = node::receive;
+    // The store sends through the transport, and answers the requests that the transport receives.
+    var answering = new CompletableFuture<Store>();
     var transport =
         new PeerTransport(
             addresses,
@@ -185,7 +192,7 @@ public final class NodeProcess implements AutoCloseable {
             tls,
             account,
             node::clusterId,
-            node::member,
+            answering::join,
             faults.map(injected -> injected.receiving(receive)).orElse(receive),
             node::peerUnreachable);
     metrics.watch(transport.counters());
@@ -208,7 +215,15 @@ public final class NodeProcess implements AutoCloseable {
     var levels =
         new FeatureLevelUpgrader(
             node, state, options.state(), reports, options.stateComparisonInterval());
-    var store = new Store(node, transport.leader(), account);
+    var store =
+        new Store(
+            node,
+            transport.leader(),
+            new StoredLeases(state),
+            new QueryExecutor(state, account),
+            Scheduler.SYSTEM,
+            account);
+    answering.complete(store);
     var standby =
         new StandbyLink(
             new MemberClusterAccess(node, state, store, levels::areSupported, options.stateBytes()),
@@ -245,6 +260,7 @@ public final class NodeProcess implements AutoCloseable {
             new Telemetry(metrics, violations, List.copyOf(listeners)),
             fatal,
             standby.admission()));
+    store.start();
     standby.start();
     var comparison =
         new StateDivergenceDetector(node, reports, violations, options.stateComparisonInterval());
@@ -261,6 +277,7 @@ public final class NodeProcess implements AutoCloseable {
             passwords,
             addresses,
             calls,
+            new HttpLeaderForwarder(calls, store),
             tls,
             metrics,
             account,
@@ -314,10 +331,10 @@ public final class NodeProcess implements AutoCloseable {
             ? Optional.empty()
             : Optional.of(
                 EtcdPort.open(
-                    new MemberLeases(node, state),
                     state,
                     addresses,
                     store,
+                    new GrpcLeaderForwarder(store, addresses, tls),
                     passwords,
                     tls,
                     metrics,

@@ -41,7 +41,9 @@ public enum FeatureLevel {
   /** Members report the progress of the log archive. */
   ARCHIVE_PROGRESS(10),
   /** Every leader takes lease renewals, activity requests and request ids on its peer port. */
-  FORWARDED_RENEWALS(10);
+  FORWARDED_RENEWALS(10),
+  /** Every leader takes lease grants and queries on its peer port. */
+  FORWARDED_QUERIES(11);
 
   /** The highest level that this release supports. */
   public static final int HIGHEST =

@@ -48,8 +48,8 @@ final class LeaseExpiryTracker {
       return new Deadline(seconds, nanos + nanosMore, over);
     }
 
-    Deadline at(long now) {
-      return over || nanos - now > 0 ? this : new Deadline(seconds, nanos, true);
+    boolean isDue(long now) {
+      return over || nanos - now <= 0;
     }
   }
 
@@ -67,7 +67,7 @@ final class LeaseExpiryTracker {
    *
    * @param granted the TTL in seconds, by lease id
    * @param leading the term in which this member is the leader
-   * @return the ids of the expired leases
+   * @return the ids of the leases that are due. They can be renewed until {@link #expire} is called
    */
   synchronized List<Long> look(SortedMap<Long, Long> granted, long leading, long now) {
     enter(leading, now);
@@ -79,21 +79,21 @@ final class LeaseExpiryTracker {
     }
     lastLook = now;
     deadlines.keySet().retainAll(granted.keySet());
-    var over = new ArrayList<Long>();
+    var due = new ArrayList<Long>();
     granted.forEach(
         (id, seconds) -> {
-          if (!uncertain.contains(id) && look(id, seconds, now).over()) {
-            over.add(id);
+          if (!uncertain.contains(id) && look(id, seconds, now).isDue(now)) {
+            due.add(id);
           }
         });
-    return over;
+    return due;
   }
 
   private Deadline look(long id, long seconds, long now) {
     Deadline known = deadlines.get(id);
     // A different TTL means that a new lease has since been granted with the same id.
     Deadline present =
-        known == null || known.seconds() != seconds ? Deadline.after(seconds, now) : known.at(now);
+        known == null || known.seconds() != seconds ? Deadline.after(seconds, now) : known;
     deadlines.put(id, present);
     return present;
   }
@@ -109,7 +109,7 @@ final class LeaseExpiryTracker {
   /**
    * Resets a lease to its full TTL. The caller must first confirm that this member still leads.
    *
-   * @return false if an earlier check has already found the lease expired
+   * @return false if the lease has already expired
    */
   synchronized boolean renew(long id, long seconds, long leading, long now) {
     enter(leading, now);
@@ -122,12 +122,20 @@ final class LeaseExpiryTracker {
   }
 
   /**
-   * Returns whether the lease is still expired and may be revoked. This must be checked again just
-   * before revoking, because a new lease may have reused the id since the last expiry check.
+   * Expires a lease that a check has found due, unless the lease has been renewed or granted again
+   * since.
+   *
+   * @param leading the term of that check
+   * @param checkedNanos the time of that check
+   * @return whether the lease must be revoked
    */
-  synchronized boolean isOver(long id) {
+  synchronized boolean expire(long id, long leading, long checkedNanos) {
     Deadline known = deadlines.get(id);
-    return known != null && known.over() && !uncertain.contains(id);
+    if (leading != term || known == null || !known.isDue(checkedNanos) || uncertain.contains(id)) {
+      return false;
+    }
+    deadlines.put(id, new Deadline(known.seconds(), known.nanos(), true));
+    return true;
   }
 
   /** Marks the start of a grant. No lease with this id expires until {@link #granted} is called. */

@@ -3,22 +3,29 @@ package sys.storage.raft.node.lease;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.Role;
+import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.member.Scheduler;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
- * Renews leases and revokes expired leases, while this member is the leader. Thread-safe. No method
- * blocks.
+ * Renews leases and revokes expired leases, while this member is the leader. Thread-safe. Only
+ * {@link #look} may block.
  */
 public final class Lessor {
 
@@ -28,8 +35,11 @@ public final class Lessor {
    */
   public static final long LOOK_NANOS = 250_000_000;
 
+  /** The longest time that clients get to renew, after the leader could not renew leases. */
+  private static final long LONGEST_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final Leases leases;
-  private final LongSupplier clock;
+  private final Scheduler clock;
   private final LeaseExpiryTracker deadlines = new LeaseExpiryTracker(LOOK_NANOS);
 
   /**
@@ -37,6 +47,11 @@ public final class Lessor {
    * second revocation of the same lease, which would only fill the log.
    */
   private final Map<Long, CompletableFuture<Boolean>> ending = new ConcurrentHashMap<>();
+
+  /** Whether due leases are waiting for proof that this member can renew leases. */
+  private final AtomicBoolean confirming = new AtomicBoolean();
+
+  private final AtomicLong lastTerm = new AtomicLong();
 
   /** The leases in the replicated state. */
   public interface Leases {
@@ -47,16 +62,20 @@ public final class Lessor {
     /** Returns the granted TTL of a lease in seconds, or empty if the lease does not exist. */
     OptionalLong secondsOf(long id);
 
+    /** Returns the id of the lease that a command grants, or empty for any other command. */
+    OptionalLong grantedBy(byte[] command);
+
+    /** Returns whether the reply to a grant says that the lease was created. */
+    boolean wasCreated(byte[] reply);
+
+    /** Completes with the reason why a caller may not renew a lease, or with empty. */
+    CompletableFuture<Optional<EtcdFailure.Reason>> renewalDenial(Caller caller, long id);
+
     /** Proposes the revocation of a lease. The future completes when it is executed, or fails. */
     CompletableFuture<?> revoke(RaftMember leader, long id);
   }
 
-  /**
-   * Creates a lessor.
-   *
-   * @param clock a monotonic clock, in nanoseconds
-   */
-  public Lessor(Leases leases, LongSupplier clock) {
+  public Lessor(Leases leases, Scheduler clock) {
     this.leases = leases;
     this.clock = clock;
   }
@@ -69,45 +88,77 @@ public final class Lessor {
       // starts with its full TTL when the standby is promoted.
       SortedMap<Long, Long> granted =
           member.admission().writeRefusal().isEmpty() ? leases.granted() : new TreeMap<>();
-      for (long id : deadlines.look(granted, status.term(), clock.getAsLong())) {
-        revoke(member, id);
+      long term = status.term();
+      if (lastTerm.getAndSet(term) != term) {
+        // A revocation of an earlier term may wait for an index that an idle log never reaches.
+        List.copyOf(ending.values()).forEach(revocation -> revocation.complete(false));
+      }
+      long now = clock.nanos();
+      List<Long> due = deadlines.look(granted, term, now);
+      if (!due.isEmpty() && confirming.compareAndSet(false, true)) {
+        whenAbleToRenew(member, term, () -> due.forEach(id -> revoke(member, id, term, now)));
       }
     }
   }
 
-  private void revoke(RaftMember member, long id) {
+  /**
+   * Runs the expiry after a read round, which is what a renewal waits for. A leader that cannot
+   * renew leases therefore expires none. If the round was slow, renewals may be held up on their
+   * way too, so they get as much time again.
+   */
+  private void whenAbleToRenew(RaftMember member, long term, Runnable expiry) {
+    long begin = clock.nanos();
+    var unused =
+        member
+            .read(false, Runnable::run)
+            .whenComplete(
+                (reply, _) ->
+                    clock.after(
+                        Math.min(clock.nanos() - begin, LONGEST_GRACE_NANOS),
+                        () -> {
+                          if (reply instanceof Reply.ReadReady && member.status().term() == term) {
+                            expiry.run();
+                          }
+                          confirming.set(false);
+                        }));
+  }
+
+  private void revoke(RaftMember member, long id, long term, long checkedNanos) {
     var outcome = new CompletableFuture<Boolean>();
     if (ending.putIfAbsent(id, outcome) != null) {
       return;
     }
     CompletableFuture<?> revocation =
-        deadlines.isOver(id) ? leases.revoke(member, id) : CompletableFuture.completedFuture(true);
-    var unused =
-        revocation.whenComplete(
-            (_, failure) -> {
-              // After a failure, the next check finds the lease still expired and tries again.
-              ending.remove(id);
-              outcome.complete(failure == null);
-            });
+        deadlines.expire(id, term, checkedNanos)
+            ? leases.revoke(member, id)
+            : CompletableFuture.completedFuture(true);
+    // After a failure, the next check finds the lease still expired and tries again.
+    var unused = outcome.thenRun(() -> ending.remove(id));
+    var _ = revocation.whenComplete((_, failure) -> outcome.complete(failure == null));
   }
 
   /**
    * Grants a lease. First waits for any pending revocation of an older lease with the same id, so
    * that the revocation cannot remove the new lease.
    *
-   * @param command proposes the grant; its future fails if no lease was granted
+   * @param command proposes the grant
    */
-  public <A> CompletableFuture<A> grant(long id, Supplier<CompletableFuture<A>> command) {
+  public CompletableFuture<CommandResult> grant(
+      long id, Supplier<CompletableFuture<CommandResult>> command) {
     deadlines.grants(id);
     return ending
         .getOrDefault(id, CompletableFuture.completedFuture(true))
         .thenCompose(_ -> command.get())
         .whenComplete(
-            (_, failure) ->
-                deadlines.granted(
-                    id,
-                    failure == null ? leases.secondsOf(id) : OptionalLong.empty(),
-                    clock.getAsLong()));
+            (result, _) -> {
+              boolean created =
+                  result instanceof CommandResult.Executed(long _, byte[] reply)
+                      && leases.wasCreated(reply);
+              deadlines.granted(
+                  id, created ? leases.secondsOf(id) : OptionalLong.empty(), clock.nanos());
+            })
+        // A caller that times out completes this future, which would skip the step above.
+        .copy();
   }
 
   /** Sorts leases by the time at which they will expire unless they are renewed. */
@@ -132,13 +183,13 @@ public final class Lessor {
     }
     OptionalLong seconds = leases.secondsOf(id);
     return seconds.isPresent()
-            && deadlines.renew(id, seconds.getAsLong(), member.status().term(), clock.getAsLong())
+            && deadlines.renew(id, seconds.getAsLong(), member.status().term(), clock.nanos())
         ? new RenewalResult.Renewed(seconds.getAsLong())
         : new RenewalResult.Over();
   }
 
   /** Returns a lease's remaining whole seconds, or empty if it has no deadline here yet. */
   public OptionalLong secondsLeft(long id) {
-    return deadlines.secondsLeft(id, clock.getAsLong());
+    return deadlines.secondsLeft(id, clock.nanos());
   }
 }

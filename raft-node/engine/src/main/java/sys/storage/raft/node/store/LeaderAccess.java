@@ -1,57 +1,46 @@
 package sys.storage.raft.node.store;
 
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import sys.storage.raft.node.member.CommandResult;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.core.configuration.MemberId;
 
-/** The way from a member to its leader, which may be the member itself. No method blocks. */
+/** Carries requests to the peer port of another member. No method blocks. */
 public interface LeaderAccess {
 
   /**
-   * Returns whether {@link #execute} and {@link #position} can be used: the member leads or is
-   * connected to the leader. If not, starts connecting.
-   */
-  boolean isReady(RaftMember member);
-
-  /**
-   * Has the leader replicate and execute a command.
+   * Returns the state of the connection to a member, and starts connecting if there is none. A
+   * member of another cluster refuses the connection.
    *
-   * @param command includes its user if authentication is enabled
-   * @param sender runs the write to a remote leader; all commands queued by then share a frame
+   * @param term this member's term. Each term gets a new connection, because the connection to a
+   *     former leader may have broken unnoticed
    */
-  CompletableFuture<CommandResult> execute(RaftMember member, byte[] command, Executor sender);
+  Connection to(UUID clusterId, MemberId leader, long term);
 
-  /**
-   * Asks the leader for the read index, which a linearizable read must wait for.
-   *
-   * @param lease whether the leader may rely on its lease instead of confirming its leadership with
-   *     a quorum
-   * @return {@link ReadResult.Ready} with an index that this member may not have executed yet
-   */
-  CompletableFuture<ReadResult> position(RaftMember member, boolean lease);
+  /** An open link, or the reason why there is none. */
+  sealed interface Connection {}
 
-  /** Returns whether {@link #renew} can be used. */
-  boolean forwardsRenewals(RaftMember member);
+  /** Why there is no link. */
+  enum Missing implements Connection {
+    /** The connection is being opened, or the member is unreachable. */
+    NOT_CONNECTED,
+    /** The member has answered that it takes no requests on its peer port. */
+    UNSUPPORTED
+  }
 
-  /**
-   * Has a remote leader renew a lease; see {@link Renewals}.
-   *
-   * @param sender runs the write to the leader; all renewals queued by then share a frame
-   */
-  CompletableFuture<CommandResult> renew(RaftMember member, byte[] renewal, Executor sender);
+  /** An open connection. */
+  non-sealed interface Link extends Connection {
+    /** The highest feature level that the other member supports; 0 if its release does not say. */
+    int highestLevel();
 
-  /** Sets what this member does, as the leader, with the renewals that other members send. */
-  void answerRenewals(Renewals renewals);
-
-  /**
-   * Returns whether a remote leader has recently reported that it executes a long command, and asks
-   * the leader again. Never blocks. A follower cannot infer the answer from its own work, because
-   * the leader may need much longer for the same command.
-   */
-  boolean leaderExecutesLong(RaftMember member);
-
-  /** Has a remote leader log the id of a request that this member forwards next. */
-  void announce(RaftMember member, String requestId);
+    /**
+     * Sends a request once. The other member passes the request to {@link Store#answer}.
+     *
+     * @param sender runs the write to the connection; all requests queued by then share a frame
+     * @return the response, which has the status {@link ForwardedResponse.Status#UNKNOWN} if the
+     *     connection breaks first. A frozen member never answers
+     */
+    CompletableFuture<ForwardedResponse> ask(
+        ForwardedRequest.Kind kind, byte[] payload, Executor sender);
+  }
 }

@@ -3,12 +3,15 @@ package sys.storage.raft.node.store;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadIndexBatcher;
 import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.member.Scheduler;
 
 /**
  * Determines when a member's state is fresh enough for a read, on a leader or a follower. A
@@ -16,35 +19,43 @@ import sys.storage.raft.node.member.ReadResult;
  * index. These two steps are called a round, and all waiting reads share one round.
  */
 final class ReadBarrier {
+  /** A follower that has not reached a read index in time counts as lagging for this long. */
+  private static final long LAGGING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** After a round times out, reads are forwarded to the leader for this long. */
-  private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final RetryableRefusal BEHIND =
+      new RetryableRefusal(RetryableRefusal.Why.NOT_LEADING, "this member lags behind the leader");
+
+  private static final byte[] NOTHING = {};
 
   private final RaftNode node;
-  private final LeaderAccess leader;
-  private final TimeoutSweeper roundLimit;
+  private final RouteFinder routes;
+  private final Scheduler clock;
+  private final LeaderWaits waits;
+  private final TimeoutSweeper lag;
   private final ReadIndexBatcher<ReadResult> linearizable =
-      new ReadIndexBatcher<>(() -> ask(false));
-  private final ReadIndexBatcher<ReadResult> lease = new ReadIndexBatcher<>(() -> ask(true));
-  private volatile long lateNanos = System.nanoTime() - REST_NANOS;
+      new ReadIndexBatcher<>(() -> round(ForwardedRequest.Kind.POSITION));
+  private final ReadIndexBatcher<ReadResult> lease =
+      new ReadIndexBatcher<>(() -> round(ForwardedRequest.Kind.POSITION_BY_LEASE));
+  private volatile long laggingUntilNanos;
 
   /**
-   * @param roundLimit times out a follower's round. A follower that is cut off from the leader
-   *     could otherwise wait forever to reach the read index
+   * @param lag limits a follower's wait to reach the read index, because the follower may receive
+   *     no entries
    */
-  ReadBarrier(RaftNode node, LeaderAccess leader, TimeoutSweeper roundLimit) {
-    this.roundLimit = roundLimit;
+  ReadBarrier(
+      RaftNode node, RouteFinder routes, Scheduler clock, LeaderWaits waits, TimeoutSweeper lag) {
     this.node = node;
-    this.leader = leader;
+    this.routes = routes;
+    this.clock = clock;
+    this.waits = waits;
+    this.lag = lag;
+    this.laggingUntilNanos = clock.nanos();
   }
 
-  /**
-   * Returns whether the member can answer reads itself now. A leader always can. A follower can if
-   * it is connected to the leader and no round has timed out recently.
-   */
-  boolean areHere(RaftMember member) {
-    return member.status().role() == Role.LEADER
-        || (System.nanoTime() - lateNanos > REST_NANOS && leader.isReady(member));
+  /** Returns whether the member's state is unlikely to reach a read index soon. */
+  boolean isBehind(MemberView member) {
+    Role role = member.status().role();
+    return role == Role.RETIRED || (role != Role.LEADER && clock.nanos() - laggingUntilNanos < 0);
   }
 
   /**
@@ -54,28 +65,40 @@ final class ReadBarrier {
    *     leader
    */
   CompletableFuture<ReadResult> await(RaftMember member, boolean byLease, Executor starter) {
-    if (member.status().role() == Role.LEADER) {
-      return member.readable(byLease, starter);
-    }
-    return member.readable(byLease ? lease : linearizable, starter);
+    CoreStatus status = member.status();
+    return waits.forRead(
+        status.term(),
+        status.role() == Role.LEADER
+            ? member.readable(byLease, starter)
+            : member.readable(byLease ? lease : linearizable, starter));
   }
 
-  private CompletableFuture<ReadResult> ask(boolean byLease) {
+  private CompletableFuture<ReadResult> round(ForwardedRequest.Kind kind) {
     RaftMember member = node.member().orElseThrow();
-    CompletableFuture<ReadResult> round =
-        leader.position(member, byLease).thenCompose(position -> executed(member, position));
-    roundLimit.watch(round);
-    return round.whenComplete(
-        (_, failure) -> {
-          if (failure instanceof TimeoutException) {
-            lateNanos = System.nanoTime();
-          }
-        });
+    CoreStatus status = member.status();
+    if (status.role() == Role.RETIRED
+        || !(routes.find(member, Route.Need.READ) instanceof Route.Linked route)) {
+      return CompletableFuture.completedFuture(RouteFinder.UNREACHABLE);
+    }
+    return waits
+        .forRead(
+            status.term(),
+            route.link().ask(kind, NOTHING, Runnable::run).thenApply(ForwardedResponse::toRead))
+        .thenCompose(position -> executed(member, position));
   }
 
-  private static CompletableFuture<ReadResult> executed(RaftMember member, ReadResult position) {
-    return position instanceof ReadResult.Ready(long index)
-        ? member.awaitExecuted(index).thenApply(_ -> position)
-        : CompletableFuture.completedFuture(position);
+  private CompletableFuture<ReadResult> executed(RaftMember member, ReadResult position) {
+    if (!(position instanceof ReadResult.Ready(long index))) {
+      return CompletableFuture.completedFuture(position);
+    }
+    CompletableFuture<Long> executed = member.awaitExecuted(index);
+    lag.watch(executed);
+    return executed.handle((_, failure) -> failure == null ? position : fellBehind(failure));
+  }
+
+  private ReadResult fellBehind(Throwable failure) {
+    TimeoutSweeper.requireTimeout(failure);
+    laggingUntilNanos = clock.nanos() + LAGGING_NANOS;
+    return BEHIND;
   }
 }

@@ -3,28 +3,46 @@ package sys.storage.raft.node.store;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.member.Scheduler;
 import sys.storage.raft.node.memory.MemoryAccount;
 
-/** The attempts of one request; see {@link Store#retry}. */
-record Retries<T>(
-    long sinceNanos,
-    Duration leaderWait,
-    Supplier<CompletableFuture<T>> attempt,
-    Function<Throwable, Optional<RetryableRefusal.Why>> refusal) {
-
-  private static final Executor WITHOUT_LEADER = after(10);
+/** The attempts of one request, which never overlap; see {@link Store#retry}. */
+final class Retries<T> {
+  private static final long WITHOUT_LEADER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** A busy leader is asked less often, because each attempt sends the whole request again. */
-  private static final Executor WHILE_OVERLOADED = after(50);
+  private static final long WHILE_OVERLOADED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private static Executor after(long millis) {
-    return CompletableFuture.delayedExecutor(
-        millis, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+  private final Scheduler scheduler;
+  private final LongSupplier leaderTerm;
+  private final Duration leaderWait;
+  private final Supplier<CompletableFuture<T>> attempt;
+  private final Function<Throwable, Optional<RetryableRefusal.Why>> refusal;
+  private final long firstTerm;
+  private long sinceNanos;
+  private boolean restarted;
+
+  /**
+   * @param leaderTerm the term of the known leader, or 0
+   */
+  Retries(
+      Scheduler scheduler,
+      LongSupplier leaderTerm,
+      Duration leaderWait,
+      Supplier<CompletableFuture<T>> attempt,
+      Function<Throwable, Optional<RetryableRefusal.Why>> refusal) {
+    this.scheduler = scheduler;
+    this.leaderTerm = leaderTerm;
+    this.leaderWait = leaderWait;
+    this.attempt = attempt;
+    this.refusal = refusal;
+    this.firstTerm = leaderTerm.getAsLong();
+    this.sinceNanos = scheduler.nanos();
   }
 
   CompletableFuture<T> run() {
@@ -33,13 +51,19 @@ record Retries<T>(
 
   private CompletableFuture<T> repeat(Throwable failure) {
     Optional<RetryableRefusal.Why> why = refusal.apply(failure);
+    if (!restarted && leaderTerm.getAsLong() > firstTerm) {
+      // A frozen leader may have used up the wait. Its successor must get a chance too.
+      restarted = true;
+      sinceNanos = scheduler.nanos();
+    }
     boolean overloaded = why.equals(Optional.of(RetryableRefusal.Why.OVERLOADED));
     // Large writes take turns for as long as a request waits for memory.
     Duration limit = overloaded ? MemoryAccount.PATIENCE : leaderWait;
-    if (why.isEmpty() || System.nanoTime() - sinceNanos >= limit.toNanos()) {
+    if (why.isEmpty() || scheduler.nanos() - sinceNanos >= limit.toNanos()) {
       return CompletableFuture.failedFuture(failure);
     }
+    long pause = overloaded ? WHILE_OVERLOADED_NANOS : WITHOUT_LEADER_NANOS;
     return CompletableFuture.completedFuture(this)
-        .thenComposeAsync(Retries::run, overloaded ? WHILE_OVERLOADED : WITHOUT_LEADER);
+        .thenComposeAsync(Retries::run, task -> scheduler.after(pause, task));
   }
 }

@@ -1,17 +1,21 @@
 package sys.storage.raft.node.store;
 
+import com.google.common.primitives.Longs;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Role;
+import sys.storage.raft.node.lease.Lessor;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.LocalOperations;
 import sys.storage.raft.node.member.NodeView;
@@ -19,15 +23,21 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.member.Scheduler;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.Share;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.CommandWithCaller;
 
 /**
  * Executes commands and makes reads linearizable, on any member. A follower sends a command to the
  * leader, and answers only after the follower itself has executed the command too. The next read or
- * watch on that follower therefore sees the write. Thread-safe.
+ * watch on that follower therefore sees the write.
+ *
+ * <p>Each method makes one attempt, and refuses if the leader cannot be reached. {@link #retry}
+ * repeats refused attempts. Thread-safe.
  */
 public final class Store implements AutoCloseable {
 
@@ -45,14 +55,22 @@ public final class Store implements AutoCloseable {
   /** Leaves room for small requests. */
   private static final double FORWARDED_FILL = 0.9;
 
+  private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final RaftNode node;
-  private final LeaderAccess leader;
+  private final Scheduler scheduler;
   private final MemoryAccount account;
+  private final Lessor.Leases leases;
+  private final Lessor lessor;
+  private final RouteFinder routes;
+  private final LeaderActivity activity;
+  private final LeaderWaits waits;
+  private final LeaderService asLeader;
   private final ReadBarrier reads;
-  private final AtomicLong lastApplied = new AtomicLong();
-  private final TimeoutSweeper limit;
   private final TimeoutSweeper catchUp;
-  private final TimeoutSweeper lag = new TimeoutSweeper(LAG_MILLIS, () -> false);
+  private final TimeoutSweeper lag;
+  private final AtomicLong lastApplied = new AtomicLong();
+  private volatile boolean closed;
 
   /**
    * What a follower does when the leader has executed a write, but the follower lags too far behind
@@ -68,13 +86,47 @@ public final class Store implements AutoCloseable {
     FAIL
   }
 
-  public Store(RaftNode node, LeaderAccess leader, MemoryAccount account) {
-    this.account = account;
+  /** Creates a store. {@link #start} starts its periodic work. */
+  public Store(
+      RaftNode node,
+      LeaderAccess access,
+      Lessor.Leases leases,
+      Queries queries,
+      Scheduler scheduler,
+      MemoryAccount account) {
     this.node = node;
-    this.leader = leader;
-    this.limit = new TimeoutSweeper(TIMEOUT_MILLIS, () -> executesLong() || leaderExecutesLong());
-    this.catchUp = new TimeoutSweeper(TIMEOUT_MILLIS, () -> hasAdvanced() || executesLong());
-    this.reads = new ReadBarrier(node, leader, lag);
+    this.scheduler = scheduler;
+    this.account = account;
+    this.leases = leases;
+    this.lessor = new Lessor(leases, scheduler);
+    this.routes = new RouteFinder(access);
+    this.activity = new LeaderActivity(routes, scheduler);
+    this.waits = new LeaderWaits(node, scheduler, () -> executesLong() || leaderExecutesLong());
+    this.asLeader = new LeaderService(leases, lessor, queries, waits, account);
+    this.catchUp =
+        new TimeoutSweeper(scheduler, TIMEOUT_MILLIS, () -> hasAdvanced() || executesLong());
+    this.lag = new TimeoutSweeper(scheduler, LAG_MILLIS, () -> false);
+    this.reads = new ReadBarrier(node, routes, scheduler, waits, lag);
+  }
+
+  /**
+   * Starts to expire leases while this member leads, and otherwise to keep a link to the leader.
+   */
+  public void start() {
+    every(Lessor.LOOK_NANOS, lessor::look);
+    // Only sending reveals that a connection has broken.
+    every(KEEP_ALIVE_NANOS, activity::poll);
+  }
+
+  private void every(long nanos, Consumer<RaftMember> work) {
+    scheduler.after(
+        nanos,
+        () -> {
+          if (!closed) {
+            node.member().ifPresent(work);
+            every(nanos, work);
+          }
+        });
   }
 
   private boolean executesLong() {
@@ -82,7 +134,8 @@ public final class Store implements AutoCloseable {
   }
 
   private boolean leaderExecutesLong() {
-    return node.member().filter(leader::leaderExecutesLong).isPresent();
+    node.member().ifPresent(activity::poll);
+    return activity.executesLong();
   }
 
   /** Returns whether this member has applied entries since the previous call. */
@@ -91,20 +144,21 @@ public final class Store implements AutoCloseable {
     return lastApplied.getAndSet(applied) < applied;
   }
 
-  /**
-   * Returns whether {@link #execute} can be used, which requires that this member leads or is
-   * connected to the leader. If there is no connection, this call starts opening one.
-   */
-  public boolean takesCommands() {
-    return node.member().filter(leader::isReady).isPresent();
+  /** Returns how a request can reach the leader now. Starts connecting if there is no link. */
+  public Route route(Route.Need need) {
+    Optional<RaftMember> member = node.member();
+    return member.isEmpty()
+        ? new Route.Unreachable()
+        : routes.find(
+            member.get(), need == Route.Need.READ && isBehind() ? Route.Need.QUERY : need);
   }
 
   /**
-   * Starts connecting to the leader if necessary, so that a later command need not wait. An open
-   * connection gets a request, because only sending reveals that a connection has broken.
+   * Returns whether this member lags or was removed. A linearizable read should then be a {@link
+   * #query}, because {@link #readable} would probably fail.
    */
-  public void connect() {
-    var unused = takesCommands() && leaderExecutesLong();
+  public boolean isBehind() {
+    return node.member().filter(reads::isBehind).isPresent();
   }
 
   public NodeView node() {
@@ -122,14 +176,18 @@ public final class Store implements AutoCloseable {
 
   /** Lets the leader log the id of the request that follows. Does nothing on the leader. */
   public void announce(String requestId) {
-    node.member().ifPresent(member -> leader.announce(member, requestId));
+    if (route(Route.Need.RENEWAL) instanceof Route.Linked route) {
+      byte[] id = requestId.getBytes(StandardCharsets.US_ASCII);
+      var unused = route.link().ask(ForwardedRequest.Kind.REQUEST_ID, id, Runnable::run);
+    }
   }
 
   /**
    * Repeats a request while the cluster has no leader, or while its leader is overloaded. The first
-   * attempt runs on the calling thread, and each later one on a virtual thread.
+   * attempt runs on the calling thread, and each later one as a task of the scheduler.
    *
-   * @param leaderWait how long the request waits for a leader
+   * @param leaderWait how long the request waits for a leader. The first change of leader restarts
+   *     this time
    * @param refusal returns why an attempt was refused, or empty if it must not be repeated
    * @return the outcome of the last attempt
    */
@@ -137,12 +195,7 @@ public final class Store implements AutoCloseable {
       Duration leaderWait,
       Supplier<CompletableFuture<T>> attempt,
       Function<Throwable, Optional<RetryableRefusal.Why>> refusal) {
-    return new Retries<>(System.nanoTime(), leaderWait, attempt, refusal).run();
-  }
-
-  /** Returns whether {@link #readable} can be used. */
-  public boolean answersReads() {
-    return node.member().filter(reads::areHere).isPresent();
+    return new Retries<>(scheduler, waits::leaderTerm, leaderWait, attempt, refusal).run();
   }
 
   /**
@@ -181,20 +234,55 @@ public final class Store implements AutoCloseable {
       return CompletableFuture.completedFuture(receive.apply(noMember()));
     }
     RaftMember member = node.member().get();
-    boolean leads = member.status().role() == Role.LEADER;
-    CompletableFuture<Received<T>> result =
-        leader.execute(member, command, eventLoop).thenApply(end -> Received.of(end, receive));
-    limit.watch(result);
-    if (!leads && whenBehind == WhenBehind.ANSWER && command.length > Payload.TINY_BYTES) {
-      chargeUntilExecuted(command.length, result.thenApply(Received::index));
+    long term = member.status().term();
+    Route route =
+        routes.find(
+            member, leases.grantedBy(command).isPresent() ? Route.Need.GRANT : Route.Need.COMMAND);
+    return switch (route) {
+      case Route.Local _ ->
+          waits.forWrite(term, asLeader.execute(member, command)).thenApply(receive);
+      case Route.Linked linked ->
+          afterOwnExecution(
+              waits
+                  .forWrite(term, forward(member, linked, command, eventLoop))
+                  .thenApply(end -> Received.of(learned(linked, end), receive)),
+              command.length,
+              whenBehind);
+      case Route.EarlierRelease _, Route.Unreachable _ ->
+          CompletableFuture.completedFuture(receive.apply(RouteFinder.UNREACHABLE));
+    };
+  }
+
+  private static CompletableFuture<CommandResult> forward(
+      RaftMember member, Route.Linked route, byte[] command, Executor eventLoop) {
+    return route
+        .link()
+        .ask(ForwardedRequest.Kind.EXECUTE, command, eventLoop)
+        .thenApply(
+            answer -> {
+              if (answer.status() == ForwardedResponse.Status.EXECUTED) {
+                // The follower need not wait for the leader's next message to execute the command.
+                member.post(new Event.KnownCommitted(answer.index(), answer.term()));
+              }
+              return answer.toCommand();
+            });
+  }
+
+  private CommandResult learned(Route.Linked route, CommandResult result) {
+    routes.learn(route.leader(), result);
+    return result;
+  }
+
+  private <T> CompletableFuture<T> afterOwnExecution(
+      CompletableFuture<Received<T>> result, int commandBytes, WhenBehind whenBehind) {
+    if (whenBehind == WhenBehind.ANSWER && commandBytes > Payload.TINY_BYTES) {
+      chargeUntilExecuted(commandBytes, result.thenApply(Received::index));
     }
-    return result
-        .exceptionally(failure -> Received.of(late(failure), receive))
-        .thenCompose(
-            end ->
-                leads || end.index() == 0
-                    ? CompletableFuture.completedFuture(end.value())
-                    : executedHere(end.index(), whenBehind).thenApply(_ -> end.value()));
+    return result.thenCompose(
+        end ->
+            end.index() == 0
+                ? CompletableFuture.completedFuture(end.value())
+                : executedHere(end.index(), whenBehind).thenApply(_ -> end.value()));
   }
 
   /**
@@ -213,26 +301,76 @@ public final class Store implements AutoCloseable {
     }
   }
 
-  /** Times out a call that the leader handles. The leader's own timeout expires first. */
+  /** Times out a call to a leader of an earlier release. The leader's own timeout expires first. */
   public void timeOutForwarded(CompletableFuture<?> call) {
-    limit.watch(call, TimeUnit.SECONDS.toNanos(2));
+    waits.failLate(running().status().term(), call, TimeUnit.SECONDS.toNanos(2));
   }
 
-  /** Returns whether {@link #renew} can be used, which requires a remote leader that offers it. */
-  public boolean forwardsRenewals() {
-    return node.member().filter(leader::forwardsRenewals).isPresent();
+  /**
+   * Has the leader reset a lease to its full TTL. The renewals of one pass of the event loop share
+   * a frame and a confirmation of the leader.
+   *
+   * @return a refusal, or the reply with a {@code LeaseKeepAliveResponse}; never an unknown outcome
+   */
+  public CompletableFuture<CommandResult> renew(Caller caller, long id, Executor eventLoop) {
+    return askRepeatable(
+        Route.Need.RENEWAL,
+        leader -> asLeader.renew(leader, caller, id, eventLoop),
+        link ->
+            link.ask(
+                ForwardedRequest.Kind.RENEW,
+                CommandWithCaller.encode(caller, Longs.toByteArray(id)),
+                eventLoop));
   }
 
-  /** Has the remote leader renew a lease; see {@link LeaderAccess#renew}. */
-  public CompletableFuture<CommandResult> renew(byte[] renewal, Executor eventLoop) {
-    CompletableFuture<CommandResult> result = leader.renew(running(), renewal, eventLoop);
-    limit.watch(result);
-    return result.exceptionally(Store::late);
+  /**
+   * Has the leader answer an encoded query from its state.
+   *
+   * @return a refusal, or the reply of {@link Queries#answer}; never an unknown outcome
+   */
+  public CompletableFuture<CommandResult> query(byte[] query) {
+    return askRepeatable(
+        Route.Need.QUERY,
+        leader -> asLeader.query(leader, query, false),
+        link -> link.ask(ForwardedRequest.Kind.QUERY, query, Runnable::run));
   }
 
-  /** Sets what this member does, as the leader, with the renewals that other members send. */
-  public void answerRenewals(Renewals renewals) {
-    leader.answerRenewals(renewals);
+  /** Answers a query on this member. A follower refuses a query that must be linearizable. */
+  public CompletableFuture<CommandResult> queryHere(byte[] query) {
+    return asLeader.query(running(), query, false);
+  }
+
+  private CompletableFuture<CommandResult> askRepeatable(
+      Route.Need need,
+      Function<RaftMember, CompletableFuture<CommandResult>> local,
+      Function<LeaderAccess.Link, CompletableFuture<ForwardedResponse>> remote) {
+    if (node.member().isEmpty()) {
+      return CompletableFuture.completedFuture(noMember());
+    }
+    RaftMember member = running();
+    long term = member.status().term();
+    return switch (routes.find(member, need)) {
+      case Route.Local _ -> waits.forRepeatable(term, local.apply(member));
+      case Route.Linked linked ->
+          waits
+              .forRepeatable(
+                  term, remote.apply(linked.link()).thenApply(ForwardedResponse::toCommand))
+              .thenApply(result -> learned(linked, result));
+      case Route.EarlierRelease _, Route.Unreachable _ ->
+          CompletableFuture.completedFuture(RouteFinder.UNREACHABLE);
+    };
+  }
+
+  /**
+   * Answers a request that another member has sent to this member as its leader. The request is
+   * never forwarded again.
+   *
+   * @param starter lets the requests of one frame share a confirmation of the leader
+   */
+  public CompletableFuture<ForwardedResponse> answer(ForwardedRequest request, Executor starter) {
+    return node.member().isEmpty()
+        ? CompletableFuture.completedFuture(ForwardedResponse.of(request.id(), noMember()))
+        : asLeader.answer(running(), request, starter);
   }
 
   /**
@@ -267,30 +405,6 @@ public final class Store implements AutoCloseable {
         yield executed.exceptionally(_ -> index);
       }
     };
-  }
-
-  private static CommandResult late(Throwable failure) {
-    requireTimeout(failure);
-    return new CommandResult.Unknown(
-        "the write was not committed within %d ms; it may still be committed"
-            .formatted(TIMEOUT_MILLIS));
-  }
-
-  private static ReadResult unconfirmed(Throwable failure) {
-    requireTimeout(failure);
-    return new RetryableRefusal(
-        RetryableRefusal.Why.NOT_LEADING, "no majority has confirmed the leader in time");
-  }
-
-  /** Rethrows any failure other than a timeout. */
-  private static void requireTimeout(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    if (!(cause instanceof TimeoutException)) {
-      throw new CompletionException(cause);
-    }
   }
 
   /**
@@ -335,9 +449,7 @@ public final class Store implements AutoCloseable {
     if (node.member().isEmpty()) {
       return CompletableFuture.completedFuture(noMember());
     }
-    CompletableFuture<ReadResult> readable = reads.await(node.member().get(), lease, eventLoop);
-    limit.watch(readable);
-    return readable.exceptionally(Store::unconfirmed);
+    return reads.await(running(), lease, eventLoop);
   }
 
   private RetryableRefusal noMember() {
@@ -348,8 +460,6 @@ public final class Store implements AutoCloseable {
 
   @Override
   public void close() {
-    limit.close();
-    catchUp.close();
-    lag.close();
+    closed = true;
   }
 }

@@ -30,10 +30,20 @@ class LeaseExpiryTrackerTest {
     granted.put(7L, 5L);
     pass(5 * SECOND);
     assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(deadlines.expire(7, TERM, now)).isTrue();
     assertThat(deadlines.renew(7, 5, TERM, now)).as("its end is on its way").isFalse();
 
     granted.clear();
     assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+  }
+
+  @Test
+  void aRenewalSavesALeaseThatIsDueButHasNotExpired() {
+    granted.put(7L, 5L);
+    pass(5 * SECOND);
+    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(deadlines.renew(7, 5, TERM, now + SECOND)).isTrue();
+    assertThat(deadlines.expire(7, TERM, now)).isFalse();
   }
 
   @Test
@@ -76,7 +86,7 @@ class LeaseExpiryTrackerTest {
 
     deadlines.grants(7);
     deadlines.granted(7, OptionalLong.of(5), now);
-    assertThat(deadlines.isOver(7)).isFalse();
+    assertThat(deadlines.expire(7, TERM, now)).isFalse();
     assertThat(deadlines.look(granted, TERM, now)).isEmpty();
   }
 
@@ -117,6 +127,7 @@ class LeaseExpiryTrackerTest {
     granted.put(7L, 5L);
     pass(5 * SECOND);
     assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(deadlines.expire(7, TERM, now)).isTrue();
     assertThat(deadlines.renew(7, 5, TERM + 2, now)).isTrue();
     assertThat(deadlines.look(granted, TERM + 2, now)).isEmpty();
   }

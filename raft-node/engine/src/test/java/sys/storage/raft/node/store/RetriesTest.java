@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.node.member.RetryableRefusal.Why;
@@ -21,10 +22,31 @@ class RetriesTest {
             attempts.incrementAndGet() < 3
                 ? CompletableFuture.failedFuture(new IOException())
                 : CompletableFuture.completedFuture(3);
-    return new Retries<>(System.nanoTime(), leaderWait, attempt, _ -> refusal)
-        .run()
-        .exceptionally(_ -> attempts.get())
-        .join();
+    var clock = new ManualScheduler();
+    CompletableFuture<Integer> result =
+        new Retries<>(clock, () -> 1, leaderWait, attempt, _ -> refusal).run();
+    clock.pass(Duration.ofSeconds(1));
+    return result.exceptionally(_ -> attempts.get()).resultNow();
+  }
+
+  @Test
+  void aNewLeaderIsAskedAfterAFrozenLeaderHasUsedUpTheWait() {
+    var clock = new ManualScheduler();
+    var term = new AtomicLong(1);
+    var frozen = new CompletableFuture<String>();
+    CompletableFuture<String> result =
+        new Retries<>(
+                clock,
+                term::get,
+                Duration.ofSeconds(1),
+                () -> term.get() == 1 ? frozen : CompletableFuture.completedFuture("answered"),
+                _ -> Optional.of(Why.NOT_LEADING))
+            .run();
+    clock.pass(Duration.ofSeconds(2));
+    term.set(2);
+    frozen.completeExceptionally(new IOException());
+    clock.pass(Duration.ofSeconds(1));
+    assertThat(result).isCompletedWithValue("answered");
   }
 
   @Test

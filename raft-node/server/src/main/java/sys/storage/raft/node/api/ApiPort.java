@@ -57,6 +57,7 @@ public final class ApiPort implements AutoCloseable {
       Passwords passwords,
       PeerAddresses addresses,
       NodeHttpClient calls,
+      RequestRelay relay,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
       MemoryAccount account,
@@ -69,9 +70,7 @@ public final class ApiPort implements AutoCloseable {
     NodeView node = cluster.store().node();
     KeyValueState state = cluster.state();
     Store store = cluster.store();
-    var storeCalls = new BlockingStore(store);
-    var forwarder = new HttpLeaderForwarder(node.self().name(), calls, storeCalls);
-    var router = new LeaderRouter(node, state, addresses, forwarder, store, storeCalls);
+    var router = new LeaderRouter(node, state, addresses, relay, store, new BlockingStore(store));
     watch = new WatchRoute(router, account);
     page = new WebPageRoutes(member, new ClusterFeed(member, node.self(), addresses, calls));
     RequestMetrics.watches(metrics.registry(), "http", watch::open);

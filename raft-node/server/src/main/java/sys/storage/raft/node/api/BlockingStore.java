@@ -11,6 +11,7 @@ import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.query.QueryRequest;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.Outcome;
@@ -55,13 +56,13 @@ final class BlockingStore {
     }
   }
 
-  /**
-   * Waits until this member has executed a write that the leader has acknowledged, so that the next
-   * read or watch on this member sees the write. Gives up after a short time if this member is far
-   * behind.
-   */
-  void awaitExecuted(long index) {
-    var unused = await(store.executedHere(index, WhenBehind.ANSWER), true);
+  /** Returns the leader's reply to a query. */
+  byte[] query(QueryRequest query) throws RefusedException {
+    return switch (await(store.query(query.encode()), false)) {
+      case CommandResult.Executed(long _, byte[] reply) -> reply;
+      case CommandResult.Unknown(String why) -> throw ProblemException.noLeader(why);
+      case RetryableRefusal notNow -> throw refused(notNow);
+    };
   }
 
   private static RefusedException refused(RetryableRefusal notNow) {

@@ -16,6 +16,7 @@ import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 
@@ -135,8 +136,8 @@ final class FastPathKvHandler extends FastPathHandler {
     }
     return simple.mayForward()
         && (simple.method() == SimpleKvRequest.Method.GET
-            ? store.answersReads()
-            : store.takesCommands());
+            ? !store.isBehind() && store.route(Route.Need.READ).isOpen()
+            : store.route(Route.Need.COMMAND).isOpen());
   }
 
   /**

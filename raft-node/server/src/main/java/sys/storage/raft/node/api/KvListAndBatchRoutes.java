@@ -10,12 +10,9 @@ import java.util.OptionalLong;
 import sys.storage.raft.client.kv.BatchOperation;
 import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestBodyReader;
-import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangePage;
 import sys.storage.raft.node.state.RangeQuery;
 import sys.storage.raft.node.state.StateReadResult;
@@ -47,7 +44,7 @@ final class KvListAndBatchRoutes {
   private void page(Context ctx) {
     RequestParser.checkParameters(ctx, "prefix", "after", "limit", "revision", "consistency");
     RangeQuery query = query(ctx);
-    router.read(ctx, (state, stale) -> answer(ctx, state, query, stale));
+    router.read(ctx, (keys, stale) -> answer(ctx, keys.page(query), stale));
   }
 
   private static RangeQuery query(Context ctx) {
@@ -70,9 +67,8 @@ final class KvListAndBatchRoutes {
         revision);
   }
 
-  private static void answer(Context ctx, KeyValueState state, RangeQuery query, boolean stale) {
-    RequestAuth.of(ctx).requireRead(ctx, query.prefix());
-    switch (RequestMemory.of(ctx).read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)) {
+  private static void answer(Context ctx, StateReadResult<RangePage> read, boolean stale) {
+    switch (read) {
       case StateReadResult.Found<RangePage>(RangePage page, long revision, long index) -> {
         KvResponseWriter.position(ctx, index, revision);
         KvResponseWriter.json(ctx, new KeyValueJson.Range(page, revision, index, stale));

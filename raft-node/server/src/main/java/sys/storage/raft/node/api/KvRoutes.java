@@ -9,12 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestBodyReader;
-import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -75,7 +72,7 @@ final class KvRoutes {
             WriteExecutor.execute(
                 ctx,
                 router.store(),
-                preconditions.ofWrite(router.store(), router.state(), key),
+                preconditions.ofWrite(key, () -> router.freshKeys(ctx, false).revisionOf(key)),
                 operations,
                 done ->
                     new KvReply.Written(key.toString(), done.outcome().revision(), done.index())));
@@ -128,14 +125,16 @@ final class KvRoutes {
     RequestParser.checkParameters(ctx, "consistency");
     Key key = RequestParser.pathKey(ctx);
     var preconditions = Preconditions.of(ctx);
-    router.read(ctx, (state, stale) -> answer(ctx, state, key, preconditions, stale));
+    router.read(ctx, (keys, stale) -> answer(ctx, keys.get(key), key, preconditions, stale));
   }
 
   private static void answer(
-      Context ctx, KeyValueState state, Key key, Preconditions preconditions, boolean stale) {
-    RequestAuth.of(ctx).requireRead(ctx, key);
-    StateReadResult.Found<Optional<KeyValue>> read =
-        RequestMemory.of(ctx).read(() -> state.get(key), KvRoutes::valueBytes);
+      Context ctx,
+      StateReadResult.Found<Optional<KeyValue>> read,
+      Key key,
+      Preconditions preconditions,
+      boolean stale) {
+
     KvResponseWriter.position(ctx, read.appliedIndex(), read.revision());
     KeyValue found = read.value().orElseThrow(() -> absent(key, read));
     boolean wanted = preconditions.allowRead(found);
@@ -178,7 +177,7 @@ final class KvRoutes {
             WriteExecutor.execute(
                 ctx,
                 router.store(),
-                preconditions.ofWrite(router.store(), router.state(), key),
+                preconditions.ofWrite(key, () -> router.freshKeys(ctx, false).revisionOf(key)),
                 operations,
                 done ->
                     new KvReply.Deleted(

@@ -4,13 +4,12 @@ import com.google.common.base.Throwables;
 import io.javalin.http.Context;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
@@ -26,14 +25,13 @@ import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**
- * Decides where a request runs. The request runs on this member if the {@link Store} can carry it
- * out, which requires that this member leads or is connected to the leader. Otherwise the router
- * forwards the request to the leader's HTTP API, for at most one hop. While no leader is known, the
- * router waits briefly for an election to finish.
+ * Runs an HTTP request on the {@link Route} that the {@link Store} chooses. While there is no
+ * route, the request waits briefly for an election or a connection.
  */
 final class LeaderRouter {
 
@@ -46,12 +44,13 @@ final class LeaderRouter {
   /** The limit on pending operations: one per connection. */
   private static final int MAX_OPERATIONS = ProcessLimits.ofThisProcess().connectionsPerPort();
 
+  private static final String REASON = "X-Raft-Reason";
   private static final byte[] NO_BODY = new byte[0];
 
   private final NodeView node;
   private final KeyValueState state;
   private final PeerAddresses addresses;
-  private final HttpLeaderForwarder forwarder;
+  private final RequestRelay relay;
   private final Store store;
   private final BlockingStore calls;
   private final Semaphore slots = new Semaphore(MAX_OPERATIONS);
@@ -63,13 +62,13 @@ final class LeaderRouter {
       NodeView node,
       KeyValueState state,
       PeerAddresses addresses,
-      HttpLeaderForwarder forwarder,
+      RequestRelay relay,
       Store store,
       BlockingStore calls) {
     this.node = node;
     this.state = state;
     this.addresses = addresses;
-    this.forwarder = forwarder;
+    this.relay = relay;
     this.store = store;
     this.calls = calls;
   }
@@ -80,13 +79,13 @@ final class LeaderRouter {
     void run() throws RefusedException;
   }
 
-  /** Answers a read from the state of a member; writes the response. */
+  /** Answers a read; writes the response. */
   @FunctionalInterface
   interface Reading {
     /**
      * @param stale whether the member may lack the latest writes
      */
-    void answer(KeyValueState state, boolean stale);
+    void answer(KeyReader keys, boolean stale) throws RefusedException;
   }
 
   /**
@@ -97,34 +96,48 @@ final class LeaderRouter {
     // An intermediate cache would break the consistency guarantee.
     ctx.header("Cache-Control", "no-store");
     switch (RequestParser.consistency(ctx)) {
-      case LOCAL -> here(ctx, NO_BODY, false, _ -> reading.answer(state, true));
+      case LOCAL -> readStale(ctx, reading);
       case LINEARIZABLE -> readFresh(ctx, reading, false);
       case LEASE -> readFresh(ctx, reading, true);
     }
   }
 
   private void readFresh(Context ctx, Reading reading, boolean lease) {
-    route(
-        ctx,
-        NO_BODY,
-        false,
-        () -> {
-          calls.awaitReadable(lease);
-          reading.answer(state, false);
-        });
+    route(ctx, NO_BODY, false, () -> reading.answer(freshKeys(ctx, lease), false));
+  }
+
+  /** Returns a reader that sees every acknowledged write. */
+  KeyReader freshKeys(Context ctx, boolean lease) throws RefusedException {
+    if (store.isBehind() && store.route(Route.Need.QUERY).isOpen()) {
+      return new KeyReader.AtLeader(ctx, calls);
+    }
+    calls.awaitReadable(lease);
+    return new KeyReader.Local(ctx, state);
   }
 
   /**
-   * Answers the request on this member, whether or not it is the leader. Only a member that was
-   * removed from the cluster forwards the request instead, because its state is no longer updated.
+   * Reads this member's state as it is. Only a removed member asks the leader instead, because its
+   * state is no longer updated.
    */
-  void here(Context ctx, byte[] body, boolean changesState, Consumer<MemberView> answer) {
-    MemberView member = present();
-    if (member.status().role() == Role.RETIRED) {
-      route(ctx, body, changesState, () -> answer.accept(member()));
-    } else {
-      answer.accept(member);
+  void readStale(Context ctx, Reading reading) {
+    if (present().status().role() == Role.RETIRED) {
+      route(ctx, NO_BODY, false, () -> reading.answer(freshKeys(ctx, false), true));
+      return;
     }
+    try {
+      reading.answer(new KeyReader.Local(ctx, state), true);
+    } catch (RefusedException impossible) {
+      throw new IllegalStateException("a local read has asked the leader", impossible);
+    }
+  }
+
+  /** Returns the member that takes this member's writes now. */
+  MemberId leader() throws RefusedException {
+    return switch (store.route(Route.Need.COMMAND)) {
+      case Route.Local _ -> node.self();
+      case Route.Linked route -> route.leader();
+      case Route.EarlierRelease _, Route.Unreachable _ -> throw noAnswer();
+    };
   }
 
   /**
@@ -153,8 +166,13 @@ final class LeaderRouter {
     try {
       retry(LEADER_WAIT, changesState, () -> attempt(ctx, body, changesState, operation));
     } catch (RefusedException _) {
-      var unused = member(); // Throws a more specific error if this member was removed.
-      throw elsewhere(Optional.empty());
+      // member() throws a more specific error if this member was removed.
+      throw member()
+          .status()
+          .leader()
+          .filter(it -> !it.equals(node.self()))
+          .map(this::unreachable)
+          .orElseGet(() -> elsewhere(Optional.empty()));
     }
   }
 
@@ -198,32 +216,36 @@ final class LeaderRouter {
       Context ctx, byte[] body, boolean changesState, Operation operation) {
     boolean mayForward = mayForward(ctx);
     CoreStatus status = (mayForward ? present() : member()).status();
-    if (status.role() == Role.LEADER
-        || (mayForward && (changesState ? store.takesCommands() : store.answersReads()))) {
-      return runHere(ctx, operation);
-    }
-    if (!mayForward) {
+    Route route = store.route(changesState ? Route.Need.COMMAND : Route.Need.READ);
+    if (!mayForward && !(route instanceof Route.Local)) {
       throw elsewhere(status.leader().map(addresses::client));
     }
-    for (MemberId other : whoMayKnow(status)) {
-      if (forwarder.forward(ctx, addresses.client(other), body, changesState)) {
-        return CompletableFuture.completedFuture(true);
-      }
-    }
-    return CompletableFuture.failedFuture(
-        new RefusedException(RetryableRefusal.Why.NOT_LEADING, "no leader has answered"));
+    return switch (route) {
+      case Route.Local _, Route.Linked _ -> runHere(ctx, operation);
+      case Route.EarlierRelease(List<MemberId> candidates) ->
+          candidates.stream()
+                  .anyMatch(it -> relay.forward(ctx, addresses.client(it), body, changesState))
+              ? CompletableFuture.completedFuture(true)
+              : CompletableFuture.failedFuture(noAnswer());
+      case Route.Unreachable _ -> CompletableFuture.failedFuture(noAnswer());
+    };
+  }
+
+  private static RefusedException noAnswer() {
+    return new RefusedException(RetryableRefusal.Why.NOT_LEADING, "no leader has answered");
   }
 
   private CompletableFuture<Boolean> runHere(Context ctx, Operation operation) {
     if (RequestLog.isOn()) {
       store.announce(RequestId.of(ctx));
     }
+    ctx.removeHeader(REASON); // An earlier attempt may have been refused.
     try {
       operation.run();
       return CompletableFuture.completedFuture(true);
     } catch (RefusedException refused) {
       if (!refused.isOverload()) {
-        ctx.header("X-Raft-Reason", String.valueOf(refused.getMessage()));
+        ctx.header(REASON, String.valueOf(refused.getMessage()));
       }
       return CompletableFuture.failedFuture(refused);
     }
@@ -233,21 +255,6 @@ final class LeaderRouter {
   private static boolean mayForward(Context ctx) {
     return !RequestParser.flag(ctx, KvHeaders.NO_FORWARD)
         && RequestParser.header(ctx, KvHeaders.FORWARDED).isEmpty();
-  }
-
-  /**
-   * Returns the members to forward to, normally just the leader. A removed member still receives
-   * requests from the Kubernetes Service for a short time, but no longer learns who leads. Such a
-   * member therefore tries all the voters that it last knew. One of them is the leader, unless all
-   * have been replaced.
-   */
-  private Collection<MemberId> whoMayKnow(CoreStatus status) {
-    if (status.role() != Role.RETIRED) {
-      return status.leader().stream().toList();
-    }
-    return status.configuration().voters().stream()
-        .filter(voter -> !voter.equals(node.self()))
-        .toList();
   }
 
   /**
@@ -290,6 +297,12 @@ final class LeaderRouter {
                             node.self().name()
                                 + " belongs to no cluster yet: send the request to a current"
                                 + " member")));
+  }
+
+  private ProblemException unreachable(MemberId leader) {
+    return ProblemException.noLeader(
+        "%s got no answer from the leader %s on its peer port: retry, or ask another member"
+            .formatted(node.self().name(), leader.name()));
   }
 
   private ProblemException elsewhere(Optional<URI> leader) {

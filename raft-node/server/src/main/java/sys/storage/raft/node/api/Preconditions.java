@@ -11,7 +11,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Condition;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -101,26 +100,28 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
             .formatted(header, text));
   }
 
+  /** Reads the key's latest revision, which is 0 if the key is absent. */
+  @FunctionalInterface
+  interface CurrentRevision {
+    long read() throws RefusedException;
+  }
+
   /**
    * Returns the conditions that must hold when a write executes. Even a condition that is certain
    * to fail is submitted to the state machine instead of being rejected here, because the write may
    * be a retry of one that has already succeeded, and only the state machine knows that earlier
    * outcome.
-   *
-   * @param store used to bring {@code state} up to date before the key's revision is read
-   * @param state this member's state machine
    */
-  List<Condition> ofWrite(BlockingStore store, KeyValueState state, Key key)
-      throws RefusedException {
+  List<Condition> ofWrite(Key key, CurrentRevision current) throws RefusedException {
     var conditions = new ArrayList<Condition>();
     if (match.isPresent()) {
-      conditions.add(matching(match.get(), store, state, key));
+      conditions.add(matching(match.get(), key, current));
     }
     if (noneMatch.isPresent()) {
       if (noneMatch.get().any()) {
         conditions.add(new Condition.Absent(key));
       } else if (!noneMatch.get().revisions().isEmpty()
-          && noneMatch.get().revisions().contains(revisionNow(store, state, key))) {
+          && noneMatch.get().revisions().contains(current.read())) {
         // The key's current revision is listed, so the write must fail unless the key is deleted
         // first. If the current revision is not listed, no condition is needed: revisions are never
         // reused, so the key cannot return to a listed one.
@@ -130,7 +131,7 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
     return conditions;
   }
 
-  private static Condition matching(Tags tags, BlockingStore store, KeyValueState state, Key key)
+  private static Condition matching(Tags tags, Key key, CurrentRevision current)
       throws RefusedException {
     if (tags.any()) {
       return new Condition.Exists(key);
@@ -140,16 +141,10 @@ record Preconditions(Optional<Tags> match, Optional<Tags> noneMatch) {
     }
     long revision = tags.strong().last();
     if (tags.strong().size() > 1) {
-      long now = revisionNow(store, state, key);
+      long now = current.read();
       revision = tags.strong().contains(now) ? now : revision;
     }
     return new Condition.ModRevisionIs(key, revision);
-  }
-
-  private static long revisionNow(BlockingStore store, KeyValueState state, Key key)
-      throws RefusedException {
-    store.awaitReadable(false);
-    return state.get(key).value().map(KeyValue::modRevision).orElse(0L);
   }
 
   /**

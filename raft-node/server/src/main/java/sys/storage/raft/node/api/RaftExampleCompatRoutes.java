@@ -13,13 +13,10 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.http.HttpRoute;
-import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestBodyReader;
-import sys.storage.raft.node.http.RequestMemory;
 import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangePage;
 import sys.storage.raft.node.state.RangeQuery;
 import sys.storage.raft.node.state.StateReadResult;
@@ -41,7 +38,6 @@ final class RaftExampleCompatRoutes {
 
   private static final int MAX_BODY_BYTES = 4 << 20;
   private static final int MAX_KEYS = 10_000;
-  private static final byte[] NO_BODY = new byte[0];
 
   private final LeaderRouter router;
   private final PeerAddresses addresses;
@@ -113,16 +109,15 @@ final class RaftExampleCompatRoutes {
     RequestBodyReader.requireJson(ctx);
     byte[] body = RequestBodyReader.read(ctx, MAX_BODY_BYTES);
     Plan plan = plan(RequestBodyReader.parse(body, Change.class));
-    router.here(ctx, body, true, member -> operate(ctx, plan, member));
-  }
-
-  private void operate(Context ctx, Plan plan, MemberView member) {
+    MemberView member = router.present();
+    if (member.status().role() == Role.RETIRED) {
+      // A removed member cannot name the leader for the client, so it searches for the leader.
+      router.route(ctx, body, true, () -> write(ctx, plan));
+      return;
+    }
     if (member.status().role() == Role.LEADER) {
       try {
-        var command =
-            new Command(RequestParser.session(ctx), plan.conditions(), List.of(plan.operation()));
-        router.writeHere(
-            ctx, () -> answer(ctx, member, plan, router.store().execute(ctx, command)));
+        router.writeHere(ctx, () -> write(ctx, plan));
         return;
       } catch (RefusedException e) {
         // This member has just lost its leadership. The response below reports the failure.
@@ -133,9 +128,12 @@ final class RaftExampleCompatRoutes {
         ctx, new Result(false, member.status().leader().map(this::host), Optional.empty()));
   }
 
-  private void answer(Context ctx, MemberView member, Plan plan, BlockingStore.Executed executed) {
+  private void write(Context ctx, Plan plan) throws RefusedException {
+    var command =
+        new Command(RequestParser.session(ctx), plan.conditions(), List.of(plan.operation()));
+    Optional<String> leader = Optional.of(host(router.leader()));
+    BlockingStore.Executed executed = router.store().execute(ctx, command);
     KvResponseWriter.position(ctx, executed.index(), executed.outcome().revision());
-    Optional<String> leader = Optional.of(host(member.self()));
     switch (executed.outcome()) {
       case Outcome.Done _ -> KvResponseWriter.json(ctx, new Result(true, leader, Optional.empty()));
       case Outcome.ConditionFailed failed ->
@@ -177,13 +175,12 @@ final class RaftExampleCompatRoutes {
   /** Responds with the data that this node has applied, in the example project's format. */
   private void all(Context ctx) {
     RequestParser.checkParameters(ctx);
-    router.here(ctx, NO_BODY, false, _ -> all(ctx, router.state()));
+    router.readStale(ctx, (keys, _) -> all(ctx, keys));
   }
 
-  private static void all(Context ctx, KeyValueState state) {
-    RequestAuth.of(ctx).requireRead(ctx, Optional.empty());
+  private static void all(Context ctx, KeyReader keys) throws RefusedException {
     var query = new RangeQuery(Optional.empty(), Optional.empty(), MAX_KEYS, OptionalLong.empty());
-    if (RequestMemory.of(ctx).read(() -> state.range(query), KvListAndBatchRoutes::pageBytes)
+    if (keys.page(query)
         instanceof StateReadResult.Found<RangePage>(RangePage page, long revision, long index)) {
       if (page.more()) {
         throw ProblemException.tooLarge(

@@ -7,9 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.etcd.api.AuthDisableRequest;
 import sys.storage.raft.etcd.api.AuthDisableResponse;
 import sys.storage.raft.etcd.api.AuthEnableRequest;
@@ -71,7 +69,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
           .build();
 
   private final KeyValueState state;
-  private final EtcdRequestRouter router;
+  private final CommandSubmitter commands;
   private final LinearizableQueryExecutor queries;
   private final CallerAuthenticator authenticator;
   private final Passwords passwords;
@@ -79,12 +77,12 @@ final class AuthService extends AuthGrpc.AuthImplBase {
 
   AuthService(
       KeyValueState state,
-      EtcdRequestRouter router,
+      CommandSubmitter commands,
       LinearizableQueryExecutor queries,
       CallerAuthenticator authenticator,
       Passwords passwords) {
     this.state = state;
-    this.router = router;
+    this.commands = commands;
     this.queries = queries;
     this.authenticator = authenticator;
     this.passwords = passwords;
@@ -97,16 +95,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       Q request,
       StreamObserver<A> out,
       Parser<A> parser) {
-    router.answer(
-        method,
-        request,
-        out,
-        (member, asked) ->
-            !FeatureLevel.USERS.isActiveAt(member.featureLevel())
-                ? CompletableFuture.failedFuture(
-                    EtcdErrors.notHere(
-                        "etcdserver: some members still run a release that knows no users"))
-                : router.execute(member, kind, asked, parser));
+    EtcdRequestRouter.respond(
+        commands.submit(method, kind, request, ReplyDecoder.parsing(parser)), out);
   }
 
   @Override

@@ -17,7 +17,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
  * Maps failures to etcd's status codes and messages. Both must match etcd's exactly, because client
  * libraries recognize an error by them.
  */
-final class EtcdErrors {
+public final class EtcdErrors {
 
   /**
    * Marks a response from a member that did not execute the request, so that another member may be
@@ -36,7 +36,7 @@ final class EtcdErrors {
    * Returns whether a request failed for lack of a leader or a quorum. The refusal of a standby
    * does not count, because a retry is pointless then.
    */
-  static boolean isUnavailable(Throwable failure) {
+  public static boolean isUnavailable(Throwable failure) {
     Status status = of(failure).getStatus();
     return status.getCode() == Status.Code.UNAVAILABLE
         && !String.valueOf(status.getDescription()).startsWith(STANDBY);
@@ -76,11 +76,11 @@ final class EtcdErrors {
     return status.asRuntimeException(trailers);
   }
 
-  static StatusRuntimeException noLeader() {
+  public static StatusRuntimeException noLeader() {
     return notHere("etcdserver: no leader");
   }
 
-  static StatusRuntimeException timedOut() {
+  public static StatusRuntimeException timedOut() {
     return Status.UNAVAILABLE.withDescription("etcdserver: request timed out").asRuntimeException();
   }
 
@@ -93,7 +93,7 @@ final class EtcdErrors {
    * Translates the failure of a forwarded call for the client. A broken connection between the two
    * members becomes a timeout, because the request may have been executed.
    */
-  static StatusRuntimeException atLeader(Throwable failure) {
+  public static StatusRuntimeException atLeader(Throwable failure) {
     StatusRuntimeException told = of(failure);
     Status status = told.getStatus();
     boolean ofService = String.valueOf(status.getDescription()).startsWith("etcdserver: ");
@@ -112,7 +112,7 @@ final class EtcdErrors {
         && of(failure).getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED;
   }
 
-  static boolean isNotExecuted(Throwable failure) {
+  public static boolean isNotExecuted(Throwable failure) {
     return unwrapped(failure) instanceof StatusRuntimeException status
         && status.getTrailers() != null
         && status.getTrailers().containsKey(NOT_EXECUTED);
@@ -126,7 +126,7 @@ final class EtcdErrors {
     return reason.text().equals(of(failure).getStatus().getDescription());
   }
 
-  static StatusRuntimeException of(Throwable failure) {
+  public static StatusRuntimeException of(Throwable failure) {
     return switch (unwrapped(failure)) {
       case StatusRuntimeException status ->
           switch (status.getStatus().getCode()) {

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
-import sys.storage.raft.node.lease.MemberLeases;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.KeyValueState;
@@ -56,10 +55,10 @@ public final class EtcdPort implements AutoCloseable {
    * @throws IOException if the port is required at the start and cannot be opened
    */
   public static EtcdPort open(
-      MemberLeases memberLeases,
       KeyValueState state,
       PeerAddresses addresses,
       Store store,
+      CallRelay relay,
       Passwords passwords,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
@@ -73,15 +72,11 @@ public final class EtcdPort implements AutoCloseable {
     Optional<OptionalTlsNegotiator> channels = tls.map(OptionalTlsNegotiator::new);
     var authenticator = new CallerAuthenticator(state, channels);
     EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    var router = new EtcdRequestRouter(node, addresses, store, tls, authenticator, threads);
-    var fresh =
-        new LinearizableQueryExecutor(self, router, store, () -> store.readable(false, threads));
-    // A standby cluster refuses linearizable reads, but users must still be able to log in there
-    // for serializable reads and watches. Queries about users and roles therefore wait only for
-    // this cluster's latest state, which may be behind that of the primary cluster.
-    var accounts = new LinearizableQueryExecutor(self, router, store, () -> store.current(false));
-    var keys = new KvService(state, self, router, fresh, authenticator);
-    var leases = new LeaseService(memberLeases, state, router, store, authenticator, account);
+    var router = new EtcdRequestRouter(store, relay, authenticator);
+    var commands = new CommandSubmitter(store, router, authenticator, threads);
+    var queries = new LinearizableQueryExecutor(self, state, router, store, authenticator, threads);
+    var keys = new KvService(state, self, commands, queries, authenticator);
+    var leases = new LeaseService(state, router, commands, store, authenticator, account, threads);
     var watches = new WatchService(state, self, authenticator, account);
     RequestMetrics.watches(metrics.registry(), "etcd", watches::open);
     EtcdMetrics.register(metrics.registry(), node, state);
@@ -98,9 +93,9 @@ public final class EtcdPort implements AutoCloseable {
                 keys,
                 leases,
                 watches,
-                new ClusterService(self, accounts, addresses, tls),
+                new ClusterService(self, queries, addresses, tls),
                 new MaintenanceService(state, self, store, authenticator),
-                new AuthService(state, router, accounts, authenticator, passwords),
+                new AuthService(state, commands, queries, authenticator, passwords),
                 new LockService(queue, queueKeys),
                 new ElectionService(state, queue, queueKeys),
                 new HealthStatusManager().getHealthService(),
@@ -135,7 +130,7 @@ public final class EtcdPort implements AutoCloseable {
               watches.tick();
               leaderRequirement.tick();
               channels.ifPresent(OptionalTlsNegotiator::endForbidden);
-              store.connect();
+              leases.tick();
             },
             1,
             1,
@@ -143,7 +138,6 @@ public final class EtcdPort implements AutoCloseable {
     Runnable endStreams =
         () -> {
           watches.close();
-          leases.close();
           queue.close();
         };
     try {

@@ -18,7 +18,7 @@ import sys.storage.raft.node.http.RequestLog;
  * Logs each call with a request id. A call that is forwarded to the leader carries its id along, so
  * that the log lines of both members can be matched.
  */
-final class GrpcCallLogger extends ServerStreamTracer.Factory implements ClientInterceptor {
+public final class GrpcCallLogger extends ServerStreamTracer.Factory implements ClientInterceptor {
 
   private static final Metadata.Key<String> HEADER =
       Metadata.Key.of(RequestId.HEADER, Metadata.ASCII_STRING_MARSHALLER);

@@ -6,6 +6,7 @@ import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.ResponseBuilder;
+import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.EtcdRangeReader.Encoded;
@@ -21,8 +22,16 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
 
   abstract Optional<Encoded> readAtOnce(Q request, MemoryAccount account) throws EtcdFailure;
 
+  /** Returns the same read as a query for the leader. */
+  abstract LeaderQuery forLeader(Q request);
+
   static KvQuery<RangeRequest> ofRanges(KeyValueState state, CallerAuthenticator authenticator) {
     return new KvQuery<>() {
+      @Override
+      LeaderQuery forLeader(RangeRequest request) {
+        return new LeaderQuery.Range(request);
+      }
+
       @Override
       Encoded read(RangeRequest request, ResponseBuilder responses) throws EtcdFailure {
         authorize(request);
@@ -46,6 +55,11 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
   static KvQuery<TxnRequest> ofTransactions(
       KeyValueState state, CallerAuthenticator authenticator) {
     return new KvQuery<>() {
+      @Override
+      LeaderQuery forLeader(TxnRequest request) {
+        return new LeaderQuery.Txn(request);
+      }
+
       @Override
       Encoded read(TxnRequest request, ResponseBuilder responses) throws EtcdFailure {
         return EtcdTxnReader.read(state, request, authenticator.caller(), responses);

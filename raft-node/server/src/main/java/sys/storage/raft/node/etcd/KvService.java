@@ -52,22 +52,22 @@ final class KvService extends KVGrpc.KVImplBase {
 
   private final KeyValueState state;
   private final LocalMember self;
-  private final EtcdRequestRouter router;
+  private final CommandSubmitter commands;
   private final LinearizableQueryExecutor queries;
   private final CallerAuthenticator authenticator;
   private final RangeDeleter deletion;
-  private final Query<RangeRequest, EncodedResponse> ranges;
-  private final Query<TxnRequest, EncodedResponse> transactions;
+  private final KvQuery<RangeRequest> ranges;
+  private final KvQuery<TxnRequest> transactions;
 
   KvService(
       KeyValueState state,
       LocalMember self,
-      EtcdRequestRouter router,
+      CommandSubmitter commands,
       LinearizableQueryExecutor queries,
       CallerAuthenticator authenticator) {
     this.state = state;
     this.self = self;
-    this.router = router;
+    this.commands = commands;
     this.queries = queries;
     this.authenticator = authenticator;
     this.ranges = KvQuery.ofRanges(state, authenticator);
@@ -125,15 +125,12 @@ final class KvService extends KVGrpc.KVImplBase {
    * @param key any key that the request reads
    */
   private <Q> CompletableFuture<EncodedResponse> readNewest(
-      MethodDescriptor<Q, EncodedResponse> method,
-      Q request,
-      ByteString key,
-      Query<Q, EncodedResponse> read) {
+      MethodDescriptor<Q, EncodedResponse> method, Q request, ByteString key, KvQuery<Q> read) {
     return queries
-        .ask(method, request, read)
+        .readKeys(method, request, read)
         .exceptionallyComposeAsync(
             failure -> {
-              if (!LeaderChannel.isTooLarge(failure)) {
+              if (!EtcdErrors.isFor(failure, EtcdFailure.Reason.RESPONSE_TOO_LARGE)) {
                 return CompletableFuture.failedFuture(failure);
               }
               awaitNewest(key);
@@ -148,7 +145,7 @@ final class KvService extends KVGrpc.KVImplBase {
    */
   void awaitNewest(ByteString key) {
     RangeRequest first = RangeRequest.newBuilder().setKey(key).setCountOnly(true).build();
-    long revision = queries.ask(RANGE, first, ranges).join().header().getRevision();
+    long revision = queries.readKeys(RANGE, first, ranges).join().header().getRevision();
     try {
       if (!state.awaitRevision(revision - EtcdRangeReader.FIRST_REVISION, CATCH_UP_TIME)) {
         throw EtcdErrors.timedOut();
@@ -175,7 +172,9 @@ final class KvService extends KVGrpc.KVImplBase {
     CallMemory memory = CallMemory.current();
     var cost = new EtcdCommandCost(request);
     Function<Long, CompletableFuture<EncodedResponse>> execute =
-        bytes -> memory.withRoomFor(bytes, () -> router.command(method, kind, request));
+        bytes ->
+            memory.withRoomFor(
+                bytes, () -> commands.submit(method, kind, request, ReplyDecoder.keepingEncoded()));
     return cost.bytesAtOnce(state)
         .map(execute)
         .orElseGet(

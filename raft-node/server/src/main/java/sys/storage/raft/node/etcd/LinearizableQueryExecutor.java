@@ -5,65 +5,93 @@ import io.grpc.MethodDescriptor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RetryableRefusal;
+import sys.storage.raft.node.query.LeaderQuery;
+import sys.storage.raft.node.query.QueryRequest;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 
 /**
  * Answers linearizable queries: locally if this member can confirm that it is up to date, otherwise
- * at the leader.
+ * with the leader's help.
  */
 final class LinearizableQueryExecutor {
-
   private final LocalMember self;
+  private final KeyValueState state;
   private final EtcdRequestRouter router;
   private final Store store;
-  private final Supplier<CompletableFuture<ReadResult>> confirmation;
+  private final CallerAuthenticator authenticator;
+  private final Executor eventLoop;
 
   /**
-   * @param confirmation returns a future that completes when this member's state is recent enough
-   *     to answer a query, or when that cannot be confirmed
+   * @param eventLoop the thread that reads the clients' requests
    */
   LinearizableQueryExecutor(
       LocalMember self,
+      KeyValueState state,
       EtcdRequestRouter router,
       Store store,
-      Supplier<CompletableFuture<ReadResult>> confirmation) {
-    this.confirmation = confirmation;
+      CallerAuthenticator authenticator,
+      Executor eventLoop) {
     this.self = self;
+    this.state = state;
     this.router = router;
     this.store = store;
+    this.authenticator = authenticator;
+    this.eventLoop = eventLoop;
   }
 
+  /** Reads keys. The leader refuses to send a large response to a lagging member. */
+  <Q> CompletableFuture<EncodedResponse> readKeys(
+      MethodDescriptor<Q, EncodedResponse> method, Q request, KvQuery<Q> read) {
+    var unused = self.present();
+    return router.run(
+        Route.Need.READ,
+        method,
+        request,
+        member ->
+            store.isBehind()
+                ? ReplyDecoder.keepingEncoded()
+                    .responseOf(member, query(authenticator.caller(), read.forLeader(request)))
+                : after(store.readable(false, eventLoop), () -> read.answer(member, request)));
+  }
+
+  /**
+   * Answers a query about users, roles or members. A standby cluster refuses linearizable reads,
+   * but users must still be able to log in there for serializable reads and watches. These queries
+   * therefore wait only for this cluster's latest state, which may be behind that of the primary.
+   */
   <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request, Query<Q, A> look) {
-    MemberView member = self.present();
-    EtcdRequestRouter.AtLeader<Q, A> fresh = (at, asked) -> answer(at, asked, look);
-    // A forwarded request is meant for the leader, and must not be forwarded again.
-    if (CallHeadersInterceptor.isForwarded() || !store.answersReads()) {
-      return router.ask(method, request, fresh);
-    }
-    Executor inContext = Context.current().fixedContextExecutor(Runnable::run);
-    return answer(member, request, look)
-        .exceptionallyComposeAsync(
-            failure ->
-                EtcdErrors.isNotExecuted(failure)
-                    ? router.ask(method, request, fresh)
-                    : CompletableFuture.failedFuture(failure),
-            inContext);
+    var unused = self.present();
+    return router.run(
+        Route.Need.READ,
+        method,
+        request,
+        member ->
+            after(
+                store.isBehind()
+                    ? query(Caller.ANONYMOUS, LeaderQuery.SameUsersAndMembers.as(member, state))
+                    : store.current(false),
+                () -> look.answer(member, request)));
   }
 
-  private <Q, A> CompletableFuture<A> answer(MemberView member, Q request, Query<Q, A> look) {
+  private CompletableFuture<CommandResult> query(Caller caller, LeaderQuery query) {
+    return store.query(new QueryRequest(caller, query, 0).encode());
+  }
+
+  private <A> CompletableFuture<A> after(
+      CompletableFuture<?> confirmation, Supplier<CompletableFuture<A>> answer) {
     // The thread that confirms reads must stay free for the protocol.
-    return confirmation
-        .get()
-        .thenComposeAsync(
-            result -> {
-              if (result instanceof RetryableRefusal notNow) {
-                throw EtcdErrors.of(notNow);
-              }
-              return look.answer(member, request);
-            },
-            Context.current().fixedContextExecutor(router.eventLoop()));
+    return confirmation.thenComposeAsync(
+        result -> {
+          if (result instanceof RetryableRefusal notNow) {
+            throw EtcdErrors.of(notNow);
+          }
+          return answer.get();
+        },
+        Context.current().fixedContextExecutor(eventLoop));
   }
 }

@@ -11,7 +11,7 @@ import sys.storage.raft.node.state.EtcdRangeReader;
 /**
  * Builds the {@code ResponseHeader} of etcd responses, which describes the member and its cluster.
  */
-final class ResponseHeaders {
+public final class ResponseHeaders {
 
   /** Every response has its header in this field. */
   private static final int HEADER_FIELD = 1;
@@ -55,13 +55,18 @@ final class ResponseHeaders {
    * Returns the log index of a forwarded write, or 0 if the request wrote nothing. The follower
    * waits until it has applied this index before it responds, so that its next read sees the write.
    */
-  static long executedIndex(Object answer) {
+  public static long executedIndex(Object answer) {
     return header(answer).getExecutedIndex();
+  }
+
+  /** Returns whether a response comes from the member's own cluster. */
+  public static boolean isOfCluster(MemberView member, Object answer) {
+    return header(answer).getClusterId() == id(member.clusterId());
   }
 
   /** Rewrites the header of another member's response, so that the client sees this member's id. */
   @SuppressWarnings("unchecked") // A builder makes messages of the class that it came from.
-  static <A> A ofThis(MemberView member, A answer) {
+  public static <A> A ofThis(MemberView member, A answer) {
     ResponseHeader header =
         header(answer).toBuilder().clearExecutedIndex().setMemberId(id(member.self())).build();
     if (answer instanceof EncodedResponse encoded) {

@@ -18,7 +18,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.KeyRange;
+import sys.storage.raft.node.query.KeyPermissions;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Passwords;
@@ -41,8 +41,6 @@ public final class RequestAuth {
   private static final String ATTRIBUTE = RequestAuth.class.getName();
   private static final String BASIC = "Basic ";
   private static final String BEARER = "Bearer ";
-
-  private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
   private final KeyValueState state;
   private final Passwords passwords;
@@ -123,7 +121,11 @@ public final class RequestAuth {
     return Objects.requireNonNull(ctx.<RequestAuth>attribute(ATTRIBUTE), "a port without users");
   }
 
-  private Caller caller(Context ctx) throws EtcdFailure {
+  /** Returns the caller of a request. */
+  public Caller caller(Context ctx) throws EtcdFailure {
+    if (!state.rights().areChecked()) {
+      return Caller.ANONYMOUS;
+    }
     return caller(
         RequestParser.header(ctx, "Authorization"),
         // A forwarded request carries the forwarding member's certificate, not the user's.
@@ -173,7 +175,9 @@ public final class RequestAuth {
   /** Whether the permissions that are in force now let a caller use a key. */
   public boolean permits(Caller caller, PermissionChecker.Use use, Key key) {
     try {
-      state.rights().require(use, caller, bytes(key), ByteString.EMPTY);
+      state
+          .rights()
+          .require(use, caller, UnsafeByteOperations.unsafeWrap(key.bytes()), ByteString.EMPTY);
       return true;
     } catch (EtcdFailure _) {
       return false;
@@ -244,7 +248,8 @@ public final class RequestAuth {
     }
   }
 
-  private static ProblemException problem(Context ctx, EtcdFailure refused) {
+  /** Translates a refused login or permission for an HTTP client. */
+  public static ProblemException problem(Context ctx, EtcdFailure refused) {
     return switch (refused.reason()) {
       case PERMISSION_DENIED ->
           ProblemException.forbidden(
@@ -260,31 +265,20 @@ public final class RequestAuth {
 
   /** Requires a user who may read all keys with the prefix, or all keys if there is no prefix. */
   public void requireRead(Context ctx, Optional<Key> prefix) {
-    KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
-    requireRead(
-        ctx,
-        range.from().map(RequestAuth::bytes).orElse(ZERO),
-        range.to().map(RequestAuth::bytes).orElse(ZERO));
+    try {
+      KeyPermissions.requirePrefix(state.rights(), caller(ctx), prefix);
+    } catch (EtcdFailure refused) {
+      throw problem(ctx, refused);
+    }
   }
 
   /** Requires a user who may read a key. */
   public void requireRead(Context ctx, Key key) {
-    requireRead(ctx, bytes(key), ByteString.EMPTY);
-  }
-
-  private void requireRead(Context ctx, ByteString key, ByteString end) {
-    PermissionChecker rights = state.rights();
-    if (rights.areChecked()) {
-      try {
-        rights.require(PermissionChecker.Use.READ, caller(ctx), key, end);
-      } catch (EtcdFailure refused) {
-        throw problem(ctx, refused);
-      }
+    try {
+      KeyPermissions.requireKey(state.rights(), caller(ctx), key);
+    } catch (EtcdFailure refused) {
+      throw problem(ctx, refused);
     }
-  }
-
-  private static ByteString bytes(Key key) {
-    return UnsafeByteOperations.unsafeWrap(key.bytes());
   }
 
   /**

@@ -68,6 +68,8 @@ public final class NodeHttpClient implements AutoCloseable {
     http.setMaxRequestsQueuedPerDestination(ProcessLimits.ofThisProcess().connectionsPerPort());
     http.setFollowRedirects(false);
     http.setUserAgentField(null);
+    // A body without a type is parsed differently from one of Jetty's default type.
+    http.setDefaultRequestContentType(null);
     try {
       http.start();
       // Remove the decoders, so that responses are relayed without decompression.
@@ -107,7 +109,7 @@ public final class NodeHttpClient implements AutoCloseable {
             .timeout(limit.toNanos(), TimeUnit.NANOSECONDS)
             .onRequestBegin(_ -> begun.set(true));
     if (body.length > 0) {
-      request.body(new BytesRequestContent(body));
+      request.body(new BytesRequestContent(headers.get("Content-Type"), body));
     }
     var listener = new InputStreamResponseListener();
     request.send(listener);

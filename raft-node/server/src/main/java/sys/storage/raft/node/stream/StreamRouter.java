@@ -44,9 +44,9 @@ public sealed interface StreamRouter {
     @Override
     public CompletableFuture<ReadResult> readable(MemberView member, boolean lease) {
       // A lagging follower refuses at once. The client then has the leader answer over HTTP.
-      return store.answersReads()
-          ? store.readable(lease)
-          : new Redirecting(store).readable(member, lease);
+      return store.isBehind()
+          ? new Redirecting(store).readable(member, lease)
+          : store.readable(lease);
     }
   }
 }

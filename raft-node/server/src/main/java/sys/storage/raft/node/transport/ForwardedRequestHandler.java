@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -14,20 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.http.RequestLog;
 import sys.storage.raft.node.jetty.SessionWire;
-import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
-import sys.storage.raft.node.memory.MemoryPool.Reservation;
-import sys.storage.raft.node.memory.Payload;
-import sys.storage.raft.node.memory.Share;
-import sys.storage.raft.node.store.Renewals;
+import sys.storage.raft.node.store.ForwardedRequest;
+import sys.storage.raft.node.store.ForwardedResponse;
+import sys.storage.raft.node.store.Store;
 
 /**
- * Answers the requests that other members forward to this member as their leader. {@link
- * LeaderLink} is the sending side.
+ * Passes the requests that other members forward to the {@link Store}, and sends its responses.
+ * {@link LeaderLink} is the sending side.
  */
 final class ForwardedRequestHandler {
 
@@ -39,27 +35,12 @@ final class ForwardedRequestHandler {
    */
   private static final Duration IDLE = Duration.ofMinutes(15);
 
-  private final Supplier<Optional<RaftMember>> member;
+  private final Supplier<Store> store;
   private final MemoryAccount account;
 
-  private volatile Renewals renewals =
-      (_, _, _) ->
-          CompletableFuture.completedFuture(
-              new RetryableRefusal(
-                  RetryableRefusal.Why.NOT_LEADING, "the leader's etcd port is closed"));
-
-  /**
-   * Creates the handler.
-   *
-   * @param member supplies this node's Raft member; empty until the node joins a cluster
-   */
-  ForwardedRequestHandler(Supplier<Optional<RaftMember>> member, MemoryAccount account) {
-    this.member = member;
+  ForwardedRequestHandler(Supplier<Store> store, MemoryAccount account) {
+    this.store = store;
     this.account = account;
-  }
-
-  void answerRenewals(Renewals with) {
-    renewals = with;
   }
 
   /** The connection from one member, which carries its requests and their responses. */
@@ -107,7 +88,7 @@ final class ForwardedRequestHandler {
     }
 
     private void flushAfterAnswers() {
-      if (!member.get().map(it -> it.afterAnswers(outbox::flush)).orElse(false)) {
+      if (!store.get().node().view().map(it -> it.afterAnswers(outbox::flush)).orElse(false)) {
         outbox.flush();
       }
     }
@@ -131,57 +112,15 @@ final class ForwardedRequestHandler {
   }
 
   private CompletableFuture<ForwardedResponse> answer(ForwardedRequest ask, Executor starter) {
-    Optional<RaftMember> here = member.get();
-    if (here.isEmpty()) {
-      var blank =
-          new RetryableRefusal(
-              RetryableRefusal.Why.NOT_LEADING, "this member belongs to no cluster");
-      return CompletableFuture.completedFuture(ForwardedResponse.of(ask.id(), blank));
+    if (ask.kind() == ForwardedRequest.Kind.REQUEST_ID) {
+      RequestLog.forwarded(new String(ask.payload(), StandardCharsets.US_ASCII));
     }
-    RaftMember leader = here.get();
-    return switch (ask.kind()) {
-      case EXECUTE -> execute(leader, ask);
-      case RENEW ->
-          renewals
-              .renew(leader, ask.payload(), starter)
-              .thenApply(result -> ForwardedResponse.of(ask.id(), 0, result));
-      case REQUEST_ID -> {
-        RequestLog.forwarded(new String(ask.payload(), StandardCharsets.US_ASCII));
-        yield CompletableFuture.completedFuture(
-            ForwardedResponse.ofActivity(ask.id(), leader.executesLong()));
-      }
-      case ACTIVITY ->
-          CompletableFuture.completedFuture(
-              ForwardedResponse.ofActivity(ask.id(), leader.executesLong()));
-      case POSITION ->
-          leader
-              .readable(false, starter)
-              .thenApply(result -> ForwardedResponse.of(ask.id(), result));
-      case POSITION_BY_LEASE ->
-          leader
-              .readable(true, starter)
-              .thenApply(result -> ForwardedResponse.of(ask.id(), result));
-    };
-  }
-
-  private CompletableFuture<ForwardedResponse> execute(RaftMember leader, ForwardedRequest ask) {
-    long id = ask.id();
-    Reservation memory = account.newReservation(Share.MEMBERS);
-    // The leader cannot wait for memory, because it already holds the command. The member that
-    // forwarded the command waits instead, and then sends the command again.
-    if (ask.payload().length > Payload.TINY_BYTES && !memory.tryTake(ask.payload().length)) {
-      return CompletableFuture.completedFuture(
-          ForwardedResponse.overloaded(id, account.pool(Share.MEMBERS).refusal()));
-    }
-    return leader
-        .execute(ask.payload())
-        .whenComplete((_, _) -> memory.giveBack())
-        .thenApply(result -> ForwardedResponse.of(id, leader.status().term(), result));
+    return store.get().answer(ask, starter);
   }
 
   private static ForwardedResponse failed(ForwardedRequest ask, Throwable failure) {
     UncaughtErrors.report(failure);
-    log.error("a command forwarded by another member failed", failure);
+    log.error("a request forwarded by another member failed", failure);
     return ForwardedResponse.unknown(ask.id(), "the leader had an internal error: " + failure);
   }
 }

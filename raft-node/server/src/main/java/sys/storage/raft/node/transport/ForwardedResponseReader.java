@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import sys.storage.raft.node.store.ForwardedResponse;
 
 /**
  * Decodes the leader's responses from the fragments in which they arrive. A large reply is copied

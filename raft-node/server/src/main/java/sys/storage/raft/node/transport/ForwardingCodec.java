@@ -4,6 +4,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
+import sys.storage.raft.node.store.ForwardedRequest;
+import sys.storage.raft.node.store.ForwardedResponse;
 
 /**
  * Encodes the frames of the forwarding connection, in big-endian order. A {@link ForwardedRequest}
@@ -19,11 +22,6 @@ final class ForwardingCodec {
   private static final ForwardedResponse.Status[] STATUSES = ForwardedResponse.Status.values();
 
   private ForwardingCodec() {}
-
-  /** An enum constant with a numeric wire code. */
-  interface Coded {
-    byte code();
-  }
 
   /** Encodes what precedes the payload of a request. */
   static byte[] head(ForwardedRequest ask) {
@@ -52,7 +50,11 @@ final class ForwardingCodec {
     var asks = new ArrayList<ForwardedRequest>();
     try {
       while (frame.hasRemaining()) {
-        asks.add(new ForwardedRequest(frame.getLong(), of(KINDS, frame.get()), bytes(frame)));
+        asks.add(
+            new ForwardedRequest(
+                frame.getLong(),
+                of(KINDS, ForwardedRequest.Kind::code, frame.get()),
+                bytes(frame)));
       }
     } catch (BufferUnderflowException e) {
       throw new MalformedFrameException("a frame ends in the middle of a field", e);
@@ -64,7 +66,7 @@ final class ForwardingCodec {
   static ForwardedResponse emptyAnswer(ByteBuffer head, int maxPayloadBytes)
       throws MalformedFrameException {
     long id = head.getLong();
-    ForwardedResponse.Status status = of(STATUSES, head.get());
+    ForwardedResponse.Status status = of(STATUSES, ForwardedResponse.Status::code, head.get());
     long index = head.getLong();
     long term = head.getLong();
     int length = head.getInt();
@@ -75,9 +77,10 @@ final class ForwardingCodec {
     return new ForwardedResponse(id, status, index, term, new byte[length]);
   }
 
-  private static <T extends Coded> T of(T[] all, byte code) throws MalformedFrameException {
+  private static <T> T of(T[] all, ToIntFunction<T> codeOf, byte code)
+      throws MalformedFrameException {
     for (T one : all) {
-      if (one.code() == code) {
+      if (codeOf.applyAsInt(one) == code) {
         return one;
       }
     }

@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
@@ -16,16 +14,16 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.store.ForwardedRequest;
+import sys.storage.raft.node.store.ForwardedResponse;
+import sys.storage.raft.node.store.LeaderAccess;
 import sys.storage.raft.node.store.Store;
 
 /** A connection to a current or former leader, with the requests that are pending on it. */
-public final class ForwardingConnection extends PongListener {
+public final class ForwardingConnection extends PongListener implements LeaderAccess.Link {
 
   private static final Logger log = LoggerFactory.getLogger(ForwardingConnection.class);
   private static final String LOST = "the connection to the leader broke before it answered";
-
-  /** How long a report of a long command is trusted. A leader that has died sends no newer one. */
-  private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final MemberId leader;
   private final AtomicLong nextId = new AtomicLong();
@@ -33,8 +31,7 @@ public final class ForwardingConnection extends PongListener {
   private final CompletableFuture<PeerConnector.Connection> connection = new CompletableFuture<>();
   private final ForwardedResponseReader reader = new ForwardedResponseReader();
   private final Outbox outbox;
-  private final AtomicBoolean polling = new AtomicBoolean();
-  private volatile long executingUntilNanos = System.nanoTime();
+
   private volatile boolean closed;
 
   ForwardingConnection(MemberId leader, MemoryAccount account) {
@@ -51,8 +48,9 @@ public final class ForwardingConnection extends PongListener {
     return Duration.ofMillis(2 * Store.TIMEOUT_MILLIS);
   }
 
-  MemberId leader() {
-    return leader;
+  @Override
+  public int highestLevel() {
+    return connection.join().highestLevel();
   }
 
   /** Sets the connection over which requests are sent from now on. */
@@ -64,14 +62,8 @@ public final class ForwardingConnection extends PongListener {
     return !closed && connection.isDone() && connection.join().isOpen();
   }
 
-  /**
-   * Sends a request to the leader.
-   *
-   * @param sender runs the write to the connection; all requests queued by then share a frame
-   * @return the response, which has the status {@link ForwardedResponse.Status#UNKNOWN} if the
-   *     connection breaks first
-   */
-  CompletableFuture<ForwardedResponse> ask(
+  @Override
+  public CompletableFuture<ForwardedResponse> ask(
       ForwardedRequest.Kind kind, byte[] payload, Executor sender) {
     long id = nextId.incrementAndGet();
     var answer = new CompletableFuture<ForwardedResponse>();
@@ -86,21 +78,6 @@ public final class ForwardingConnection extends PongListener {
       lose();
     }
     return answer;
-  }
-
-  /** Returns the leader's last report, and asks for a new one unless a request is under way. */
-  boolean pollExecutesLong() {
-    if (polling.compareAndSet(false, true)) {
-      var unused =
-          ask(ForwardedRequest.Kind.ACTIVITY, new byte[0], Runnable::run)
-              .thenAccept(
-                  report -> {
-                    boolean executing = report.status() == ForwardedResponse.Status.EXECUTING_LONG;
-                    executingUntilNanos = System.nanoTime() + (executing ? REPORT_NANOS : 0);
-                    polling.set(false);
-                  });
-    }
-    return System.nanoTime() - executingUntilNanos < 0;
   }
 
   private void write(ByteBuffer part, boolean last, Callback written) {

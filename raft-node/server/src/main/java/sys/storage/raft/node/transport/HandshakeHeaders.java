@@ -29,6 +29,12 @@ final class HandshakeHeaders {
    */
   static final String PROMISED = "X-Raft-Election-Timeout-Nanos";
 
+  /**
+   * A response header with the highest feature level that the member supports. Releases before
+   * level 11 do not send this header.
+   */
+  static final String HIGHEST_LEVEL = "X-Raft-Highest-Level";
+
   /** A response header with the reason why the connection is refused. */
   static final String REFUSED = "X-Raft-Refused";
 

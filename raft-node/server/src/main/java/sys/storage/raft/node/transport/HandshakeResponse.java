@@ -1,8 +1,10 @@
 package sys.storage.raft.node.transport;
 
+import com.google.common.primitives.Ints;
 import java.util.Optional;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.websocket.client.JettyUpgradeListener;
 
 /** Captures a peer's response to a WebSocket upgrade, including a refusal. */
@@ -10,11 +12,18 @@ final class HandshakeResponse implements JettyUpgradeListener {
 
   private volatile Optional<String> place = Optional.empty();
   private volatile Optional<String> refusal = Optional.empty();
+  private volatile int highestLevel;
+  private volatile boolean notFound;
 
   @Override
   public void onHandshakeResponse(Request request, Response response) {
     place = Optional.ofNullable(response.getHeaders().get(HandshakeHeaders.PLACE));
     refusal = Optional.ofNullable(response.getHeaders().get(HandshakeHeaders.REFUSED));
+    highestLevel =
+        Optional.ofNullable(response.getHeaders().get(HandshakeHeaders.HIGHEST_LEVEL))
+            .map(Ints::tryParse)
+            .orElse(0);
+    notFound = response.getStatus() == HttpStatus.NOT_FOUND_404;
   }
 
   /**
@@ -23,6 +32,15 @@ final class HandshakeResponse implements JettyUpgradeListener {
    */
   Optional<String> place() {
     return place;
+  }
+
+  /** Returns {@link HandshakeHeaders#HIGHEST_LEVEL}, or 0 if the peer has not sent it. */
+  int highestLevel() {
+    return highestLevel;
+  }
+
+  boolean isNotFound() {
+    return notFound;
   }
 
   Optional<String> refusal() {

@@ -114,6 +114,8 @@ final class PeerConnector implements AutoCloseable {
     URI named = addresses.peer(peer).resolve(path);
     try {
       return connect(clusterId, peer, spoken(named), inbound);
+    } catch (UnknownPathException reached) {
+      throw reached;
     } catch (IOException e) {
       tls.ifPresent(node -> node.failed(named));
       Optional<String> address = seen.of(peer).filter(it -> !it.equals(named.getHost()));
@@ -122,6 +124,8 @@ final class PeerConnector implements AutoCloseable {
       }
       try {
         return connectAt(address.get(), clusterId, peer, named, inbound);
+      } catch (UnknownPathException reached) {
+        throw reached;
       } catch (IOException again) {
         seen.forget(peer);
         e.addSuppressed(again);
@@ -187,8 +191,11 @@ final class PeerConnector implements AutoCloseable {
         session.disconnect();
         throw new IOException(objection.get());
       }
-      return new Connection(address, session, pongs);
+      return new Connection(address, session, pongs, answer.highestLevel());
     } catch (ExecutionException e) {
+      if (answer.isNotFound()) {
+        throw new UnknownPathException(address, e);
+      }
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new IOException(
           answer.refusal().orElseGet(() -> String.valueOf(cause.getMessage())), cause);
@@ -207,6 +214,15 @@ final class PeerConnector implements AutoCloseable {
     }
   }
 
+  /** The peer has answered that it does not serve the path, as an earlier release may. */
+  static final class UnknownPathException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private UnknownPathException(URI address, Throwable cause) {
+      super(address + " was not found", cause);
+    }
+  }
+
   /** An open connection. Only one thread may send at a time. */
   static final class Connection {
 
@@ -214,9 +230,11 @@ final class PeerConnector implements AutoCloseable {
     private final Session session;
     private final SessionWire wire;
     private final PongListener pongs;
+    private final int highestLevel;
     private long lastPingNanos = System.nanoTime();
 
-    private Connection(URI address, Session session, PongListener pongs) {
+    private Connection(URI address, Session session, PongListener pongs, int highestLevel) {
+      this.highestLevel = highestLevel;
       this.address = address;
       this.session = session;
       this.wire = new SessionWire(session);
@@ -264,6 +282,11 @@ final class PeerConnector implements AutoCloseable {
     /** Returns the address, whose scheme shows whether the connection uses TLS. */
     URI address() {
       return address;
+    }
+
+    /** See {@link HandshakeResponse#highestLevel}. */
+    int highestLevel() {
+      return highestLevel;
     }
 
     boolean isOpen() {

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.Problem;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
@@ -143,6 +144,7 @@ final class PeerListener {
 
   private void check(Context ctx) {
     ctx.header(HandshakeHeaders.PLACE, locationCheck.name());
+    ctx.header(HandshakeHeaders.HIGHEST_LEVEL, Integer.toString(FeatureLevel.HIGHEST));
     String version = header(ctx, HandshakeHeaders.PROTOCOL);
     String to = header(ctx, HandshakeHeaders.TO);
     String cluster = header(ctx, HandshakeHeaders.CLUSTER);

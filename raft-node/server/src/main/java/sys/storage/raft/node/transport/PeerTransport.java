@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.jetty.HttpPort;
-import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.tls.CallerKind;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.tls.PortTls;
@@ -40,8 +40,7 @@ public final class PeerTransport implements AutoCloseable {
    *     candidate
    * @param tls empty if the node does not use TLS
    * @param clusterId the cluster that this node belongs to; empty until the node joins one
-   * @param member answers the requests that other members forward; empty until the node joins a
-   *     cluster
+   * @param store answers the requests that other members forward; not used before {@link #listen}
    * @param inbound receives each message on the thread that reads from all peers; nothing is read
    *     while it blocks
    * @param unreachable notified when messages to a peer were lost; must not block
@@ -54,7 +53,7 @@ public final class PeerTransport implements AutoCloseable {
       Optional<NodeTls> tls,
       MemoryAccount account,
       Supplier<Optional<UUID>> clusterId,
-      Supplier<Optional<RaftMember>> member,
+      Supplier<Store> store,
       Consumer<Message> inbound,
       Consumer<MemberId> unreachable) {
     this.tls = tls;
@@ -62,8 +61,8 @@ public final class PeerTransport implements AutoCloseable {
     var seen = new InboundPeerAddressCache();
     this.connector = new PeerConnector(addresses, seen, self, locationCheck, promisedNanos, tls);
     this.links = new PeerLinks(self, connector, counters, unreachable);
-    var forwarded = new ForwardedRequestHandler(member, account);
-    this.leader = new LeaderLink(connector, account, forwarded);
+    var forwarded = new ForwardedRequestHandler(store, account);
+    this.leader = new LeaderLink(connector, account);
     this.listener =
         new PeerListener(
             self, locationCheck, addresses, seen, clusterId, counters, inbound, forwarded);
@@ -100,7 +99,7 @@ public final class PeerTransport implements AutoCloseable {
     return links.reaches(peer);
   }
 
-  /** Returns the link that executes commands on whichever member leads. */
+  /** Returns the link that carries requests to the leader. */
   public LeaderLink leader() {
     return leader;
   }

@@ -78,7 +78,6 @@ class SlowLeaderTest {
     Uninterruptibles.joinUninterruptibly(writer);
   }
 
-  /** A deletion reaches the leader on its peer port, and a revocation on its etcd port. */
   @Test
   void aFollowerWaitsForALeaderThatNeedsLongerForALargeCommand(@TempDir Path directory)
       throws IOException {

@@ -30,14 +30,17 @@ import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.lease.StoredLeases;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.member.Scheduler;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.memory.TestAccounts;
+import sys.storage.raft.node.query.QueryExecutor;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Caller;
@@ -187,6 +190,9 @@ class StreamConnectionTest {
             new Store(
                 node,
                 proxy(LeaderAccess.class, (_, _) -> fail("a blank node knows no leader")),
+                new StoredLeases(state),
+                new QueryExecutor(state, account),
+                Scheduler.SYSTEM,
                 account)),
         proxy(PeerAddresses.class, (_, _) -> fail("a blank node knows no others")),
         account,

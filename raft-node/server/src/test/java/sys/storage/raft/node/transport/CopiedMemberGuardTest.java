@@ -2,6 +2,7 @@ package sys.storage.raft.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.IOException;
@@ -70,7 +71,7 @@ class CopiedMemberGuardTest {
             Optional.empty(),
             TestAccounts.ordinary(),
             () -> Optional.of(CLUSTER),
-            Optional::empty,
+            () -> fail("these peers forward no requests"),
             received::add,
             _ -> {});
     var peer = new Peer(id, transport, transport.listen(HERE, 0), received);

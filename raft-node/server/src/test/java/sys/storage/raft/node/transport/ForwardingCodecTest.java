@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.node.member.CommandResult;
+import sys.storage.raft.node.store.ForwardedRequest;
+import sys.storage.raft.node.store.ForwardedResponse;
 
 class ForwardingCodecTest {
 

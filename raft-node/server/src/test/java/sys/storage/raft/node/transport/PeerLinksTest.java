@@ -1,6 +1,7 @@
 package sys.storage.raft.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.IOException;
@@ -50,7 +51,7 @@ class PeerLinksTest {
         Optional.empty(),
         TestAccounts.ordinary(),
         () -> Optional.of(CLUSTER),
-        Optional::empty,
+        () -> fail("these peers forward no requests"),
         received::add,
         _ -> {});
   }

@@ -2,6 +2,7 @@ package sys.storage.raft.node.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.IOException;
@@ -82,7 +83,7 @@ class PeerTlsTest {
             Optional.of(tls),
             TestAccounts.ordinary(),
             () -> Optional.of(CLUSTER),
-            Optional::empty,
+            () -> fail("these peers forward no requests"),
             received::add,
             unreachable::add);
     HttpPort port = transport.listen(HERE, 0);

@@ -8,6 +8,7 @@ import org.eclipse.jetty.websocket.api.Callback;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.memory.TestAccounts;
+import sys.storage.raft.node.store.ForwardedResponse;
 
 class PongListenerTest {
 

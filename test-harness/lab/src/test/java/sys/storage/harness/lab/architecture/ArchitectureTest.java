@@ -183,6 +183,18 @@ class ArchitectureTest {
           .because("an API only parses requests and renders responses");
 
   @ArchTest
+  static final ArchRule onlyTheWiringKnowsTheRelaysForEarlierReleases =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("..node.earlierrelease..")
+          .and()
+          .doNotHaveSimpleName("NodeProcess")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("..node.earlierrelease..")
+          .because("requests reach a leader of this release only through the store");
+
+  @ArchTest
   static final ArchRule aMemberRunsNoBackupCommand =
       noClasses()
           .that(inModule("raft-node/server"))

@@ -9,22 +9,22 @@ import java.util.UUID;
  * Reads what {@link ByteWriter} wrote. Malformed input causes an {@link IllegalArgumentException}
  * that describes the problem.
  */
-final class ByteReader {
+public final class ByteReader {
 
   private static final int MAX_COUNT_BYTES = 5;
 
   private final ByteBuffer in;
 
-  ByteReader(ByteBuffer in) {
+  public ByteReader(ByteBuffer in) {
     this.in = in;
   }
 
-  int octet() {
+  public int octet() {
     need(1);
     return Byte.toUnsignedInt(in.get());
   }
 
-  long number() {
+  public long number() {
     need(Long.BYTES);
     return in.getLong();
   }
@@ -33,7 +33,7 @@ final class ByteReader {
    * Reads a count or length. A value greater than the number of remaining bytes is rejected,
    * because each counted item takes at least one byte.
    */
-  int count() {
+  public int count() {
     int value = 0;
     for (int i = 0; i < MAX_COUNT_BYTES; i++) {
       int octet = octet();
@@ -54,21 +54,21 @@ final class ByteReader {
         String.format(Locale.ROOT, "a length takes more than %d bytes", MAX_COUNT_BYTES));
   }
 
-  UUID uuid() {
+  public UUID uuid() {
     return new UUID(number(), number());
   }
 
-  byte[] block() {
+  public byte[] block() {
     byte[] value = new byte[count()];
     in.get(value);
     return value;
   }
 
-  String text() {
+  public String text() {
     return new String(block(), StandardCharsets.UTF_8);
   }
 
-  void end() {
+  public void end() {
     if (in.hasRemaining()) {
       throw new IllegalArgumentException(
           String.format(Locale.ROOT, "%d bytes too many", in.remaining()));

@@ -5,22 +5,22 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /** Builds a byte array. Numbers are big endian; counts and lengths are unsigned varints. */
-final class ByteWriter {
+public final class ByteWriter {
 
   private byte[] bytes;
   private int size;
 
-  ByteWriter(int expectedBytes) {
+  public ByteWriter(int expectedBytes) {
     bytes = new byte[expectedBytes];
   }
 
-  ByteWriter octet(int value) {
+  public ByteWriter octet(int value) {
     reserve(1);
     bytes[size++] = (byte) value;
     return this;
   }
 
-  ByteWriter number(long value) {
+  public ByteWriter number(long value) {
     reserve(Long.BYTES);
     for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
       bytes[size++] = (byte) (value >>> shift);
@@ -28,7 +28,7 @@ final class ByteWriter {
     return this;
   }
 
-  ByteWriter count(int value) {
+  public ByteWriter count(int value) {
     int rest = value;
     while (rest > 0x7F) {
       octet((rest & 0x7F) | 0x80);
@@ -37,11 +37,11 @@ final class ByteWriter {
     return octet(rest);
   }
 
-  ByteWriter uuid(UUID value) {
+  public ByteWriter uuid(UUID value) {
     return number(value.getMostSignificantBits()).number(value.getLeastSignificantBits());
   }
 
-  ByteWriter block(byte[] value) {
+  public ByteWriter block(byte[] value) {
     count(value.length);
     reserve(value.length);
     System.arraycopy(value, 0, bytes, size, value.length);
@@ -49,11 +49,11 @@ final class ByteWriter {
     return this;
   }
 
-  ByteWriter text(String value) {
+  public ByteWriter text(String value) {
     return block(value.getBytes(StandardCharsets.UTF_8));
   }
 
-  byte[] toBytes() {
+  public byte[] toBytes() {
     return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
   }
 

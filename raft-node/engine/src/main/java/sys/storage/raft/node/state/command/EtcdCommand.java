@@ -72,6 +72,11 @@ public final class EtcdCommand {
       this.number = number;
       this.parser = parser;
     }
+
+    /** Whether the command belongs to the Auth service. */
+    public boolean changesAccounts() {
+      return number >= AUTH_ENABLE.number && number <= ROLE_REVOKE_PERMISSION.number;
+    }
   }
 
   private EtcdCommand() {}
@@ -102,6 +107,16 @@ public final class EtcdCommand {
   /** Whether an etcd API command is a single put. */
   public static boolean isPut(ByteBuffer command) {
     return command.get(command.position() + 1) == Kind.PUT.number;
+  }
+
+  /** Whether an etcd API command grants a lease. */
+  public static boolean isLeaseGrant(ByteBuffer command) {
+    return command.get(command.position() + 1) == Kind.LEASE_GRANT.number;
+  }
+
+  /** Whether a reply has a response, and not a refusal. */
+  public static boolean isDone(byte[] reply) {
+    return reply[0] == DONE;
   }
 
   /** Decodes a command's request. The class of the result identifies the kind of command. */

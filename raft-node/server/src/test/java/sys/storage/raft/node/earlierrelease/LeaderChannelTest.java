@@ -1,4 +1,4 @@
-package sys.storage.raft.node.etcd;
+package sys.storage.raft.node.earlierrelease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.PutResponse;
+import sys.storage.raft.node.etcd.EtcdErrors;
 
 /** How a member reaches its leader. */
 class LeaderChannelTest {

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.transport;
+package sys.storage.raft.node.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,12 +18,12 @@ import sys.storage.raft.node.memory.MemoryExhaustedException;
  */
 // The array is never compared, and is passed on without a copy.
 @SuppressWarnings("ArrayRecordComponent")
-record ForwardedResponse(long id, Status status, long index, long term, byte[] payload) {
+public record ForwardedResponse(long id, Status status, long index, long term, byte[] payload) {
 
   private static final byte[] NOTHING = {};
 
   /** The result of a request. Wire codes must never be reused. */
-  enum Status implements ForwardingCodec.Coded {
+  public enum Status {
     EXECUTED(1),
     POSITION(2),
     /** The request had no effect, because this member is not the leader. */
@@ -45,7 +45,6 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
       this.code = (byte) code;
     }
 
-    @Override
     public byte code() {
       return code;
     }
@@ -56,7 +55,7 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
    *
    * @param term the leader's term
    */
-  static ForwardedResponse of(long id, long term, CommandResult result) {
+  public static ForwardedResponse of(long id, long term, CommandResult result) {
     return switch (result) {
       case CommandResult.Executed(long index, byte[] reply) ->
           new ForwardedResponse(id, Status.EXECUTED, index, term, reply);
@@ -65,7 +64,7 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
     };
   }
 
-  static ForwardedResponse of(long id, ReadResult result) {
+  public static ForwardedResponse of(long id, ReadResult result) {
     return switch (result) {
       case ReadResult.Ready(long index) ->
           new ForwardedResponse(id, Status.POSITION, index, 0, NOTHING);
@@ -73,7 +72,7 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
     };
   }
 
-  private static ForwardedResponse of(long id, RetryableRefusal notNow) {
+  static ForwardedResponse of(long id, RetryableRefusal notNow) {
     Status status =
         switch (notNow.why()) {
           case NOT_LEADING -> Status.NOT_LEADING;
@@ -85,21 +84,21 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
     return new ForwardedResponse(id, status, 0, 0, notNow.text().getBytes(UTF_8));
   }
 
-  static ForwardedResponse ofActivity(long id, boolean executesLong) {
+  public static ForwardedResponse ofActivity(long id, boolean executesLong) {
     return new ForwardedResponse(
         id, executesLong ? Status.EXECUTING_LONG : Status.RESPONSIVE, 0, 0, NOTHING);
   }
 
-  static ForwardedResponse overloaded(long id, MemoryExhaustedException reason) {
+  public static ForwardedResponse overloaded(long id, MemoryExhaustedException reason) {
     return of(id, new RetryableRefusal(Why.OVERLOADED, String.valueOf(reason.getMessage())));
   }
 
-  static ForwardedResponse unknown(long id, String why) {
+  public static ForwardedResponse unknown(long id, String why) {
     return new ForwardedResponse(id, Status.UNKNOWN, 0, 0, why.getBytes(UTF_8));
   }
 
   /** Interprets this as the response to a command. */
-  CommandResult toCommand() {
+  public CommandResult toCommand() {
     return switch (status) {
       case EXECUTED -> new CommandResult.Executed(index, payload);
       case UNKNOWN -> new CommandResult.Unknown(text());
@@ -114,7 +113,7 @@ record ForwardedResponse(long id, Status status, long index, long term, byte[] p
   }
 
   /** Interprets this as the response to a read index request. */
-  ReadResult toRead() {
+  public ReadResult toRead() {
     return status == Status.POSITION
         ? new ReadResult.Ready(index)
         : new RetryableRefusal(Why.NOT_LEADING, text());

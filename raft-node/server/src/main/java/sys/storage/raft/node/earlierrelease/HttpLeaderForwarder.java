@@ -1,4 +1,4 @@
-package sys.storage.raft.node.api;
+package sys.storage.raft.node.earlierrelease;
 
 import io.javalin.http.Context;
 import jakarta.servlet.ServletOutputStream;
@@ -17,14 +17,16 @@ import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
+import sys.storage.raft.node.api.RequestRelay;
 import sys.storage.raft.node.http.RequestAuth;
 import sys.storage.raft.node.http.RequestId;
 import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.store.Store;
 
 /** Forwards an HTTP request to the leader and relays the response. */
-final class HttpLeaderForwarder {
+public final class HttpLeaderForwarder implements RequestRelay {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
@@ -39,8 +41,8 @@ final class HttpLeaderForwarder {
       List.of(
           "Content-Type",
           "Accept",
-          Preconditions.IF_MATCH,
-          Preconditions.IF_NONE_MATCH,
+          "If-Match",
+          "If-None-Match",
           KvHeaders.CLIENT_ID,
           KvHeaders.SEQUENCE);
   private static final List<String> RESPONSE_HEADERS =
@@ -57,23 +59,16 @@ final class HttpLeaderForwarder {
 
   private final String self;
   private final NodeHttpClient calls;
-  private final BlockingStore store;
+  private final Store store;
 
-  /**
-   * @param self the name with which this node marks forwarded requests
-   */
-  HttpLeaderForwarder(String self, NodeHttpClient calls, BlockingStore store) {
-    this.self = self;
+  public HttpLeaderForwarder(NodeHttpClient calls, Store store) {
+    this.self = store.node().self().name();
     this.calls = calls;
     this.store = store;
   }
 
-  /**
-   * @return false if the request definitely had no effect: the target was unreachable, is not the
-   *     leader, or has left the cluster
-   * @throws ProblemException if the outcome of a write is unknown
-   */
-  boolean forward(Context ctx, URI leader, byte[] body, boolean changesState) {
+  @Override
+  public boolean forward(Context ctx, URI leader, byte[] body, boolean changesState) {
     String query = ctx.queryString() == null ? "" : "?" + ctx.queryString();
     URI uri = URI.create(leader + strict(ctx.req().getRequestURI() + query));
     var headers = new HashMap<String, String>();
@@ -108,7 +103,8 @@ final class HttpLeaderForwarder {
   private void awaitExecuted(NodeHttpClient.Answer answer) {
     String index = answer.headers().get(KvHeaders.INDEX);
     if (index != null) {
-      store.awaitExecuted(Long.parseLong(index));
+      // The next read or watch on this member must see the write.
+      var unused = store.executedHere(Long.parseLong(index), Store.WhenBehind.ANSWER).join();
     }
   }
 

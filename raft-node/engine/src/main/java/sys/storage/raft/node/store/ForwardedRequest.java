@@ -1,17 +1,17 @@
-package sys.storage.raft.node.transport;
+package sys.storage.raft.node.store;
 
 /**
  * A request that a member forwards to the leader.
  *
  * @param id chosen by the sender, and echoed in the {@link ForwardedResponse}
- * @param payload the command, the renewal or the request id; empty for any other request
+ * @param payload the command, the renewal, the query or the request id; empty for any other request
  */
 // The array is never compared, and is passed on without a copy.
 @SuppressWarnings("ArrayRecordComponent")
-record ForwardedRequest(long id, Kind kind, byte[] payload) {
+public record ForwardedRequest(long id, Kind kind, byte[] payload) {
 
   /** The type of a request. Wire codes must never be reused. */
-  enum Kind implements ForwardingCodec.Coded {
+  public enum Kind {
     /** Replicate and execute a command, which includes its user. */
     EXECUTE(1),
     /** Return the read index: the log index that a linearizable read must wait for. */
@@ -20,10 +20,15 @@ record ForwardedRequest(long id, Kind kind, byte[] payload) {
     POSITION_BY_LEASE(3),
     /** Say whether a long command is being executed. Sent only from feature level 10 on. */
     ACTIVITY(4),
-    /** Renew a lease; see {@code Renewals}. Sent only from feature level 10 on. */
+    /**
+     * Renew a lease; the payload is the caller and the lease id. Sent only from feature level 10
+     * on.
+     */
     RENEW(5),
     /** Log the id of a client's request. Sent only from feature level 10 on. */
-    REQUEST_ID(6);
+    REQUEST_ID(6),
+    /** Answer a query from the leader's state. Sent only from feature level 11 on. */
+    QUERY(7);
 
     private final byte code;
 
@@ -31,7 +36,6 @@ record ForwardedRequest(long id, Kind kind, byte[] payload) {
       this.code = (byte) code;
     }
 
-    @Override
     public byte code() {
       return code;
     }

@@ -1,4 +1,4 @@
-package sys.storage.raft.node.etcd;
+package sys.storage.raft.node.earlierrelease;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -25,6 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import sys.storage.raft.node.etcd.EtcdErrors;
+import sys.storage.raft.node.etcd.GrpcCallLogger;
+import sys.storage.raft.node.etcd.GrpcTls;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.tls.NodeTls;
 

@@ -1,0 +1,85 @@
+package sys.storage.raft.node.lease;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.etcd.api.LeaseGrantRequest;
+import sys.storage.raft.etcd.api.LeaseRevokeRequest;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.CommandWithCaller;
+import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.command.EtcdFailure;
+
+/** The leases of a {@link KeyValueState}, which commands of the etcd API grant and revoke. */
+public record StoredLeases(KeyValueState state) implements Lessor.Leases {
+  private static final Logger log = LoggerFactory.getLogger(StoredLeases.class);
+
+  @Override
+  public SortedMap<Long, Long> granted() {
+    return state.leases();
+  }
+
+  @Override
+  public OptionalLong secondsOf(long id) {
+    return state.secondsOfLease(id);
+  }
+
+  @Override
+  public OptionalLong grantedBy(byte[] command) {
+    try {
+      ByteBuffer bare = CommandWithCaller.decode(ByteBuffer.wrap(command)).command();
+      return EtcdCommand.isOne(bare)
+              && EtcdCommand.isLeaseGrant(bare)
+              && EtcdCommand.decode(bare) instanceof LeaseGrantRequest grant
+          ? OptionalLong.of(grant.getID())
+          : OptionalLong.empty();
+    } catch (EtcdFailure | IllegalArgumentException _) {
+      return OptionalLong.empty(); // The state machine rejects a malformed command.
+    }
+  }
+
+  @Override
+  public boolean wasCreated(byte[] reply) {
+    return EtcdCommand.isDone(reply);
+  }
+
+  @Override
+  public CompletableFuture<Optional<EtcdFailure.Reason>> renewalDenial(Caller caller, long id) {
+    if (!state.rights().areChecked()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    // The caller is an event loop, which must not wait while a long command holds the state.
+    return state
+        .readAtOnce(() -> Optional.of(CompletableFuture.completedFuture(denial(caller, id))))
+        .orElseGet(
+            () ->
+                CompletableFuture.supplyAsync(
+                    () -> denial(caller, id), Thread::startVirtualThread));
+  }
+
+  private Optional<EtcdFailure.Reason> denial(Caller caller, long id) {
+    try {
+      state.requireKeysOfLease(PermissionChecker.Use.WRITE, caller, id);
+      return Optional.empty();
+    } catch (EtcdFailure refused) {
+      return Optional.of(refused.reason());
+    }
+  }
+
+  @Override
+  public CompletableFuture<?> revoke(RaftMember leader, long id) {
+    log.debug("lease {} has expired", Long.toHexString(id));
+    byte[] command =
+        EtcdCommand.encode(
+            EtcdCommand.Kind.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
+    return leader.executeForCluster(
+        state.rights().areChecked() ? CommandWithCaller.encode(Caller.CLUSTER, command) : command);
+  }
+}

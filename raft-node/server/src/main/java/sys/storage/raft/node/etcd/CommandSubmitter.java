@@ -1,0 +1,87 @@
+package sys.storage.raft.node.etcd;
+
+import com.google.protobuf.MessageLite;
+import io.grpc.MethodDescriptor;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.node.member.CommandResult;
+import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.state.command.EtcdChecks;
+import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.store.Route;
+import sys.storage.raft.node.store.Store;
+
+/** Turns a call into a command, and has the store execute it. Thread-safe and non-blocking. */
+final class CommandSubmitter {
+  private final Store store;
+  private final EtcdRequestRouter router;
+  private final CallerAuthenticator authenticator;
+  private final Executor eventLoop;
+
+  /**
+   * @param eventLoop the thread that reads the clients' requests
+   */
+  CommandSubmitter(
+      Store store,
+      EtcdRequestRouter router,
+      CallerAuthenticator authenticator,
+      Executor eventLoop) {
+    this.store = store;
+    this.router = router;
+    this.authenticator = authenticator;
+    this.eventLoop = eventLoop;
+  }
+
+  /** Executes a command for the current caller. */
+  <Q extends MessageLite, A> CompletableFuture<A> submit(
+      MethodDescriptor<Q, A> method, EtcdCommand.Kind kind, Q request, ReplyDecoder<A> decoder) {
+    Route.Need need = kind == EtcdCommand.Kind.LEASE_GRANT ? Route.Need.GRANT : Route.Need.COMMAND;
+    return router.run(need, method, request, member -> execute(member, kind, request, decoder));
+  }
+
+  private <A> CompletableFuture<A> execute(
+      MemberView member, EtcdCommand.Kind kind, MessageLite request, ReplyDecoder<A> decoder)
+      throws EtcdFailure {
+    requireLevel(member.featureLevel(), kind, request);
+    byte[] command = authenticator.named(authenticator.caller(), EtcdCommand.encode(kind, request));
+    boolean relayed = CallHeadersInterceptor.isForwarded();
+    // An error is unwrapped last, so that a follower first executes a failed command too.
+    return store
+        .execute(
+            command,
+            Store.WhenBehind.FAIL,
+            eventLoop,
+            result -> decoder.responseOf(header(member, relayed, result), result))
+        .thenCompose(response -> response);
+  }
+
+  private static void requireLevel(int level, EtcdCommand.Kind kind, MessageLite request)
+      throws EtcdFailure {
+    if (kind.changesAccounts() && !FeatureLevel.USERS.isActiveAt(level)) {
+      throw EtcdErrors.notHere("etcdserver: some members still run a release that knows no users");
+    }
+    if (!FeatureLevel.ETCD_API.isActiveAt(level)) {
+      throw EtcdErrors.notHere("etcdserver: some members still run a release without this API");
+    }
+    if (!FeatureLevel.REPLICATED_SETTINGS.isActiveAt(level)
+        && EtcdChecks.writesLongValue(request)) {
+      throw new EtcdFailure(EtcdFailure.Reason.VALUE_TOO_LONG);
+    }
+  }
+
+  /**
+   * @param relayed whether a member of an earlier release has relayed the call. That member waits
+   *     until it has executed the command's index
+   */
+  private ResponseHeader header(MemberView member, boolean relayed, CommandResult result) {
+    ResponseHeader header = ResponseHeaders.withoutRevision(member);
+    if (relayed && result instanceof CommandResult.Executed executed) {
+      store.local().tellCommitted();
+      return header.toBuilder().setExecutedIndex(executed.index()).build();
+    }
+    return header;
+  }
+}
