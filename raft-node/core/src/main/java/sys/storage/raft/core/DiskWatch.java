@@ -4,6 +4,8 @@ package sys.storage.raft.core;
  * Detects a hung disk: a write is pending, and none has completed for ten election timeouts. A
  * leader with a hung disk cannot answer clients, because it executes only entries that are on its
  * own disk. Unless it steps down, its heartbeats prevent the election of a working leader.
+ *
+ * <p>{@link LeaderPace} acts much earlier, but only if the other members are known to do better.
  */
 final class DiskWatch {
 

@@ -40,7 +40,7 @@ final class Follower implements RoleState {
   }
 
   private long campaignNanos() {
-    return electionDeadlineNanos + node.marginNanos();
+    return electionDeadlineNanos + node.marginNanos() + node.standBackNanos();
   }
 
   @Override

@@ -20,6 +20,7 @@ final class Leader implements RoleState {
   private final LogChanges log;
   private final Roles roles;
   private final Replication replication;
+  private final LeaderPace pace;
   private final Reads reads;
   private final Removals removals;
   private final MembershipAdmission admission;
@@ -57,6 +58,7 @@ final class Leader implements RoleState {
     this.roles = roles;
     this.transfer = transfer;
     this.replication = new Replication(node, log.safeguard(), snapshots);
+    this.pace = new LeaderPace(node, replication);
     this.reads = new Reads(node, replication);
     this.removals = new Removals(node);
     this.admission = new MembershipAdmission(node, log.safeguard(), replication, removals);
@@ -209,11 +211,27 @@ final class Leader implements RoleState {
       roles.becomeFollower(node.term(), Optional.empty());
       return;
     }
-    transfer.giveUpIfLate();
+    pace.look();
+    boolean transferFailed = transfer.giveUpIfLate();
+    if (transferFailed && pace.isStuck()) {
+      // Without this leader's heartbeats, the others elect a leader by themselves.
+      roles.becomeFollower(node.term(), Optional.empty());
+      return;
+    }
+    if (transfer.target().isEmpty() && (pace.isStuck() || pace.isSlow())) {
+      replication.mostCaughtUpVoter().ifPresent(this::handOver);
+    }
     if (node.now() >= Math.min(nextHeartbeatNanos, newsDueNanos)) {
       beat();
       removals.repeat();
     }
+  }
+
+  private void handOver(MemberId successor) {
+    node.turn.notice(new Notice.SlowLeaderHandsOver(successor));
+    node.standBack();
+    pace.forgetSlowWrites(); // a transfer refuses writes, so a failed one must not repeat at once
+    transfer.begin(successor);
   }
 
   /** How long this leader has not heard from a quorum, excluding pauses of this process. */

@@ -1,6 +1,7 @@
 package sys.storage.raft.core;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
@@ -13,7 +14,11 @@ import sys.storage.raft.core.message.Message;
 final class LeadershipTransfer {
 
   private final Node node;
-  private Optional<Pending> pending = Optional.empty();
+
+  /** The request that waits for the outcome; empty if the leader began the transfer by itself. */
+  private OptionalLong request = OptionalLong.empty();
+
+  private long deadlineNanos;
   private Optional<MemberId> target = Optional.empty();
   private long nextSendNanos;
 
@@ -27,8 +32,12 @@ final class LeadershipTransfer {
   }
 
   void begin(long requestId, MemberId to) {
-    long deadline = node.now() + node.options.electionTimeoutNanos();
-    pending = Optional.of(new Pending(requestId, deadline));
+    request = OptionalLong.of(requestId);
+    begin(to);
+  }
+
+  void begin(MemberId to) {
+    deadlineNanos = node.now() + node.options.electionTimeoutNanos();
     target = Optional.of(to);
     nextSendNanos = node.now();
   }
@@ -52,50 +61,47 @@ final class LeadershipTransfer {
     return true;
   }
 
-  /** On a leader: aborts the transfer when its deadline has passed. */
-  void giveUpIfLate() {
-    if (target.isPresent() && node.now() >= pending.orElseThrow().deadlineNanos) {
-      finish(
-          new Reply.Refused(
-              pending.get().requestId,
-              new Refusal.NotYet(
-                  "%s did not take over within %d ms: this member is still the leader"
-                      .formatted(
-                          target.get().name(), node.options.electionTimeoutNanos() / 1_000_000))));
+  /** On a leader: aborts the transfer when its deadline has passed, and returns whether it did. */
+  boolean giveUpIfLate() {
+    if (target.isEmpty() || node.now() < deadlineNanos) {
+      return false;
     }
+    String reason =
+        "%s did not take over within %d ms: this member is still the leader"
+            .formatted(target.get().name(), node.options.electionTimeoutNanos() / 1_000_000);
+    request.ifPresent(id -> finish(new Reply.Refused(id, new Refusal.NotYet(reason))));
+    target = Optional.empty();
+    return true;
   }
 
   /** Records that this node has stepped down. The reply waits until the next leader is known. */
   void leadershipLost() {
     target = Optional.empty();
-    long deadline = node.now() + 2 * node.options.electionTimeoutNanos();
-    pending = pending.map(request -> new Pending(request.requestId, deadline));
+    deadlineNanos = node.now() + 2 * node.options.electionTimeoutNanos();
   }
 
   /**
    * After this node has stepped down, answers the request once a leader is known or time runs out.
    */
   void observeOutcome() {
-    if (pending.isEmpty() || target.isPresent()) {
+    if (request.isEmpty() || target.isPresent()) {
       return;
     }
-    long requestId = pending.get().requestId;
+    long requestId = request.getAsLong();
     if (node.leader().filter(node.self::equals).isPresent()) {
       finish(
           new Reply.Refused(
               requestId, new Refusal.NotYet("this member was elected again: retry the transfer")));
     } else if (node.leader().isPresent()) {
       finish(new Reply.TransferDone(requestId, node.leader().get()));
-    } else if (node.now() >= pending.get().deadlineNanos) {
+    } else if (node.now() >= deadlineNanos) {
       finish(new Reply.Refused(requestId, new Refusal.LostLeadership(Optional.empty())));
     }
   }
 
   private void finish(Reply reply) {
     node.turn.reply(reply);
-    pending = Optional.empty();
+    request = OptionalLong.empty();
     target = Optional.empty();
   }
-
-  private record Pending(long requestId, long deadlineNanos) {}
 }

@@ -171,6 +171,16 @@ final class Node {
     patience.delayed(nanos - options.heartbeatIntervalNanos() * 11 / 10, nowNanos);
   }
 
+  /** See {@link Patience#standBack}. */
+  void standBack() {
+    patience.standBack(nowNanos);
+  }
+
+  /** How much later than other members this node campaigns. */
+  long standBackNanos() {
+    return patience.standBackNanos(nowNanos);
+  }
+
   /** When an election timeout that begins now ends: between one and two times the lower bound. */
   long randomElectionDeadline() {
     long timeout = patience.nanos(nowNanos);

@@ -13,6 +13,9 @@ public sealed interface Notice {
 
   record ElectionStarted(long term, boolean preVote) implements Notice {}
 
+  /** This leader transfers its leadership, because its disk holds up a healthy quorum. */
+  record SlowLeaderHandsOver(MemberId successor) implements Notice {}
+
   /** A configuration took effect, because it was appended or because a later one was truncated. */
   record ConfigurationChanged(long index, Configuration configuration) implements Notice {}
 

@@ -42,6 +42,7 @@ final class Patience {
 
   private long ledTerm;
   private long ledSinceNanos;
+  private long standsBackUntilNanos;
 
   Patience(long timeoutNanos) {
     this.timeoutNanos = timeoutNanos;
@@ -82,6 +83,16 @@ final class Patience {
   long marginNanos(long nowNanos) {
     long left = marginNanos - (nowNanos - marginSinceNanos) / MARGIN_DECAY;
     return Math.clamp(left, 0, MOST * timeoutNanos - nanos(nowNanos));
+  }
+
+  /** Lets the other members campaign first for a while, because this one was too slow to lead. */
+  void standBack(long nowNanos) {
+    standsBackUntilNanos = nowNanos + CALM_TIMEOUTS * timeoutNanos;
+  }
+
+  /** A delay rather than a ban, because this member may have the only log that can win. */
+  long standBackNanos(long nowNanos) {
+    return nowNanos < standsBackUntilNanos ? 2 * nanos(nowNanos) : 0;
   }
 
   long nanos(long nowNanos) {

@@ -18,6 +18,9 @@ final class Peer {
   /** The last commit index sent to the peer. The message may have been lost. */
   long toldCommit;
 
+  /** When the peer first acknowledged the last entry that it holds. */
+  long matchedNanos;
+
   Peer(MemberId member, Progress progress) {
     this.member = member;
     this.progress = progress;

@@ -92,6 +92,9 @@ final class Replication {
         && (match + 1 >= node.log.firstIndex() || peer.holdsSnapshot(match))) {
       peer.leaveSnapshot();
     }
+    if (match > peer.progress.match()) {
+      peer.matchedNanos = node.now();
+    }
     peer.progress.accepted(match, node.now());
     if (node.tracer.isOn() && !node.configuration().isVoter(peer.member) && isCaughtUp(peer)) {
       node.tracer.step("CatchUp", peer.member);
@@ -253,6 +256,18 @@ final class Replication {
             member.equals(node.self) ? node.durability.durableIndex() : progressOf(member).match());
   }
 
+  /** The last index that is durable at a quorum without this node. */
+  long indexHeldByOthers() {
+    return quorum.committedIndex(
+        member -> member.equals(node.self) ? 0 : progressOf(member).match());
+  }
+
+  /** Whether the active peers are a quorum without this node. */
+  boolean areOthersAQuorum() {
+    return quorum.committedIndex(member -> peer(member).filter(this::isActive).isPresent() ? 1 : 0)
+        == 1;
+  }
+
   /** The latest round that a quorum has confirmed. This node counts only if it is a voter. */
   long confirmedRound(long latestRound) {
     return quorum.committedIndex(
@@ -323,11 +338,13 @@ final class Replication {
         && peer.progress.match() >= node.log.lastIndex() - node.options.promotionLagEntries();
   }
 
-  /** The incoming voter that is alive and has the most of the log. */
+  /** The incoming voter that is alive and has the most of the log. Among equals, the fastest. */
   Optional<MemberId> mostCaughtUpVoter() {
     return peers.values().stream()
         .filter(peer -> node.configuration().voters().contains(peer.member) && isActive(peer))
-        .max(Comparator.comparingLong(peer -> peer.progress.match()))
+        .max(
+            Comparator.<Peer>comparingLong(peer -> peer.progress.match())
+                .thenComparingLong(peer -> -peer.matchedNanos))
         .map(peer -> peer.member);
   }
 

@@ -13,6 +13,7 @@ import sys.storage.harness.simulation.fault.Fault;
 import sys.storage.harness.simulation.fault.FaultInjector;
 import sys.storage.harness.simulation.fault.Operators;
 import sys.storage.harness.simulation.fault.RunOptions;
+import sys.storage.harness.simulation.fault.SickDisks;
 import sys.storage.harness.simulation.fault.StepTrap;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.node.Probe;
@@ -41,7 +42,7 @@ import sys.storage.raft.core.SafetyMode;
 /**
  * One random run in two phases. The first phase injects faults and checks that nothing is lost
  * (safety). The second checks that all pending work completes (liveness). It injects no faults,
- * except for one of the {@link Endings} in some runs.
+ * except for {@link SickDisks} and one of the {@link Endings} in some runs.
  *
  * <p>The run is a {@link Scenario} that is generated while it is played. Replaying the recorded
  * scenario with the same seed produces exactly the same events.
@@ -214,6 +215,8 @@ public final class SeedRun {
       perform(new Until(new Fact.Settled(), SETTLED_BOUND));
     }
     if (setting.safetyMode() == SafetyMode.SAFE) {
+      new SickDisks(world.cluster(), Choices.of(seed).of("sick disks"), this::perform)
+          .play(options);
       new Endings(world.cluster(), world::nameOf, Choices.of(seed).of("ending"), this::perform)
           .play(world.hasLeases());
     }

@@ -336,6 +336,7 @@ public final class NodeMetrics {
       case Notice.MessageRefused _ -> refusedMessages.increment();
       case Notice.ConfigurationChanged _,
           Notice.ConfigurationCommitted _,
+          Notice.SlowLeaderHandsOver _,
           Notice.Violation _,
           Notice.Retired _ -> {}
     }

@@ -32,6 +32,7 @@ public final class RaftNoticeLogger {
           Notice.Retired _ ->
           log.info("{}", words(notice));
       case Notice.ElectionStarted _ -> log.atDebug().log(() -> words(notice));
+      case Notice.SlowLeaderHandsOver _ -> log.warn("{}", words(notice));
       case Notice.MessageRefused _ -> {
         long now = System.nanoTime();
         if (now - refusedNanos >= REFUSED_INTERVAL_NANOS) {
@@ -57,6 +58,9 @@ public final class RaftNoticeLogger {
               .formatted(changed.term(), changed.leader().map(MemberId::name).orElse("none"));
       case Notice.ElectionStarted started ->
           "%s of term %d".formatted(started.preVote() ? "pre-vote" : "election", started.term());
+      case Notice.SlowLeaderHandsOver(MemberId successor) ->
+          "this leader's disk is much slower than the others': transferring leadership to %s. Check the volume"
+              .formatted(successor.name());
       case Notice.ConfigurationChanged changed ->
           "configuration %d takes effect: %s"
               .formatted(changed.index(), describe(changed.configuration()));

@@ -142,7 +142,10 @@ public final class RareWatch implements Probe {
       case Notice.Retired _ -> saw(Rare.MEMBER_RETIRED);
       case Notice.MessageRefused _ ->
           sawIf(events.stream().allMatch(it -> isFor(member, it)), Rare.GARBLED_MESSAGE_REFUSED);
-      case Notice.LeaderChanged _, Notice.ElectionStarted _, Notice.Violation _ -> {}
+      case Notice.LeaderChanged _,
+          Notice.ElectionStarted _,
+          Notice.SlowLeaderHandsOver _,
+          Notice.Violation _ -> {}
     }
   }
 

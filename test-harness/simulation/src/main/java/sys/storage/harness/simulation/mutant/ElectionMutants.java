@@ -28,6 +28,26 @@ final class ElectionMutants {
             killedBy("LeaderCanWrite"),
             core("DiskWatch", new Returns("isStalled", false))),
         mutant(
+            "a hung leader does not hand over to a healthy majority",
+            "One bad disk stops all clients for ten election timeouts.",
+            killedBy("Liveness"),
+            core("LeaderPace", new Returns("isStuck", false))),
+        mutant(
+            "a slow leader does not hand over to a healthy majority",
+            "One slow disk sets the pace of all clients.",
+            killedBy("Liveness"),
+            core("LeaderPace", new Returns("isSlow", false))),
+        mutant(
+            "a leader hands over to members that are as slow",
+            "Equally slow members pass the leadership in circles.",
+            killedBy("NoDisruption"),
+            core("LeaderPace", new Returns("isOutpaced", true))),
+        mutant(
+            "a leader hands over after one short stall",
+            "Each election interrupts the clients, although the disk is healthy again.",
+            killedBy("NoDisruption"),
+            core("LeaderPace", new ConstantIs("isStuck", 3L, 1L))),
+        mutant(
             "a vote for a candidate with an older log",
             "Only this keeps committed entries in the log of the next leader (section 3.6.1).",
             killedBy("LeaderCompleteness"),

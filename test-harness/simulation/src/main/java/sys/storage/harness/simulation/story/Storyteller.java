@@ -166,6 +166,7 @@ public final class Storyteller implements Probe, ClientWatch, Audience.Stage {
           Notice.LeaderChanged _,
           Notice.ElectionStarted _,
           Notice.SnapshotSendStarted _,
+          Notice.SlowLeaderHandsOver _,
           Notice.MessageRefused _ -> {}
     }
   }

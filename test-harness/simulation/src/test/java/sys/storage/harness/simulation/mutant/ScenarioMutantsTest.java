@@ -55,7 +55,8 @@ final class ScenarioMutantsTest {
             "promise-across-restart",
             "a restart with a shorter timeout ends the promise of the longer one"),
         new Pair("lease-and-suspended-machine", "the lease outlives a suspension of the machine"),
-        new Pair("leader-with-a-hanging-disk", "a leader whose disk hangs leads on"),
+        new Pair(
+            "leader-with-a-hanging-disk", "a hung leader does not hand over to a healthy majority"),
         new Pair("lease-across-terms", "votes in spite of the leader's lease"),
         new Pair("leader-removed", "a leader goes on outside its committed configuration"),
         new Pair("leader-removed", "a restart forgets that the member was removed"),
