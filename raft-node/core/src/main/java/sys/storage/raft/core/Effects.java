@@ -8,7 +8,8 @@ import sys.storage.raft.core.message.Message;
 
 /**
  * The actions that {@link RaftCore} asks its caller to perform, in this order: persist, send,
- * apply, reply.
+ * reply, apply. A reply tells a write its log index, so the write must get the reply before its
+ * entry is applied.
  *
  * <p>The caller need not wait for {@code persist} before it sends {@code messages}. A message that
  * promises durability is returned only by the step that receives {@link Event.Persisted} for the

@@ -42,6 +42,7 @@ final class CommandSubmitter {
     return router.run(need, method, request, member -> execute(member, kind, request, decoder));
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // thenCompose unwraps the nested future.
   private <A> CompletableFuture<A> execute(
       MemberView member, EtcdCommand.Kind kind, MessageLite request, ReplyDecoder<A> decoder)
       throws EtcdFailure {
