@@ -10,7 +10,8 @@ package sys.storage.harness.simulation.client;
  * @param maxPaddingBytes the most padding that is added to a write
  * @param wanderFraction the fraction of operations that start at a random member and usually retry
  *     there until it answers
- * @param forwardFraction the fraction of writes that a follower forwards instead of refusing them
+ * @param forwardFraction the fraction of requests that any member serves. The others are redirected
+ *     to the leader
  */
 public record ClientOptions(
     long thinkNanos,

@@ -1,5 +1,6 @@
 package sys.storage.harness.simulation.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -8,6 +9,7 @@ import sys.storage.harness.simulation.cluster.SimulatedCluster;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.coverage.RareWatch;
 import sys.storage.harness.simulation.invariant.LeasesEndInTime;
+import sys.storage.harness.simulation.invariant.RenewedLeasesLive;
 import sys.storage.harness.simulation.node.LeaseCommand;
 import sys.storage.harness.simulation.node.LeaseCommand.Attach;
 import sys.storage.harness.simulation.node.LeaseCommand.Grant;
@@ -15,9 +17,9 @@ import sys.storage.harness.simulation.node.LeaseCommand.Revoke;
 import sys.storage.harness.simulation.node.Machine;
 import sys.storage.harness.simulation.node.RegisterMachine;
 import sys.storage.harness.simulation.node.SimulatedMember;
-import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.lease.RenewalResult;
+import sys.storage.raft.node.member.CommandResult;
 
 /**
  * A client that holds one lease at a time. It acquires the lease, attaches keys, renews it in time
@@ -38,10 +40,19 @@ public final class LeaseHolder implements BackgroundClient {
   /** The probability that the client stays silent until its lease has expired or nearly expired. */
   private static final double SILENCE_SHARE = 0.2;
 
+  /** The probability that the client renews just before the promised time ends. */
+  private static final double LAST_MOMENT_SHARE = 0.15;
+
+  /** The probability that a request goes to a random member instead of the known leader. */
+  private static final double WANDER_SHARE = 0.4;
+
+  private static final Duration LEADER_WAIT = Duration.ofMillis(1_500);
+
   private final String name;
   private final SimulatedCluster cluster;
   private final long timeoutNanos;
   private final LeasesEndInTime leases;
+  private final RenewedLeasesLive renewals;
   private final RareWatch rare;
   private final ClientWatch watch;
   private final Draws draws;
@@ -69,6 +80,7 @@ public final class LeaseHolder implements BackgroundClient {
       SimulatedCluster cluster,
       long timeoutNanos,
       LeasesEndInTime leases,
+      RenewedLeasesLive renewals,
       RareWatch rare,
       ClientWatch watch,
       Draws draws) {
@@ -77,6 +89,7 @@ public final class LeaseHolder implements BackgroundClient {
     this.cluster = cluster;
     this.timeoutNanos = timeoutNanos;
     this.leases = leases;
+    this.renewals = renewals;
     this.rare = rare;
     this.watch = watch;
     this.draws = draws;
@@ -107,6 +120,9 @@ public final class LeaseHolder implements BackgroundClient {
   private void pause() {
     double share =
         draws.chance(SILENCE_SHARE) ? draws.fraction(0.95, 1.3) : draws.fraction(0.02, 0.3);
+    if (draws.chance(LAST_MOMENT_SHARE)) {
+      share = draws.fraction(0.95, 1);
+    }
     cluster.timeline().after((long) (share * seconds * SECOND), this::act);
   }
 
@@ -136,13 +152,20 @@ public final class LeaseHolder implements BackgroundClient {
     ask(
         command.toString(),
         (member, asked) ->
-            member.execute(
-                command, done -> answer(member, asked, () -> told(member, command, done, sent))));
+            member
+                .store()
+                .execute(
+                    command,
+                    Duration.ofNanos(timeoutNanos),
+                    result -> answer(member, asked, () -> told(member, command, result, sent))));
     // Assume that the lease exists, whatever the outcome. The next renewal will find out.
     holds = true;
   }
 
-  private void told(SimulatedMember member, LeaseCommand command, boolean done, long sentNanos) {
+  private void told(
+      SimulatedMember member, LeaseCommand command, CommandResult result, long sentNanos) {
+    boolean done =
+        result instanceof CommandResult.Executed executed && LeaseCommand.isDone(executed.reply());
     if (done && command instanceof Grant) {
       promised(member, seconds, sentNanos);
     }
@@ -159,12 +182,27 @@ public final class LeaseHolder implements BackgroundClient {
 
   private void renew() {
     long sent = cluster.timeline().nowNanos();
-    ask(
-        "renew " + id,
-        (member, asked) -> {
-          long renewed = id;
-          member.renewLease(renewed, renewal -> renewed(member, asked, renewed, renewal, sent));
-        });
+    long lease = id;
+    ask("renew " + lease, (member, asked) -> renewAt(member, asked, lease, sent));
+  }
+
+  private void renewAt(SimulatedMember member, long asked, long lease, long sentNanos) {
+    RenewedLeasesLive.Renewal renewal = renewals.arrived(member.id(), lease);
+    member
+        .store()
+        .renew(
+            lease,
+            LEADER_WAIT,
+            begun -> {
+              renewal.attempted(member.status(), begun);
+              if (!begun.isDone()) {
+                leases.renewed(lease); // The leader's response may be lost.
+              }
+            },
+            result -> {
+              renewal.answered();
+              renewed(member, asked, lease, result, sentNanos);
+            });
   }
 
   /** Handles the outcome of a renewal on the member, before the answer is sent to the client. */
@@ -183,7 +221,10 @@ public final class LeaseHolder implements BackgroundClient {
             });
       }
       case RenewalResult.Over() -> {
-        leases.denied(member.id(), renewed);
+        // The answer to an abandoned request may be about an older lease with the same ID.
+        if (attempt == asked) {
+          leases.denied(member.id(), renewed);
+        }
         rare.saw(
             leases.isAlive(renewed)
                 ? Rare.CLIENT_LEASE_RENEWED_BESIDE_ITS_REVOCATION
@@ -203,31 +244,25 @@ public final class LeaseHolder implements BackgroundClient {
 
   private void promised(SimulatedMember member, long granted, long sentNanos) {
     leases.acknowledged(member.id(), id, granted, sentNanos);
-    if (promisedBy.filter(before -> !before.equals(member.id())).isPresent()) {
+    MemberId promising = member.status().leader().orElse(member.id());
+    if (promisedBy.filter(before -> !before.equals(promising)).isPresent()) {
       rare.saw(Rare.CLIENT_LEASE_RENEWED_BY_ANOTHER_LEADER);
     }
-    promisedBy = Optional.of(member.id());
-    leader = Optional.of(member.id().name());
+    promisedBy = Optional.of(promising);
+    leader = Optional.of(promising.name());
   }
 
-  /** Handles a request on the leader. It also receives the number of the client's attempt. */
+  /** Handles a request on a member. It also receives the number of the client's attempt. */
   @FunctionalInterface
-  private interface AtLeader {
+  private interface AtMember {
     void answer(SimulatedMember member, long asked);
   }
 
-  private void ask(String request, AtLeader atLeader) {
+  private void ask(String request, AtMember atMember) {
     long asked = ++attempt;
     watch.began(name, request);
-    String node = leader.orElseGet(this::anyNode);
-    Consumer<SimulatedMember> served =
-        member -> {
-          if (member.status().role() == Role.LEADER) {
-            atLeader.answer(member, asked);
-          } else {
-            refuse(member, asked);
-          }
-        };
+    String node = draws.chance(WANDER_SHARE) ? anyNode() : leader.orElseGet(this::anyNode);
+    Consumer<SimulatedMember> served = member -> atMember.answer(member, asked);
     cluster.network().carry(name, node, () -> cluster.machine(node).serve(served));
     cluster
         .timeline()

@@ -1,19 +1,24 @@
 package sys.storage.harness.simulation.client;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.cluster.SimulatedCluster;
+import sys.storage.harness.simulation.invariant.ReadYourWrites;
+import sys.storage.harness.simulation.invariant.WritesAreSentOnce;
 import sys.storage.harness.simulation.node.Machine;
+import sys.storage.harness.simulation.node.Reading;
 import sys.storage.harness.simulation.node.RegisterMachine;
 import sys.storage.harness.simulation.node.SimulatedMember;
+import sys.storage.harness.simulation.node.SimulatedStore;
 import sys.storage.harness.simulation.node.Write;
-import sys.storage.raft.core.Refusal;
-import sys.storage.raft.core.Reply;
-import sys.storage.raft.node.member.ProposalResult;
+import sys.storage.raft.core.Role;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.member.CommandResult;
+import sys.storage.raft.node.member.RetryableRefusal;
 
 /**
  * A client that runs one operation at a time, and retries it with the same sequence number until it
@@ -32,6 +37,8 @@ public final class SimulatedClient implements BackgroundClient {
   private final SimulatedCluster cluster;
   private final ClientOptions options;
   private final Acknowledgements acknowledgements;
+  private final ReadYourWrites ownWrites;
+  private final WritesAreSentOnce sentOnce;
   private final ClientWatch watch;
   private final Draws draws;
   private final UUID session;
@@ -70,12 +77,16 @@ public final class SimulatedClient implements BackgroundClient {
       SimulatedCluster cluster,
       ClientOptions options,
       Acknowledgements acknowledgements,
+      ReadYourWrites ownWrites,
+      WritesAreSentOnce sentOnce,
       ClientWatch watch,
       Draws draws) {
     this.name = name;
     this.cluster = cluster;
     this.options = options;
     this.acknowledgements = acknowledgements;
+    this.ownWrites = ownWrites;
+    this.sentOnce = sentOnce;
     this.watch = watch;
     this.draws = draws;
     this.session = new UUID(draws.nextLong(), draws.nextLong());
@@ -142,7 +153,7 @@ public final class SimulatedClient implements BackgroundClient {
         .carry(
             name,
             node,
-            () -> cluster.machine(node).serve(member -> member.propose(write.encode(), _ -> {})));
+            () -> cluster.machine(node).serve(member -> proposeDuplicate(member, write)));
   }
 
   private void ask() {
@@ -172,68 +183,78 @@ public final class SimulatedClient implements BackgroundClient {
 
   // The member's side.
 
+  /** Bypasses the store, so that the core also receives proposals while it does not lead. */
+  private void proposeDuplicate(SimulatedMember member, Write write) {
+    sentOnce.requested(write);
+    member.propose(write.encode(), _ -> {});
+  }
+
   private void arrive(Machine machine, Operation current, long asked) {
     machine.serve(
         member -> {
-          switch (current) {
-            case Operation.None() -> {}
-            case Operation.Put put ->
-                propose(member, put.write(), outcome -> proposed(member, put, outcome, asked));
-            case Operation.Read read ->
-                member.read(read.lease(), reply -> readable(member, read, reply, asked));
+          // A draw would change the replay of scenarios that do not set this option.
+          if (options.forwardFraction() > 0 && draws.chance(options.forwardFraction())) {
+            serve(member, current, Duration.ofNanos(options.timeoutNanos()), asked);
+          } else if (member.status().role() == Role.LEADER) {
+            serve(member, current, Duration.ZERO, asked);
+          } else {
+            refuse(member, asked);
           }
         });
   }
 
-  private void propose(SimulatedMember member, Write write, Consumer<ProposalResult> answer) {
-    // A draw would change the replay of scenarios that do not set this option.
-    if (options.forwardFraction() > 0 && draws.chance(options.forwardFraction())) {
-      new Forwarding(cluster).propose(member, write.encode(), answer);
-    } else {
-      member.propose(write.encode(), answer);
+  private void serve(SimulatedMember member, Operation current, Duration leaderWait, long asked) {
+    SimulatedStore store = member.store();
+    switch (current) {
+      case Operation.None() -> {}
+      case Operation.Put put -> {
+        sentOnce.requested(put.write());
+        store.execute(put.write(), leaderWait, result -> executed(member, put, result, asked));
+      }
+      case Operation.Read read ->
+          store.read(
+              read.key(),
+              read.lease(),
+              leaderWait,
+              result ->
+                  result.ifPresentOrElse(
+                      seen -> found(member, read, seen, asked), () -> refuse(member, asked)));
     }
   }
 
-  private void proposed(
-      SimulatedMember member, Operation.Put put, ProposalResult outcome, long asked) {
-    switch (outcome) {
-      case ProposalResult.Applied(long index, byte[] _) ->
-          answer(
-              member,
-              asked,
-              () -> acknowledgements.written(member.id().name(), put.write(), index, put.begun()),
-              "index " + index);
-      case ProposalResult.Refused(Refusal refusal) -> refuse(member, refusal, asked);
-      case ProposalResult.Superseded _, ProposalResult.Unknown _ ->
-          answer(member, asked, Optional.empty());
-    }
-  }
-
-  private void readable(SimulatedMember member, Operation.Read read, Reply reply, long asked) {
-    switch (reply) {
-      case Reply.ReadReady _ -> {
-        long value = member.state().read(read.key());
-        long index = member.state().appliedIndex();
-        String node = member.id().name();
+  private void executed(
+      SimulatedMember member, Operation.Put put, CommandResult result, long asked) {
+    switch (result) {
+      case CommandResult.Executed(long index, byte[] _) -> {
+        ownWrites.acknowledges(member, index);
         answer(
             member,
             asked,
-            () -> acknowledgements.read(node, read.key(), value, index, read.begun()),
-            "%d, index %d".formatted(value, index));
+            () -> acknowledgements.written(member.id().name(), put.write(), index, put.begun()),
+            "index " + index);
       }
-      case Reply.Refused(long _, Refusal refusal) -> refuse(member, refusal, asked);
-      case Reply.Proposed _, Reply.MembershipDone _, Reply.TransferDone _ ->
-          throw new IllegalStateException("a read was answered by " + reply);
+      case RetryableRefusal _ -> {
+        sentOnce.refused(member.id(), put.write());
+        refuse(member, asked);
+      }
+      case CommandResult.Unknown _ -> answer(member, asked, Optional.empty());
     }
   }
 
-  private void refuse(SimulatedMember member, Refusal refusal, long asked) {
+  private void found(SimulatedMember member, Operation.Read read, Reading seen, long asked) {
+    String node = member.id().name();
     answer(
         member,
         asked,
-        refusal instanceof Refusal.NotLeader(var known)
-            ? known.map(found -> found.name())
-            : Optional.empty());
+        () -> acknowledgements.read(node, read.key(), seen.value(), seen.index(), read.begun()),
+        "%d, index %d".formatted(seen.value(), seen.index()));
+  }
+
+  private void refuse(SimulatedMember member, long asked) {
+    answer(
+        member,
+        asked,
+        member.status().leader().filter(id -> !id.equals(member.id())).map(MemberId::name));
   }
 
   // The client's side.

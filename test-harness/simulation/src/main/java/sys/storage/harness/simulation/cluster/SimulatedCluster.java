@@ -10,6 +10,7 @@ import sys.storage.harness.simulation.node.Machine;
 import sys.storage.harness.simulation.node.NodeOptions;
 import sys.storage.harness.simulation.node.Probe;
 import sys.storage.harness.simulation.node.SimulatedMember;
+import sys.storage.harness.simulation.node.SimulatedProcess;
 import sys.storage.harness.simulation.node.Surroundings;
 import sys.storage.harness.simulation.timeline.Timeline;
 import sys.storage.raft.core.CoreStatus;
@@ -127,10 +128,20 @@ public final class SimulatedCluster implements Surroundings {
   }
 
   @Override
+  public void carry(String from, String to, Runnable arrival) {
+    network.carry(from, to, arrival);
+  }
+
+  @Override
+  public Optional<SimulatedProcess> process(MemberId member) {
+    return machine(member.name()).process().filter(running -> running.id().equals(member));
+  }
+
+  @Override
   public boolean connects(MemberId from, MemberId to) {
     return !network.isCut(from.name(), to.name())
         && !network.isCut(to.name(), from.name())
-        && machine(to.name()).process().filter(running -> running.id().equals(to)).isPresent();
+        && process(to).isPresent();
   }
 
   /** Describes the state of every machine, one per line. */

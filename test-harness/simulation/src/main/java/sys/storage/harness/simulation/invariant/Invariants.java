@@ -3,7 +3,6 @@ package sys.storage.harness.simulation.invariant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -50,9 +49,9 @@ public final class Invariants implements Probe {
 
   /**
    * @param options the options that every member starts with
-   * @param leases the lease invariant, present if clients hold leases in this run
+   * @param ofClients the invariants to which the clients of this run report
    */
-  public Invariants(CoreOptions options, Findings findings, Optional<LeasesEndInTime> leases) {
+  public Invariants(CoreOptions options, Findings findings, List<Invariant> ofClients) {
     this.findings = findings;
     List<Invariant> everyOne =
         List.of(
@@ -90,7 +89,7 @@ public final class Invariants implements Probe {
             new LogTimeAdvances());
     all =
         options.safetyMode() == SafetyMode.SAFE
-            ? Stream.concat(everyOne.stream(), leases.stream()).toList()
+            ? Stream.concat(everyOne.stream(), ofClients.stream()).toList()
             : everyOne.stream()
                 .filter(it -> PROMISES.contains(it.name()))
                 // The first violation hides any others in the same event, so order matters.

@@ -39,6 +39,9 @@ public final class LeasesEndInTime extends Invariant {
 
     private long promisedUntilNanos;
 
+    /** When a revocation by the client was last executed. */
+    private long givenBackNanos = -1;
+
     /** When a leader revoked the lease as expired; {@link Long#MAX_VALUE} until then. */
     private long ranOutNanos = Long.MAX_VALUE;
   }
@@ -56,7 +59,7 @@ public final class LeasesEndInTime extends Invariant {
     return leases.computeIfAbsent(id, _ -> new Lease());
   }
 
-  /** A leader has restarted the TTL of a lease. The client may never receive the reply. */
+  /** A leader may have restarted the TTL of a lease. The client may never receive the reply. */
   public void renewed(long id) {
     lease(id).renewedNanos = now.getAsLong();
   }
@@ -68,6 +71,9 @@ public final class LeasesEndInTime extends Invariant {
    */
   public void acknowledged(MemberId member, long id, long seconds, long sentNanos) {
     Lease lease = lease(id);
+    if (lease.givenBackNanos >= sentNanos) {
+      return; // A delayed revocation by the client itself may have followed the request.
+    }
     long until = sentNanos + (long) (seconds * SECOND / (1 + clockDrift));
     lease.promisedUntilNanos = Math.max(lease.promisedUntilNanos, until);
     check(member, id, lease, lease.ranOutNanos);
@@ -90,6 +96,15 @@ public final class LeasesEndInTime extends Invariant {
   /** Records that no more faults will be injected. */
   public void calm() {
     calmSinceNanos = now.getAsLong();
+  }
+
+  boolean wasCalmAt(long nanos) {
+    return calmSinceNanos <= nanos;
+  }
+
+  /** Whether the time that the client was last promised is still running. */
+  boolean isPromised(long id) {
+    return now.getAsLong() < lease(id).promisedUntilNanos;
   }
 
   /** Whether the lease was granted and no member has applied its revocation. */
@@ -139,6 +154,8 @@ public final class LeasesEndInTime extends Invariant {
           lease.ranOutNanos = now.getAsLong();
           check(member.id(), id, lease, lease.ranOutNanos);
           checkNotLate(member, id, lease);
+        } else {
+          lease.givenBackNanos = now.getAsLong();
         }
         lease.promisedUntilNanos = 0;
       }

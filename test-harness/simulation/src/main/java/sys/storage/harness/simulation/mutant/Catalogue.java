@@ -37,6 +37,7 @@ public final class Catalogue {
             MembershipMutants.all(),
             ReadMutants.all(),
             LeaseMutants.all(),
+            StoreMutants.all(),
             StateMutants.all(),
             WatchMutants.all(),
             StandbyMutants.all(),

@@ -37,7 +37,7 @@ final class LeaseMutants {
             "leases run out by the wall clock",
             "It is set while leases last; the time that passes is that of the monotonic clock.",
             killedBy("LeasesEndInTime"),
-            simulator("node.SimulatedLessor", new CallsInstead("now", "nanos", "wallNanos"))),
+            simulator("node.SimulatedScheduler", new CallsInstead("nanos", "nanos", "wallNanos"))),
         mutant(
             "a renewal that arrives during a change of the leader is forgotten",
             "A leader that was replaced does not know it, and its successor counts without the"
@@ -54,6 +54,11 @@ final class LeaseMutants {
             "A client may give a lease back and take it again before the leader looks.",
             killedBy("LeasesEndInTime"),
             server("lease.LeaseExpiryTracker", new CallSkipped("granted", "ifPresent"))),
+        mutant(
+            "a leader expires leases without a confirming round",
+            "Renewals that arrived in time may still wait for their own round.",
+            killedBy("RenewedLeasesLive"),
+            server("lease.Lessor", new CallReplaced("whenAbleToRenew", "read", "readAtOnce"))),
         mutant(
             "a lease is revoked only once",
             "The command may be refused or lost, and the number may be used again.",

@@ -1,5 +1,6 @@
 package sys.storage.harness.simulation.node;
 
+import java.util.Optional;
 import sys.storage.harness.simulation.timeline.Timeline;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
@@ -30,6 +31,14 @@ record OtherPlace(Surroundings original) implements Surroundings {
 
   @Override
   public void send(Message message) {}
+
+  @Override
+  public void carry(String from, String to, Runnable arrival) {}
+
+  @Override
+  public Optional<SimulatedProcess> process(MemberId member) {
+    return Optional.empty();
+  }
 
   @Override
   public boolean hasLeases() {

@@ -7,7 +7,6 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Event;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.lease.RenewalResult;
 import sys.storage.raft.node.member.ProposalResult;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.snapshot.TransferThrottle;
@@ -18,14 +17,14 @@ public final class SimulatedMember {
   private final RaftMember member;
   private final RegisterMachine state;
   private final Onlooker onlooker;
-  private final SimulatedLessor lessor;
+  private final SimulatedStore store;
 
   SimulatedMember(
-      RaftMember member, RegisterMachine state, Onlooker onlooker, SimulatedLessor lessor) {
+      RaftMember member, RegisterMachine state, Onlooker onlooker, SimulatedStore store) {
     this.member = member;
     this.state = state;
     this.onlooker = onlooker;
-    this.lessor = lessor;
+    this.store = store;
   }
 
   public UUID clusterId() {
@@ -69,18 +68,9 @@ public final class SimulatedMember {
     var unused = member.read(lease).thenAccept(answer);
   }
 
-  /**
-   * Executes a client's lease command on this leader.
-   *
-   * @param answer receives true if the command took effect; after false, it may still have done so
-   */
-  public void execute(LeaseCommand command, Consumer<Boolean> answer) {
-    lessor.execute(member, command, answer);
-  }
-
-  /** Restarts the TTL of a lease. */
-  public void renewLease(long id, Consumer<RenewalResult> answer) {
-    lessor.renew(member, id, answer);
+  /** Takes clients' requests, whether this member leads or not. */
+  public SimulatedStore store() {
+    return store;
   }
 
   /** Sends a request to the core and passes its reply to {@code answer}. */

@@ -39,7 +39,7 @@ public final class SimulatedProcess {
   private final MemberOptions options;
   private final RaftNode node;
   private final RegisterMachine state;
-  private final SimulatedLessor lessor;
+  private final SimulatedStore store;
   private final SimulatedLanes lanes;
   private final Onlooker onlooker;
   private final MemberDependencies around;
@@ -70,7 +70,9 @@ public final class SimulatedProcess {
                     : new UUID(draws.nextLong(), draws.nextLong()));
     node = new RaftNode(directory, options);
     state = new RegisterMachine(id(), surroundings.probe());
-    lessor = new SimulatedLessor(life, clock, state.leases());
+    store =
+        new SimulatedStore(
+            node, state, new SimulatedLeaderAccess(name, life, surroundings, draws), life, clock);
     lanes = new SimulatedLanes(life, clock, storage, setUp, draws, _ -> stop());
     var violations = new SafetyViolations();
     onlooker =
@@ -98,9 +100,7 @@ public final class SimulatedProcess {
             new MemberStatusBuilder(node, mode, violations));
     node.start(around);
     new SmallVolume(life, setUp).watch(node::member);
-    if (surroundings.hasLeases()) {
-      lessor.watch(node::member);
-    }
+    store.start();
   }
 
   /** Disables the limits that depend on the volume, memory or other members in a real server. */
@@ -147,11 +147,15 @@ public final class SimulatedProcess {
 
   /** The running member, or empty until the process has joined a cluster. */
   public Optional<SimulatedMember> member() {
-    return node.member().map(running -> new SimulatedMember(running, state, onlooker, lessor));
+    return node.member().map(running -> new SimulatedMember(running, state, onlooker, store));
   }
 
   public AdminOperations administration() {
     return administration;
+  }
+
+  SimulatedStore store() {
+    return store;
   }
 
   Life life() {

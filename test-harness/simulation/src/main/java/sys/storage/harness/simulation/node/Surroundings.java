@@ -1,5 +1,6 @@
 package sys.storage.harness.simulation.node;
 
+import java.util.Optional;
 import sys.storage.harness.simulation.timeline.Timeline;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
@@ -14,6 +15,12 @@ public interface Surroundings {
   NodeOptions options();
 
   void send(Message message);
+
+  /** Sends a packet between two machines. The packet may arrive never, once or twice. */
+  void carry(String from, String to, Runnable arrival);
+
+  /** The running process of a member, if there is one. */
+  Optional<SimulatedProcess> process(MemberId member);
 
   /** Whether clients of this run hold leases. */
   boolean hasLeases();

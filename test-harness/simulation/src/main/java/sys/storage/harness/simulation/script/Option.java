@@ -38,7 +38,7 @@ public enum Option {
   CLIENT_PADDING_BYTES(Unit.COUNT, 0),
   /** The fraction of background operations sent first to a random member instead of the leader. */
   CLIENT_WANDERS(Unit.SHARE, 0),
-  /** The fraction of background writes that a follower forwards instead of refusing them. */
+  /** The fraction of background requests that a follower serves instead of redirecting them. */
   CLIENT_FORWARDED(Unit.SHARE, 0),
   /** The largest fraction by which a clock may run fast or slow. */
   CLOCK_DRIFT(Unit.SHARE, 0),

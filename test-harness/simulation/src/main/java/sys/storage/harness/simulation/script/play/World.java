@@ -29,9 +29,13 @@ import sys.storage.harness.simulation.cluster.SimulatedCluster;
 import sys.storage.harness.simulation.coverage.RareWatch;
 import sys.storage.harness.simulation.fault.Operators;
 import sys.storage.harness.simulation.invariant.Findings;
+import sys.storage.harness.simulation.invariant.Invariant;
 import sys.storage.harness.simulation.invariant.Invariants;
 import sys.storage.harness.simulation.invariant.LeasesEndInTime;
 import sys.storage.harness.simulation.invariant.MembersInUse;
+import sys.storage.harness.simulation.invariant.ReadYourWrites;
+import sys.storage.harness.simulation.invariant.RenewedLeasesLive;
+import sys.storage.harness.simulation.invariant.WritesAreSentOnce;
 import sys.storage.harness.simulation.network.Network;
 import sys.storage.harness.simulation.node.Machine;
 import sys.storage.harness.simulation.node.NodeOptions;
@@ -109,7 +113,14 @@ public final class World {
                 && choices.of("leases").chance(LEASES_SHARE)
             ? Optional.of(new LeasesEndInTime(timeline::nowNanos, setting.value(CLOCK_DRIFT)))
             : Optional.empty();
-    this.invariants = new Invariants(options.core(), findings, leases);
+    Optional<RenewedLeasesLive> renewals =
+        leases.map(it -> new RenewedLeasesLive(timeline::nowNanos, it));
+    var ownWrites = new ReadYourWrites();
+    var sentOnce = new WritesAreSentOnce();
+    var ofClients = new ArrayList<Invariant>(List.of(ownWrites, sentOnce));
+    leases.ifPresent(ofClients::add);
+    renewals.ifPresent(ofClients::add);
+    this.invariants = new Invariants(options.core(), findings, ofClients);
     this.acknowledgements = new Acknowledgements(invariants.history(), findings, told);
     var network = new Network(timeline, choices);
     network.set(Options.network(setting));
@@ -140,14 +151,16 @@ public final class World {
               cluster,
               clientOptions(),
               acknowledgements,
+              ownWrites,
+              sentOnce,
               audience.clients(),
               choices.of(name)));
     }
-    leases.ifPresent(this::addLeaseHolders);
+    leases.ifPresent(it -> addLeaseHolders(it, renewals.orElseThrow()));
   }
 
   /** Adds lease holders to the background clients, at most as many as there are other clients. */
-  private void addLeaseHolders(LeasesEndInTime watched) {
+  private void addLeaseHolders(LeasesEndInTime watched, RenewedLeasesLive renewals) {
     Draws draws = choices.of("lease holders");
     long holders = Math.min(setting.clients(), draws.between(2, MOST_LEASE_HOLDERS));
     for (int number = 1; number <= holders; number++) {
@@ -157,6 +170,7 @@ public final class World {
               cluster,
               setting.whole(ELECTION_TIMEOUT),
               watched,
+              renewals,
               rare,
               audience.clients(),
               choices.of("lease holder " + number)));

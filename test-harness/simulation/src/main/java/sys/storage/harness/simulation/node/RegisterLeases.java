@@ -1,0 +1,47 @@
+package sys.storage.harness.simulation.node;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import sys.storage.raft.node.lease.Lessor;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.EtcdFailure;
+
+/** The leases of a {@link RegisterMachine}, which has no users and no permissions. */
+record RegisterLeases(LeaseTable table) implements Lessor.Leases {
+
+  @Override
+  public SortedMap<Long, Long> granted() {
+    return table.granted();
+  }
+
+  @Override
+  public OptionalLong secondsOf(long id) {
+    return table.secondsOf(id);
+  }
+
+  @Override
+  public OptionalLong grantedBy(byte[] command) {
+    return Command.decode(ByteBuffer.wrap(command)) instanceof LeaseCommand.Grant grant
+        ? OptionalLong.of(grant.id())
+        : OptionalLong.empty();
+  }
+
+  @Override
+  public boolean wasCreated(byte[] reply) {
+    return LeaseCommand.isDone(reply);
+  }
+
+  @Override
+  public CompletableFuture<Optional<EtcdFailure.Reason>> renewalDenial(Caller caller, long id) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  @Override
+  public CompletableFuture<?> revoke(RaftMember leader, long id) {
+    return leader.executeForCluster(new LeaseCommand.Revoke(id, true).encode());
+  }
+}
