@@ -31,6 +31,11 @@ public final class Endings {
   private static final double LEADER_RETURNS_SHARE = 0.5;
   private static final double OUTDATED_SNAPSHOT_SHARE = 0.2;
 
+  private static final int STALLS = 15;
+
+  /** Longer than an election and the longest lease together. */
+  private static final Duration FREEZE = Duration.ofSeconds(3);
+
   private final SimulatedCluster cluster;
   private final Function<MemberId, Optional<MemberName>> names;
   private final Draws draws;
@@ -55,6 +60,8 @@ public final class Endings {
   public void play(boolean withLeases) {
     if (withLeases && draws.chance(LEADER_RETURNS_SHARE)) {
       cluster.leader().ifPresent(this::leaveAndReturn);
+    } else if (withLeases) {
+      cluster.leader().ifPresent(this::slowDownAndFreeze);
     } else if (draws.chance(OUTDATED_SNAPSHOT_SHARE)) {
       cluster.leader().ifPresent(this::sendOutdatedSnapshot);
     }
@@ -69,6 +76,29 @@ public final class Endings {
     runMillis(500, 2_500);
     cluster.leader().ifPresent(second -> transfer(second, names.apply(first.id())));
     runTimeouts(2);
+  }
+
+  /**
+   * Delays the leader's read rounds while leases become due, and then pauses the leader. Renewals
+   * first wait at the leader, and then at the followers that have forwarded them.
+   */
+  private void slowDownAndFreeze(SimulatedMember leader) {
+    if (leader.status().configuration().voters().size() < 3) {
+      return; // The others could not elect a leader.
+    }
+    String name = leader.id().name();
+    var toLeader = new Traffic(MessageKind.ANY, Traffic.ANYONE, name);
+    var stall = Duration.ofNanos(cluster.options().core().electionTimeoutNanos() / 2);
+    for (int i = 0; i < STALLS; i++) {
+      perform.accept(new MessageStep.Hold(OptionalInt.empty(), toLeader));
+      perform.accept(new FlowStep.Run(stall));
+      perform.accept(new MessageStep.Release(OptionalInt.empty(), toLeader, false));
+      runMillis(5, 20);
+    }
+    perform.accept(new MachineStep.Pause(name, Optional.of(FREEZE)));
+    runTimeouts(1);
+    perform.accept(new ClientStep.StopClients());
+    perform.accept(new FlowStep.Run(FREEZE));
   }
 
   private void transfer(SimulatedMember leader, Optional<MemberName> target) {

@@ -102,9 +102,9 @@ public final class LeasesEndInTime extends Invariant {
     return calmSinceNanos <= nanos;
   }
 
-  /** Whether the time that the client was last promised is still running. */
-  boolean isPromised(long id) {
-    return now.getAsLong() < lease(id).promisedUntilNanos;
+  /** The end of the time that the client was last promised. */
+  long promisedUntilNanos(long id) {
+    return lease(id).promisedUntilNanos;
   }
 
   /** Whether the lease was granted and no member has applied its revocation. */

@@ -23,9 +23,12 @@ import sys.storage.raft.core.message.Message;
  * covers the renewals that were acknowledged. This invariant covers those that still wait for an
  * answer.
  *
- * <p>The leader that expires a lease counts as healthy. So does a follower that has heard from that
- * leader steadily. While the network is faulty, such a follower need not get the renewal through,
- * but must have stopped waiting for an earlier leader.
+ * <p>A leader must not expire a lease while any renewal that reached the leader before the lease's
+ * end still waits there. Such a leader cannot renew leases.
+ *
+ * <p>A follower is healthy if it has heard from the leader steadily. While the network is faulty,
+ * such a follower need not get a renewal through, but must have stopped waiting for an earlier
+ * leader.
  */
 public final class RenewedLeasesLive extends Invariant {
 
@@ -49,23 +52,29 @@ public final class RenewedLeasesLive extends Invariant {
   }
 
   /** One attempt of a renewal, with the member's status when the attempt began. */
-  private record Attempt(CoreStatus status, boolean inTime, Future<?> result) {}
+  private record Attempt(CoreStatus status, long begunNanos, Future<?> result) {}
 
   /** A client's request at one member. */
   public final class Renewal {
     private final MemberId member;
     private final long id;
+    private final boolean inTime;
     private final long arrivedNanos = now.getAsLong();
     private Optional<Attempt> attempt = Optional.empty();
 
     private Renewal(MemberId member, long id) {
       this.member = member;
       this.id = id;
+      this.inTime = arrivedNanos < leases.promisedUntilNanos(id);
+    }
+
+    private Optional<Attempt> running() {
+      return attempt.filter(it -> !it.result().isDone());
     }
 
     /** The member has begun an attempt. */
     public void attempted(CoreStatus status, Future<?> result) {
-      attempt = Optional.of(new Attempt(status, leases.isPromised(id), result));
+      attempt = Optional.of(new Attempt(status, now.getAsLong(), result));
     }
 
     /** The member has answered the client. */
@@ -85,9 +94,7 @@ public final class RenewedLeasesLive extends Invariant {
   /** A renewal has arrived at a member, in time or not. */
   public Renewal arrived(MemberId member, long id) {
     var renewal = new Renewal(member, id);
-    if (leases.isPromised(id)) {
-      waiting.add(renewal);
-    }
+    waiting.add(renewal);
     return renewal;
   }
 
@@ -128,7 +135,11 @@ public final class RenewedLeasesLive extends Invariant {
   private void expires(MemberId leader, long term, long id) {
     List<String> neglectedAt =
         waiting.stream()
-            .filter(renewal -> renewal.id == id && isOwed(renewal, leader, term))
+            .filter(
+                renewal ->
+                    renewal.member.equals(leader)
+                        ? waitsAtLeader(renewal, term, id)
+                        : waitsAtHealthyFollower(renewal, term, id))
             .map(renewal -> renewal.member.name())
             .toList();
     require(
@@ -139,21 +150,23 @@ public final class RenewedLeasesLive extends Invariant {
         neglectedAt);
   }
 
-  /** Whether a renewal should have taken effect at this leader by now. */
-  private boolean isOwed(Renewal renewal, MemberId leader, long term) {
-    Optional<Attempt> running = renewal.attempt.filter(it -> !it.result().isDone());
-    if (renewal.member.equals(leader)) {
-      return running
-          .filter(
-              it -> it.inTime() && it.status().role() == Role.LEADER && it.status().term() == term)
-          .isPresent();
-    }
+  private boolean waitsAtLeader(Renewal renewal, long term, long id) {
+    return renewal
+        .running()
+        .filter(it -> it.status().role() == Role.LEADER && it.status().term() == term)
+        .filter(it -> it.begunNanos() < leases.promisedUntilNanos(id))
+        .isPresent();
+  }
+
+  private boolean waitsAtHealthyFollower(Renewal renewal, long term, long id) {
     long steadyFrom = now.getAsLong() - STEADY_NANOS;
     Contact contact = contacts.get(renewal.member);
-    return contact != null
+    return renewal.id == id
+        && renewal.inTime
+        && contact != null
         && contact.lasts(term, now.getAsLong())
         && Math.max(contact.sinceNanos(), renewal.arrivedNanos) <= steadyFrom
         && (leases.wasCalmAt(renewal.arrivedNanos)
-            || running.filter(it -> it.status().term() < term).isPresent());
+            || renewal.running().filter(it -> it.status().term() < term).isPresent());
   }
 }
