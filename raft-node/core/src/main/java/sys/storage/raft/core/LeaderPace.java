@@ -71,9 +71,14 @@ final class LeaderPace {
     }
   }
 
-  /** Whether the others have an entry that has been pending here for 1.5 election timeouts. */
+  /** Whether the others have an entry that has been pending here for too long. */
   boolean isStuck() {
-    return !watched.isHere && watched.ownNanos >= timeoutNanos * 3 / 2 && isOutpaced(watched);
+    return !watched.isHere && watched.ownNanos >= stallLimitNanos() && isOutpaced(watched);
+  }
+
+  /** A stalled leader gets as much time as a silent one. */
+  private long stallLimitNanos() {
+    return timeoutNanos;
   }
 
   /** Whether this leader's writes finish, but most of them much later than those of the others. */

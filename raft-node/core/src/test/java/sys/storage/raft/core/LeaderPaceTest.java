@@ -28,12 +28,12 @@ class LeaderPaceTest {
   private CoreDriver core = leading(CoreDriver.withVoters(A, B, C), B, C);
 
   @Test
-  void aHungLeaderHandsOverToTheFastestVoterAfterOneAndAHalfTimeouts() {
+  void aHungLeaderHandsOverToTheFastestVoterAfterAnElectionTimeout() {
     core.propose(10);
     acknowledge(C);
     pass(10);
     acknowledge(B);
-    pass(430);
+    pass(280);
     assertThat(successors).isEmpty();
     pass(10);
     assertThat(successors).containsExactly(C);
@@ -43,7 +43,7 @@ class LeaderPaceTest {
   void aHungLeaderStepsDownIfNobodyTakesOverAndThenCampaignsLast() {
     core.propose(10);
     acknowledge(B, C);
-    pass(750);
+    pass(600);
     assertThat(core.status().role()).isEqualTo(Role.FOLLOWER);
     core.sync();
     pass(890);
@@ -72,7 +72,7 @@ class LeaderPaceTest {
   @Test
   void occasionalShortStallsCauseNoElection() {
     for (int i = 0; i < 100; i++) {
-      write(i % 5 == 0 ? 400 : 0, 0);
+      write(i % 5 == 0 ? 290 : 0, 0);
     }
     assertThat(successors).isEmpty();
   }
@@ -131,7 +131,7 @@ class LeaderPaceTest {
     }
     pass(10);
     acknowledge(B, D);
-    pass(440);
+    pass(290);
     assertThat(successors).hasSize(outgoingAreHealthy ? 1 : 0).doesNotContain(C);
   }
 

@@ -101,14 +101,14 @@ public final class SickDisks {
 
   private void slowDownAll() {
     for (Machine machine : cluster.machines()) {
-      perform.accept(new MachineStep.DiskTakes(machine.name(), timeouts(0.7)));
+      perform.accept(new MachineStep.DiskTakes(machine.name(), timeouts(0.45)));
     }
     perform.accept(new FlowStep.StayCalm(timeouts(2 * CALM_TIMEOUTS)));
   }
 
   private void stallOnce(SimulatedMember leader) {
     perform.accept(new MachineStep.DiskIs(leader.id().name(), DiskState.HELD));
-    perform.accept(new FlowStep.StayCalm(timeouts(1)));
+    perform.accept(new FlowStep.StayCalm(timeouts(0.6)));
     perform.accept(new MachineStep.DiskIs(leader.id().name(), DiskState.WELL));
     perform.accept(new FlowStep.StayCalm(timeouts(HAND_OVER_TIMEOUTS)));
   }

@@ -46,7 +46,7 @@ final class ElectionMutants {
             "a leader hands over after one short stall",
             "Each election interrupts the clients, although the disk is healthy again.",
             killedBy("NoDisruption"),
-            core("LeaderPace", new ConstantIs("isStuck", 3L, 1L))),
+            core("LeaderPace", new Returns("stallLimitNanos", 40_000_000L))),
         mutant(
             "a vote for a candidate with an older log",
             "Only this keeps committed entries in the log of the next leader (section 3.6.1).",
