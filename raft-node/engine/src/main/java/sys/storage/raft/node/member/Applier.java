@@ -51,6 +51,13 @@ final class Applier implements Work {
 
   private final PriorityQueue<Reader> readers =
       new PriorityQueue<>(Comparator.comparingLong(Reader::index).thenComparing(Reader::order));
+
+  /** False while a helping thread, which may be an event loop, executes the taken tasks. */
+  private boolean mayWait;
+
+  /** Whether a helping thread found the state locked, and left its tasks to the lane's thread. */
+  private volatile boolean handedBack;
+
   private volatile boolean executesLong;
   private long readersSeen;
   private final long mostUntoldBytes;
@@ -123,17 +130,18 @@ final class Applier implements Work {
   }
 
   /**
-   * False for a snapshot, for many entries, for a command that may touch many keys, and while other
-   * threads wait for the state. A thread that helps with such work could not answer other members
-   * meanwhile, and would cause an election.
+   * False for a snapshot, for many entries, for a command that may touch many keys, and for entries
+   * that must wait for the state's lock. A thread that helps with such work could not answer other
+   * members meanwhile, and would cause an election.
    */
   @Override
   public boolean isShort() {
-    return waiting.sum(Task::length) <= SHORT_ENTRIES && !state.isContended();
+    return !handedBack && waiting.sum(Task::length) <= SHORT_ENTRIES;
   }
 
   @Override
   public boolean takeIfShort() {
+    mayWait = false;
     taken = waiting.takeAllIf(this::isShort);
     return !taken.isEmpty();
   }
@@ -157,16 +165,24 @@ final class Applier implements Work {
 
   @Override
   public boolean take() {
+    mayWait = true;
+    handedBack = false;
     taken = waiting.takeAll();
     return !taken.isEmpty();
   }
 
   @Override
   public void carryOut() throws IOException {
-    for (Task task : taken) {
+    for (int i = 0; i < taken.size() && !handedBack; i++) {
+      Task task = taken.get(i);
       executesLong = task.length() > SHORT_ENTRIES;
       switch (task.toApply()) {
-        case Effects.ToApply.Entries(List<Entry> entries) -> execute(entries);
+        case Effects.ToApply.Entries(List<Entry> entries) -> {
+          int executed = execute(entries);
+          if (executed < entries.size()) {
+            handBack(entries.subList(executed, entries.size()), taken.subList(i + 1, taken.size()));
+          }
+        }
         case Effects.ToApply.Restore(SnapshotMetadata snapshot) -> restore(snapshot);
       }
       executesLong = false;
@@ -189,23 +205,50 @@ final class Applier implements Work {
     }
   }
 
-  /** Applies the entries, and takes a state hash at each multiple of the hash interval. */
-  private void execute(List<Entry> entries) {
+  /**
+   * Applies the entries, and takes a state hash at each multiple of the hash interval.
+   *
+   * @return how many entries were applied: all, unless a helping thread found the state locked
+   */
+  private int execute(List<Entry> entries) {
     int from = 0;
     for (int to = 1; to <= entries.size(); to++) {
       boolean round = entries.get(to - 1).index() % StateHashes.INTERVAL == 0;
-      untoldBytes += entries.get(to - 1).size();
       if (round || to == entries.size()) {
         while (from < to) {
-          List<ApplyResult> results = state.apply(entries.subList(from, to), MAX_REPLY_BYTES);
-          pending.executed(results);
-          from += results.size();
+          int applied = apply(entries.subList(from, to));
+          if (applied == 0) {
+            return from;
+          }
+          from += applied;
         }
       }
       if (round) {
         hashes.keep(state.hash());
       }
     }
+    return from;
+  }
+
+  /** Applies some of the first entries, answers their proposers, and returns their number. */
+  private int apply(List<Entry> entries) {
+    List<ApplyResult> results =
+        mayWait
+            ? state.apply(entries, MAX_REPLY_BYTES)
+            : state.applyAtOnce(entries, MAX_REPLY_BYTES);
+    for (int i = 0; i < results.size(); i++) {
+      untoldBytes += entries.get(i).size();
+    }
+    if (!results.isEmpty()) {
+      pending.executed(results);
+    }
+    return results.size();
+  }
+
+  private void handBack(List<Entry> rest, List<Task> later) {
+    handedBack = true;
+    waiting.putBack(later);
+    waiting.putBack(List.of(new Task(new Effects.ToApply.Entries(rest), rest.size())));
   }
 
   private void restore(SnapshotMetadata snapshot) throws IOException {

@@ -29,6 +29,11 @@ final class LaneQueue<T> {
     lane.help();
   }
 
+  /** Returns items to the head of the queue. Only the thread that holds the lane may call this. */
+  synchronized void putBack(List<T> unfinished) {
+    items.addAll(0, unfinished);
+  }
+
   synchronized List<T> takeAll() {
     List<T> all = items;
     items = new ArrayList<>();

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state;
 
+import com.google.common.annotations.VisibleForTesting;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import sys.storage.raft.client.settings.FeatureLevel;
@@ -30,10 +30,12 @@ import sys.storage.raft.node.state.lineage.Lineage;
  * <p>One thread applies entries and restores snapshots. Any thread may read and capture. A command
  * holds the write lock and a read holds the read lock, so a reader never sees a partly executed
  * command. A long read releases the lock between slices, and continues at the same revision.
+ *
+ * <p>An event loop may call only the methods that never block; see {@link StateLock}.
  */
 public final class KeyValueState implements StateMachine, AutoCloseable {
 
-  private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+  private final StateLock lock = new StateLock();
   private final LongReads longReads = new LongReads();
   private final RevisionSignal signal = new RevisionSignal();
   private final HistoryPins pins;
@@ -46,17 +48,22 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   private SnapshotMetadata applied = SnapshotMetadata.NONE;
 
-  /** This and the following fields are read without the lock, so a restore cannot block a read. */
-  private volatile long revision;
+  private volatile Summary summary;
 
-  private volatile int featureLevel;
-  private volatile long memoryBytes;
-  private volatile int leaseCount;
-  private volatile Leases leases;
-  private volatile PermissionChecker rights = PermissionChecker.OF_ALL;
-
-  private volatile Lineage lineage = Lineage.NONE;
-  private volatile ClusterSecret secret = ClusterSecret.NONE;
+  /** What is read without the lock. All components describe the state after the same entry. */
+  private record Summary(
+      long appliedIndex,
+      long revision,
+      long oldestRevision,
+      long size,
+      long hash,
+      int featureLevel,
+      long memoryBytes,
+      int leaseCount,
+      Leases leases,
+      PermissionChecker rights,
+      Lineage lineage,
+      ClusterSecret secret) {}
 
   /** Creates an empty state, for a process without a data directory. */
   public KeyValueState(HistoryLimits options) {
@@ -75,7 +82,6 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     this.data = new StoredData(options);
     this.executor = new EntryExecutor(data, storage);
     this.keyspace = data.keyspace();
-    this.leases = keyspace.leases();
     publish();
   }
 
@@ -86,11 +92,30 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   @Override
   public List<ApplyResult> apply(List<Entry> entries, long maxReplyBytes) {
+    return apply(entries, maxReplyBytes, true);
+  }
+
+  @Override
+  public List<ApplyResult> applyAtOnce(List<Entry> entries, long maxReplyBytes) {
+    return apply(entries, maxReplyBytes, false);
+  }
+
+  private List<ApplyResult> apply(List<Entry> entries, long maxReplyBytes, boolean mayWait) {
     var results = new ArrayList<ApplyResult>(entries.size());
     long replyBytes = 0;
     Keyspace before = keyspace;
     for (Entry entry : entries) {
-      byte[] reply = apply(entry);
+      if (mayWait) {
+        lock.lockWrite();
+      } else if (!lock.tryLockWrite()) {
+        break;
+      }
+      byte[] reply;
+      try {
+        reply = execute(entry);
+      } finally {
+        lock.unlockWrite();
+      }
       results.add(new ApplyResult(entry.index(), entry.term(), reply));
       replyBytes += reply.length;
       if (replyBytes > maxReplyBytes) {
@@ -101,9 +126,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return results;
   }
 
-  private byte[] apply(Entry entry) {
+  private byte[] execute(Entry entry) {
     SnapshotMetadata next = applied.after(entry);
-    lock.writeLock().lock();
     try {
       byte[] reply = executor.execute(entry);
       applied = next;
@@ -111,33 +135,32 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
       return reply;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } finally {
-      lock.writeLock().unlock();
     }
   }
 
-  /** Updates the fields that are read without the lock. */
+  /** Updates the summary. The caller must hold the write lock. */
   private void publish() {
     keyspace = data.keyspace();
     keyspace.compactor().keepFor(pins);
-    lineage = executor.lineage();
-    secret = executor.secret();
-    revision = keyspace.revision();
-    featureLevel = data.sessions().level();
-    memoryBytes = keyspace.memoryBytes() - keyspace.compactor().surplusBytes();
-    leases = keyspace.leases();
-    leaseCount = leases.count();
-    rights = keyspace.rights();
+    summary =
+        new Summary(
+            applied.index(),
+            keyspace.revision(),
+            keyspace.oldestRevision(),
+            keyspace.size(),
+            keyspace.hash(),
+            data.sessions().level(),
+            keyspace.memoryBytes() - keyspace.compactor().surplusBytes(),
+            keyspace.leases().count(),
+            keyspace.leases(),
+            keyspace.rights(),
+            executor.lineage(),
+            executor.secret());
   }
 
   /** The secret part of the key that signs tokens. Never blocks. */
   public ClusterSecret secret() {
-    return secret;
-  }
-
-  /** Whether a snapshot is being loaded, which blocks readers. This method never blocks. */
-  public boolean isRestoring() {
-    return data.isReplacing();
+    return summary.secret();
   }
 
   /**
@@ -147,13 +170,13 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    */
   @Override
   public void restore(SnapshotInput snapshot) throws IOException {
-    lock.writeLock().lock();
+    lock.lockWrite();
     try {
       executor.restore(snapshot.body());
       applied = snapshot.metadata();
       publish();
     } finally {
-      lock.writeLock().unlock();
+      lock.unlockWrite();
     }
     announce(true);
   }
@@ -168,7 +191,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    */
   @Override
   public StateCapture capture() {
-    lock.writeLock().lock();
+    lock.lockWrite();
     try {
       keyspace.compactor().pin();
       var bytes = new ByteArrayOutputStream();
@@ -180,43 +203,43 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
           bytes.toByteArray(),
           // A standby has its own secret, even while its primary is at a lower level.
           SnapshotBody.version(
-              secret.exists() ? FeatureLevel.CLUSTER_SECRET.number() : featureLevel),
+              secret().exists() ? FeatureLevel.CLUSTER_SECRET.number() : featureLevel()),
           executor);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     } finally {
-      lock.writeLock().unlock();
+      lock.unlockWrite();
     }
   }
 
   /** Reads a captured keyspace under the read lock. Fails if the keyspace has been replaced. */
   <T> T reading(Keyspace captured, Supplier<T> read) throws IOException {
-    lock.readLock().lock();
+    lock.lockRead();
     try {
       if (keyspace != captured) {
         throw new IOException("the state was replaced while its snapshot was being written");
       }
       return read.get();
     } finally {
-      lock.readLock().unlock();
+      lock.unlockRead();
     }
   }
 
   void release(Keyspace captured) {
-    lock.writeLock().lock();
+    lock.lockWrite();
     try {
       captured.compactor().unpin();
     } finally {
-      lock.writeLock().unlock();
+      lock.unlockWrite();
     }
   }
 
   private <T> T read(Supplier<T> read) {
-    lock.readLock().lock();
+    lock.lockRead();
     try {
       return read.get();
     } finally {
-      lock.readLock().unlock();
+      lock.unlockRead();
     }
   }
 
@@ -241,29 +264,29 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   /** Runs reads of this state, or returns empty if they would have to wait for a command. */
   public <T, E extends Exception> Optional<T> readAtOnce(Reads<T, E> reads) throws E {
-    if (!lock.readLock().tryLock()) {
+    if (!lock.tryLockRead()) {
       return Optional.empty();
     }
     try {
       return reads.run();
     } finally {
-      lock.readLock().unlock();
+      lock.unlockRead();
     }
   }
 
-  @Override
-  public boolean isContended() {
-    return lock.hasQueuedThreads();
+  @VisibleForTesting
+  StateLock lock() {
+    return lock;
   }
 
   @Override
   public long appliedIndex() {
-    return read(() -> applied.index());
+    return summary.appliedIndex();
   }
 
   @Override
   public int featureLevel() {
-    return featureLevel;
+    return summary.featureLevel();
   }
 
   /** The history limits from the log, or this member's own limits until the log sets them. */
@@ -273,22 +296,22 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   @Override
   public long revision() {
-    return revision;
+    return summary.revision();
   }
 
   /** The cluster's role and epochs, as of the last applied entry. Never blocks. */
   public Lineage lineage() {
-    return lineage;
+    return summary.lineage();
   }
 
-  /** The oldest revision that can be read. */
+  /** The oldest revision that can be read. Never blocks. */
   public long oldestRevision() {
-    return read(() -> keyspace.oldestRevision());
+    return summary.oldestRevision();
   }
 
-  /** Number of keys. */
+  /** Number of keys. Never blocks. */
   public long size() {
-    return read(() -> keyspace.size());
+    return summary.size();
   }
 
   /**
@@ -298,16 +321,19 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    */
   @Override
   public long memoryBytes() {
-    return memoryBytes;
+    return summary.memoryBytes();
   }
 
   @Override
   public StateHash hash() {
-    return read(() -> new StateHash(keyspace.hash(), applied.index()));
+    Summary now = summary;
+    return new StateHash(now.hash(), now.appliedIndex());
   }
 
+  /** The hash of the state, with its revision. Never blocks. */
   public RevisionHash revisionHash() {
-    return read(() -> new RevisionHash(keyspace.hash(), keyspace.revision()));
+    Summary now = summary;
+    return new RevisionHash(now.hash(), now.revision());
   }
 
   /** Reads a key at the newest revision. */
@@ -389,7 +415,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   public ChangesResult changes(
       KeyRange range, ChangePosition from, int maxBytes, boolean withBefore, HistoryPins.Pin pin) {
     return readSlice(
-        from.isWithinRevision() || revision - from.revision() >= History.SLICE_CHANGES,
+        from.isWithinRevision() || revision() - from.revision() >= History.SLICE_CHANGES,
         _ -> {
           long first = keyspace.compactor().firstWatched();
           boolean kept =
@@ -415,17 +441,17 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   /** The permissions of callers, as of the last applied entry. Never blocks. */
   public PermissionChecker rights() {
-    return rights;
+    return summary.rights();
   }
 
   /** Requires that the caller has permission for all keys that are attached to a lease. */
   public void requireKeysOfLease(PermissionChecker.Use use, Caller caller, long id)
       throws EtcdFailure {
-    lock.readLock().lock();
+    lock.lockRead();
     try {
       keyspace.rights().requireAll(use, caller, from -> keyspace.leases().firstKey(id, from));
     } finally {
-      lock.readLock().unlock();
+      lock.unlockRead();
     }
   }
 
@@ -439,7 +465,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    * blocks, because Raft's event loop completes a renewal, and must not wait for a long command.
    */
   public OptionalLong secondsOfLease(long id) {
-    return leases.secondsOf(id);
+    return summary.leases().secondsOf(id);
   }
 
   /** Returns the next {@code limit} keys that are attached to a lease, in key order. */
@@ -449,7 +475,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
 
   /** Returns the number of leases. Never blocks. */
   public int leaseCount() {
-    return leaseCount;
+    return summary.leaseCount();
   }
 
   /** Waits until the state reaches a revision. Returns false if the timeout elapses first. */
@@ -460,11 +486,11 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   /** Frees the memory. No method may be called afterwards. */
   @Override
   public void close() {
-    lock.writeLock().lock();
+    lock.lockWrite();
     try {
       executor.close();
     } finally {
-      lock.writeLock().unlock();
+      lock.unlockWrite();
     }
   }
 }

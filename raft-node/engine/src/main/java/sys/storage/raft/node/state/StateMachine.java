@@ -25,6 +25,14 @@ public interface StateMachine {
   List<ApplyResult> apply(List<Entry> entries, long maxReplyBytes);
 
   /**
+   * Like {@link #apply}, but stops before an entry that would have to wait for another thread. The
+   * result may therefore be empty.
+   */
+  default List<ApplyResult> applyAtOnce(List<Entry> entries, long maxReplyBytes) {
+    return apply(entries, maxReplyBytes);
+  }
+
+  /**
    * Replaces the whole state with a snapshot.
    *
    * @throws IOException if reading fails; the state is then lost, and the member must stop
@@ -36,13 +44,8 @@ public interface StateMachine {
    */
   Capture capture();
 
-  /** The index of the last applied entry; initially 0. */
+  /** The index of the last applied entry; initially 0. Never blocks. */
   long appliedIndex();
-
-  /** Whether {@link #apply} may have to wait behind threads that are not running. Never blocks. */
-  default boolean isContended() {
-    return false;
-  }
 
   /** The newest revision; initially 0. Never blocks. */
   long revision();
@@ -58,7 +61,7 @@ public interface StateMachine {
 
   /**
    * A hash of the state, with its log index. Members have the same hash at the same index, unless
-   * their states have diverged.
+   * their states have diverged. Never blocks.
    */
   StateHash hash();
 

@@ -17,7 +17,6 @@ final class StoredData implements AutoCloseable {
   private final DeduplicatingExecutor sessions =
       new DeduplicatingExecutor(new SessionTable(Retention.BY_LEVEL));
   private Keyspace keyspace;
-  private volatile boolean replacing;
 
   StoredData(HistoryLimits options) {
     this.options = options;
@@ -55,27 +54,17 @@ final class StoredData implements AutoCloseable {
             sessions.level(), limits, ReplicatedSettings.usedRevisionsAt(wallNanos)));
   }
 
-  /** Whether a snapshot is being loaded, which can take seconds. May be called from any thread. */
-  boolean isReplacing() {
-    return replacing;
-  }
-
   /**
    * Loads the body of a snapshot, up to the end of its keys.
    *
    * @throws IOException when the body cannot be read; the data is then lost
    */
   SnapshotBody.Head replace(DataInputStream body) throws IOException {
-    replacing = true;
-    try {
-      keyspace.close(); // Closed first, so that only one keyspace is in memory at a time.
-      SnapshotBody.Head head = SnapshotBody.readHead(body, options);
-      keyspace = SnapshotBody.readKeyspace(head, body);
-      sessions.read(new DataInputStream(new ByteArrayInputStream(head.sessions())));
-      return head;
-    } finally {
-      replacing = false;
-    }
+    keyspace.close(); // Closed first, so that only one keyspace is in memory at a time.
+    SnapshotBody.Head head = SnapshotBody.readHead(body, options);
+    keyspace = SnapshotBody.readKeyspace(head, body);
+    sessions.read(new DataInputStream(new ByteArrayInputStream(head.sessions())));
+    return head;
   }
 
   @Override

@@ -141,7 +141,12 @@ final class KeyValueStateConcurrencyTest {
       written.write(body, 0, 1);
       await().until(() -> read.available() == 0);
       try {
-        assertThat(state.isRestoring()).isTrue();
+        assertThat(isLocked(state)).isTrue();
+        assertThat(supplyAsync(state::appliedIndex))
+            .succeedsWithin(PATIENCE)
+            .isEqualTo(metadata.index());
+        assertThat(supplyAsync(state::hash)).succeedsWithin(PATIENCE);
+        assertThat(supplyAsync(state::size)).succeedsWithin(PATIENCE);
         assertThat(supplyAsync(state::revision)).succeedsWithin(PATIENCE).isEqualTo(1L);
         assertThat(supplyAsync(state::featureLevel)).succeedsWithin(PATIENCE).isEqualTo(1);
         written.write(body, 1, body.length - 1);
@@ -149,8 +154,12 @@ final class KeyValueStateConcurrencyTest {
         written.close();
       }
       restored.get();
-      assertThat(state.isRestoring()).isFalse();
+      assertThat(isLocked(state)).isFalse();
     }
+  }
+
+  private static boolean isLocked(KeyValueState state) {
+    return state.readAtOnce(() -> Optional.of(true)).isEmpty();
   }
 
   @Test
@@ -172,10 +181,10 @@ final class KeyValueStateConcurrencyTest {
                 target.state.restore(snapshot);
                 return true;
               });
-      var size = new FutureTask<>(target.state::size);
-      var index = new FutureTask<>(target.state::appliedIndex);
+      var size = new FutureTask<>(() -> target.state.read(Keyspace::size));
+      var index = new FutureTask<>(() -> target.state.get(Key.of("k")).appliedIndex());
       try (written) {
-        await().until(target.state::isRestoring);
+        await().until(() -> isLocked(target.state));
         for (FutureTask<Long> read : List.of(size, index)) {
           Thread reader = Thread.ofPlatform().start(read);
           await().until(() -> reader.getState() == Thread.State.WAITING);

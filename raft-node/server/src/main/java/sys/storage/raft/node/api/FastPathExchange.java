@@ -31,6 +31,7 @@ import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
@@ -55,6 +56,9 @@ final class FastPathExchange {
 
   /** Larger values are read on the regular path, which may wait for memory. */
   private static final int MAX_VALUE_BYTES = 4 << 10;
+
+  /** The heap of a virtual thread that waits for the state's lock. */
+  private static final int THREAD_BYTES = 2 << 10;
 
   private static final Executor DIRECT = Runnable::run;
 
@@ -209,11 +213,21 @@ final class FastPathExchange {
   }
 
   private void readState() {
-    // While a snapshot is being restored, the lookup could block the selector thread for seconds.
-    if (route.state().isRestoring()) {
-      fallBack();
+    KeyValueState state = route.state();
+    state
+        .readAtOnce(() -> Optional.of(state.get(key)))
+        .ifPresentOrElse(this::answer, this::readAfterCommand);
+  }
+
+  /**
+   * Waits for the state's lock on another thread than the selector. Most commands are short, so the
+   * regular path would cost far more than the wait.
+   */
+  private void readAfterCommand() {
+    if (taken.tryTake(THREAD_BYTES)) {
+      Thread.startVirtualThread(() -> guarded(() -> answer(route.state().get(key))));
     } else {
-      answer(route.state().get(key));
+      fallBack();
     }
   }
 

@@ -30,6 +30,10 @@ public final class PermissionChecker {
   }
 
   private final Accounts accounts;
+
+  /** Computed once, because the state publishes its hash after each entry. */
+  private final int hash;
+
   private final Map<String, Granted> granted = new ConcurrentHashMap<>();
 
   /** The keys that a user may use. */
@@ -42,6 +46,7 @@ public final class PermissionChecker {
 
   public PermissionChecker(Accounts accounts) {
     this.accounts = accounts;
+    this.hash = accounts.equals(Accounts.NONE) ? 0 : Arrays.hashCode(accounts.encode());
   }
 
   public Accounts accounts() {
@@ -55,7 +60,7 @@ public final class PermissionChecker {
 
   /** Returns a hash of the accounts, or 0 for {@link Accounts#NONE}. */
   public int hash() {
-    return accounts.equals(Accounts.NONE) ? 0 : Arrays.hashCode(accounts.encode());
+    return hash;
   }
 
   private User user(Caller caller, Reason whenMissing) throws EtcdFailure {
