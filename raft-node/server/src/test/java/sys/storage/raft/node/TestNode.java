@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,7 @@ import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 import sys.storage.raft.node.telemetry.LogSetup;
+import sys.storage.raft.node.testing.PeerProxy;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** A whole node in this process, on loopback ports that the system chooses. */
@@ -158,6 +160,7 @@ public final class TestNode implements AutoCloseable {
     settings.peerPort = 0;
     settings.adminPort = 0;
     settings.etcdPort = addresses.etcdPort();
+    settings.readReplica = addresses.readReplicas.contains(directory.member().name());
     settings.adminSecrets = addresses.adminSecrets;
     settings.tlsDir = addresses.tlsDirs.getOrDefault(directory.member().name(), "");
     NodeProcess process = NodeProcess.start(directory, faults, settings, options, addresses, fatal);
@@ -218,6 +221,8 @@ public final class TestNode implements AutoCloseable {
     private record Ports(int client, int peer, int admin, int etcd) {}
 
     private final ConcurrentHashMap<String, Ports> ports = new ConcurrentHashMap<>();
+    private final Set<String> readReplicas = ConcurrentHashMap.newKeySet();
+    private volatile Optional<PeerProxy> proxy = Optional.empty();
     private volatile boolean servesEtcd;
     private volatile String adminSecrets = "";
     private volatile AdminSecrets secret = AdminSecrets.NONE;
@@ -232,12 +237,14 @@ public final class TestNode implements AutoCloseable {
       return known;
     }
 
-    private void put(String name, NodeProcess process) {
+    private void put(String name, NodeProcess process) throws IOException {
       ports.put(
           name,
           new Ports(
               process.clientPort(),
-              process.peerPort(),
+              proxy.isPresent()
+                  ? proxy.get().listenFor(process.node().self(), process.peerPort())
+                  : process.peerPort(),
               process.adminPort(),
               process.etcdPort().orElse(1)));
     }
@@ -285,6 +292,22 @@ public final class TestNode implements AutoCloseable {
     /** 0 for none. */
     private int etcdPort() {
       return servesEtcd ? FreePorts.next() : 0;
+    }
+
+    /** Lets a node be a read replica when it starts from now on. */
+    public void markReadReplica(String name) {
+      readReplicas.add(name);
+    }
+
+    /** Puts the peer ports of nodes that start from now on behind a proxy. */
+    public void connectThrough(PeerProxy proxy) {
+      this.proxy = Optional.of(proxy);
+    }
+
+    /** From now on the node is asked for at another port of the HTTP API. */
+    public void pretendClient(String name, int client) {
+      ports.computeIfPresent(
+          name, (_, real) -> new Ports(client, real.peer(), real.admin(), real.etcd()));
     }
 
     /** From now on the node is asked for at another admin port. */

@@ -1,33 +1,25 @@
 package sys.storage.raft.node.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 import static sys.storage.raft.node.testing.TestCluster.ok;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.testing.EarlierRelease;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
@@ -39,7 +31,7 @@ class FeatureLevelTest {
 
   @Test
   void theLevelRisesWhenEveryMemberKnowsTheNextOne(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.of(directory, 1, withoutLooking())) {
+    try (var cluster = TestCluster.of(directory, 1, EarlierRelease.withoutLooking())) {
       cluster.start("n1");
       assertThat(level(cluster.node("n1"))).contains(new NodeStatus.FeatureLevel(0, HIGHEST));
       cluster.addLearner("n1");
@@ -48,7 +40,8 @@ class FeatureLevelTest {
     try (var cluster = new TestCluster(directory)) {
       TestNode learner = cluster.start("n1");
       var asked = new AtomicInteger();
-      HttpServer older = olderRelease(learner, asked, status -> status.remove("featureLevel"));
+      HttpServer older =
+          EarlierRelease.adminPort(learner, asked, status -> status.remove("featureLevel"));
       try {
         cluster.addresses().pretendAdmin("n1", older.getAddress().getPort());
         TestNode leader = cluster.start("n0");
@@ -66,7 +59,7 @@ class FeatureLevelTest {
   /** Members of the release before could not read the command that writes it. */
   @Test
   void aLongValueWaitsForTheLastMemberOfAnEarlierRelease(@TempDir Path directory) throws Exception {
-    try (var cluster = TestCluster.of(directory, 1, withoutLooking())) {
+    try (var cluster = TestCluster.of(directory, 1, EarlierRelease.withoutLooking())) {
       cluster.start("n1");
       cluster.addLearner("n1");
       cluster.catchUp();
@@ -75,7 +68,7 @@ class FeatureLevelTest {
       cluster.addresses().serveEtcd();
       TestNode learner = cluster.start("n1");
       HttpServer older =
-          olderRelease(
+          EarlierRelease.adminPort(
               learner,
               new AtomicInteger(),
               status ->
@@ -140,52 +133,20 @@ class FeatureLevelTest {
   }
 
   private static MemberOptions keeping(long revisions) {
-    return options(new HistoryLimits(revisions, 1 << 20), Duration.ofMillis(100));
-  }
-
-  /** Leaders look at the members so rarely that the level stays what it is. */
-  private static MemberOptions withoutLooking() {
-    return options(TestNode.options().state(), Duration.ofHours(1));
-  }
-
-  private static MemberOptions options(HistoryLimits history, Duration interval) {
     MemberOptions options = TestNode.options();
     return new MemberOptions(
         options.core(),
         options.storage(),
-        history,
+        new HistoryLimits(revisions, 1 << 20),
         options.snapshotInterval(),
         options.snapshotLogBytes(),
         options.stateBytes(),
         options.queuedRequests(),
         options.queuedMessages(),
-        interval);
+        options.stateComparisonInterval());
   }
 
   private static Optional<NodeStatus.FeatureLevel> level(TestNode node) {
     return ok(node.admin().status(false)).featureLevel();
-  }
-
-  /** The status of a node as an earlier release would give it. */
-  private static HttpServer olderRelease(
-      TestNode node, AtomicInteger asked, Consumer<ObjectNode> change) throws IOException {
-    HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-    server.createContext(
-        "/admin/status",
-        exchange -> {
-          try (exchange) {
-            NodeStatus status = ok(node.admin().status(false));
-            ObjectNode answer = Json.MAPPER.valueToTree(status);
-            change.accept(answer);
-            byte[] body = answer.toString().getBytes(UTF_8);
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
-            asked.incrementAndGet();
-          }
-        });
-    server.start();
-    return server;
   }
 }

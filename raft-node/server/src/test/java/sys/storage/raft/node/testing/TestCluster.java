@@ -94,8 +94,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** As {@link #of}, of nodes into which faults may be injected. */
   public static TestCluster withFaults(Path root, int voters) throws IOException {
-    var cluster = new TestCluster(root);
-    cluster.faults = true;
+    var cluster = new TestCluster(root).injectingFaults();
     cluster.grow(voters);
     return cluster;
   }
@@ -110,6 +109,12 @@ public final class TestCluster implements AutoCloseable {
   /** Gives the cluster another id than {@link #ID}. Call this before the cluster grows. */
   public TestCluster distinct() {
     id = UUID.randomUUID();
+    return this;
+  }
+
+  /** Lets nodes that start from now on accept injected faults. */
+  TestCluster injectingFaults() {
+    faults = true;
     return this;
   }
 

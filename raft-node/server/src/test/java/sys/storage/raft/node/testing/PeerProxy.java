@@ -1,0 +1,183 @@
+package sys.storage.raft.node.testing;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.http.HttpRoute;
+
+/**
+ * A TCP proxy in front of the members' peer ports. A <em>link</em> is a connection to {@link
+ * HttpRoute#ASK}, over which a member forwards requests to its leader.
+ */
+public final class PeerProxy implements AutoCloseable {
+
+  private final List<ServerSocket> listeners = new ArrayList<>();
+  private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+  private final int level;
+  private Predicate<Flow> held = _ -> false;
+
+  private record Connection(Socket caller, String handshake, MemberId target) {
+    boolean isLink() {
+      return handshake.startsWith("GET " + HttpRoute.ASK.path());
+    }
+
+    boolean involves(TestNode member) {
+      return target.equals(member.id()) || handshake.contains(member.id().toString());
+    }
+  }
+
+  /** One direction of a connection. */
+  private record Flow(Connection connection, boolean towardCaller) {}
+
+  /**
+   * @param level the proxy answers a link's handshake as a release with this highest level does
+   */
+  PeerProxy(int level) {
+    this.level = level;
+  }
+
+  /** Returns a new port that leads to the member's peer port. */
+  public int listenFor(MemberId member, int peerPort) throws IOException {
+    var listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    listeners.add(listener);
+    inBackground(
+        listener,
+        () -> {
+          while (!listener.isClosed()) {
+            Socket caller = listener.accept();
+            inBackground(
+                caller, () -> serve(new Connection(caller, readHead(caller), member), peerPort));
+          }
+        });
+    return listener.getLocalPort();
+  }
+
+  /** Closes all links, and leaves the handshakes of new links unanswered. */
+  public void cutLinks() throws IOException {
+    hold(flow -> flow.connection().isLink());
+    for (Connection link : connections.stream().filter(Connection::isLink).toList()) {
+      connections.remove(link);
+      link.caller().close();
+    }
+  }
+
+  /** Returns whether a member has a link, or has begun the handshake of one. */
+  public boolean seesLinkOf(TestNode member) {
+    return connections.stream().anyMatch(it -> it.isLink() && it.involves(member));
+  }
+
+  /** Lets forwarded requests reach the leader, and holds back the leader's responses. */
+  public void holdResponses() {
+    hold(flow -> flow.connection().isLink() && flow.towardCaller());
+  }
+
+  /** Holds back all bytes from and to a member. Its connections stay open, as after SIGSTOP. */
+  public void freeze(TestNode member) {
+    hold(flow -> flow.connection().involves(member));
+  }
+
+  /** Delivers all bytes that were held back, and all later ones. */
+  public void heal() {
+    hold(_ -> false);
+  }
+
+  private synchronized void hold(Predicate<Flow> flows) {
+    held = flows;
+    notifyAll();
+  }
+
+  private synchronized void awaitPassage(Flow flow) throws InterruptedException {
+    while (held.test(flow)) {
+      wait();
+    }
+  }
+
+  private void serve(Connection connection, int port) throws IOException, InterruptedException {
+    Socket caller = connection.caller();
+    if (connection.isLink() && !FeatureLevel.LEADER_LINK.isActiveAt(level)) {
+      writeHead(caller, "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+      return;
+    }
+    var requests = new Flow(connection, false);
+    connections.add(connection);
+    try (var target = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      awaitPassage(requests);
+      writeHead(target, connection.handshake());
+      String response = readHead(target);
+      writeHead(
+          caller,
+          FeatureLevel.FORWARDED_QUERIES.isActiveAt(level)
+              ? response
+              : response.replaceAll("(?i)X-Raft-Highest-Level:.*\r\n", ""));
+      inBackground(caller, () -> copy(target, caller, new Flow(connection, true)));
+      copy(caller, target, requests);
+    } finally {
+      connections.remove(connection);
+    }
+  }
+
+  private void copy(Socket from, Socket to, Flow flow) throws IOException, InterruptedException {
+    to.setTcpNoDelay(true);
+    var buffer = new byte[16 << 10];
+    while (true) {
+      int count = from.getInputStream().read(buffer);
+      awaitPassage(flow);
+      if (count < 0) {
+        return;
+      }
+      to.getOutputStream().write(buffer, 0, count);
+    }
+  }
+
+  private static String readHead(Socket socket) throws IOException {
+    var head = new StringBuilder();
+    while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
+      int next = socket.getInputStream().read();
+      if (next < 0) {
+        throw new EOFException("the connection ended during the handshake");
+      }
+      head.append((char) next);
+    }
+    return head.toString();
+  }
+
+  private static void writeHead(Socket socket, String head) throws IOException {
+    socket.getOutputStream().write(head.getBytes(ISO_8859_1));
+  }
+
+  private interface Transfer {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private static void inBackground(Closeable socket, Transfer transfer) {
+    Thread.startVirtualThread(
+        () -> {
+          try (socket) {
+            transfer.run();
+          } catch (IOException | InterruptedException _) {
+            // One side has disconnected. The closed socket tells the other side.
+          }
+        });
+  }
+
+  @Override
+  public void close() throws IOException {
+    heal();
+    for (ServerSocket listener : listeners) {
+      listener.close();
+    }
+  }
+}
