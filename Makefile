@@ -256,7 +256,7 @@ test-etcd: build ## send the same commands and random requests to etcd and to a 
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1) || status=$$?; \
 	 grep -a '^etcd: ' target/test-etcd.log || status=1; exit $$status
 
-FROM ?= 8df3dd63
+FROM ?= 51645ffa
 .PHONY: test-upgrade
 # The earlier release is built outside this clone, because 28b8301 cannot be built in a path that
 # contains a space.

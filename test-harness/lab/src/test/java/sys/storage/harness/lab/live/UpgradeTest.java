@@ -3,6 +3,7 @@ package sys.storage.harness.lab.live;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static sys.storage.harness.patience.Eventually.await;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -11,6 +12,10 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.parallel.Isolated;
+import sys.storage.harness.lab.cluster.MemberView;
 import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.harness.lab.laboratory.Programs;
 import sys.storage.harness.lab.load.StateReader;
@@ -37,6 +43,8 @@ class UpgradeTest {
   private static final Duration ROLL_OUT = Duration.ofMinutes(2);
 
   private static final String DEFINITION = "manifests/crd/raftclusters.storage.sys.yaml";
+  private static final String GATEWAY =
+      "raft-node/server/src/main/java/sys/storage/raft/node/gateway";
 
   @Test
   void aClusterOfAnEarlierReleaseIsTakenOverUnderLoad(Laboratory laboratory, Clusters clusters)
@@ -160,6 +168,89 @@ class UpgradeTest {
     standby.cluster().patch("{\"spec\":{\"replicaOf\":null}}");
     standby.awaitThat("the standby has taken over", () -> standby.reports("Promoted", "Lossless"));
     assertThat(keys(standby)).isEqualTo(keys(restored));
+  }
+
+  @Test
+  void leasesAndUsersWorkBetweenMembersOfBothReleases(Laboratory laboratory, Clusters clusters)
+      throws IOException, InterruptedException {
+    Process formerOperator = formerOperator(laboratory, clusters);
+    TestCluster test = create("mixed", laboratory, clusters);
+    formerOperator.destroy(); // An operator would not leave the cluster with two releases.
+    formerOperator.onExit().join();
+    try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      assumeTrue(
+          Files.exists(earlier().resolve(GATEWAY)), "the earlier release has no JSON gateway");
+      laboratory
+          .kubernetes()
+          .apps()
+          .statefulSets()
+          .inNamespace("default")
+          .withName("mixed")
+          .edit(
+              set -> {
+                set.getSpec()
+                    .getTemplate()
+                    .getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .setImage(Programs.NODE_IMAGE);
+                return set;
+              });
+      test.moveLeader("mixed-0");
+      laboratory.kubernetes().pods().inNamespace("default").withName("mixed-2").delete();
+      test.awaitThat(
+          "one member runs this release",
+          ROLL_OUT,
+          () -> images(test).size() == 2 && test.member("mixed-2").ready());
+      await("its etcd port")
+          .atMost(ROLL_OUT)
+          .ignoreExceptionsInstanceOf(IOException.class)
+          .untilAsserted(() -> post(http, test.member("mixed-2"), "maintenance/status", "{}"));
+
+      test.moveLeader("mixed-0");
+      useLeasesAndUsers(http, test.member("mixed-2"), test.member("mixed-0"));
+      test.moveLeader("mixed-2");
+      useLeasesAndUsers(http, test.member("mixed-0"), test.member("mixed-2"));
+    } finally {
+      applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
+      laboratory.startOperator();
+    }
+  }
+
+  private static void useLeasesAndUsers(HttpClient http, MemberView follower, MemberView leader)
+      throws IOException, InterruptedException {
+    post(http, follower, "lease/grant", "{'ID':7,'TTL':600}");
+    assertThat(post(http, follower, "lease/keepalive", "{'ID':7}")).contains("'TTL':'600'");
+    assertThat(post(http, follower, "lease/timetolive", "{'ID':7}")).contains("'grantedTTL':'600'");
+    assertThat(post(http, follower, "lease/leases", "{}")).contains("'ID':'7'");
+    post(http, follower, "lease/revoke", "{'ID':7}");
+    assertThat(post(http, leader, "lease/timetolive", "{'ID':7}")).contains("'TTL':'-1'");
+
+    post(http, follower, "auth/role/add", "{'name':'reader'}");
+    post(http, follower, "auth/user/add", "{'name':'u','password':'first'}");
+    post(http, follower, "auth/user/changepw", "{'name':'u','password':'second'}");
+    post(http, follower, "auth/user/grant", "{'user':'u','role':'reader'}");
+    assertThat(post(http, leader, "auth/user/get", "{'name':'u'}")).contains("'roles':['reader']");
+    post(http, follower, "auth/user/delete", "{'name':'u'}");
+    post(http, follower, "auth/role/delete", "{'role':'reader'}");
+  }
+
+  /** Calls the JSON gateway. Request and response are written with single quotes. */
+  private static String post(HttpClient http, MemberView member, String path, String json)
+      throws IOException, InterruptedException {
+    URI uri =
+        URI.create("http://%s:2379/v3/%s".formatted(member.pod().getStatus().getPodIP(), path));
+    HttpResponse<String> response =
+        http.send(
+            HttpRequest.newBuilder(uri)
+                .timeout(Duration.ofMinutes(1))
+                .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode())
+        .as("%s at %s: %s", path, member.name(), response.body())
+        .isEqualTo(200);
+    return response.body().replace('"', '\'');
   }
 
   private static Object keys(TestCluster test) {
