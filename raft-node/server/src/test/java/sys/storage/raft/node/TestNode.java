@@ -100,7 +100,7 @@ public final class TestNode implements AutoCloseable {
         usual.stateComparisonInterval());
   }
 
-  private static MemberOptions options(long stateBytes, long electionTimeoutMillis) {
+  public static MemberOptions options(long stateBytes, long electionTimeoutMillis) {
     return new MemberOptions(
         CoreOptions.withElectionTimeoutMillis(electionTimeoutMillis),
         new StorageOptions(1 << 20, false),

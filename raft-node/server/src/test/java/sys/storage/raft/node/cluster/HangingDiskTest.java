@@ -5,6 +5,8 @@ import static sys.storage.harness.patience.Eventually.await;
 import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 import static sys.storage.raft.node.testing.TestCluster.ok;
 
+import com.google.common.base.Stopwatch;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -12,21 +14,21 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.admin.FaultRequest;
 import sys.storage.raft.client.admin.FaultRule;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 
 /** A leader whose fsync does not return makes room for another, and comes back as a follower. */
 class HangingDiskTest {
 
-  /**
-   * Twice as long as a leader is given: ten election timeouts, in which it has to get a processor.
-   */
+  /** Well over the ten election timeouts after which a member becomes unready. */
   private static final int HANGS_MILLIS =
       (int) Math.min(60_000, Patience.stretched(Duration.ofSeconds(10)).toMillis());
 
@@ -56,6 +58,43 @@ class HangingDiskTest {
       await().atMost(PATIENCE).until(() -> readiness(first).statusCode() == 200);
       assertThat(Http.get(first.api().resolve("/kv/a")).body()).contains("2");
       assertThat(ok(first.admin().status(false)).violations()).isEmpty();
+    }
+  }
+
+  /** The election timeout is one second. A busy machine stretches all times by the same factor. */
+  @Test
+  @Tag("slow")
+  void writesPauseForAtMostThreeTimeoutsAndARenewedLeaseOfFiveLives(@TempDir Path root)
+      throws Exception {
+    Duration timeout = Patience.stretched(Duration.ofSeconds(1));
+    var options = TestNode.options(1L << 30, timeout.toMillis());
+    try (var cluster = TestCluster.withEtcdAndFaults(root, 3, options)) {
+      TestNode first = cluster.leader();
+      TestNode follower = cluster.follower();
+      EtcdClient client = cluster.etcd(follower);
+      long lease = client.grant(timeout.multipliedBy(5).toSeconds());
+      for (int i = 0; i < 20; i++) {
+        client.put("leased", "1", lease); // the first writes of a new JVM are slow
+      }
+      var hangs = List.of(FaultRule.slowFsync((int) Math.min(60_000, 8 * timeout.toMillis())));
+      ok(first.admin().inject(new FaultRequest.Inject("test", 3_600_000, hangs)));
+
+      var sinceHang = Stopwatch.createStarted();
+      var sinceWrite = Stopwatch.createStarted();
+      while (sinceHang.elapsed().compareTo(timeout.multipliedBy(8)) < 0) {
+        Http.postJson(
+            URI.create("http://" + follower.etcd() + "/v3/lease/keepalive"),
+            "{\"ID\":\"%d\"}".formatted(lease));
+        int status = Http.put(follower.api().resolve("/kv/a"), "1").statusCode();
+        assertThat(sinceWrite.elapsed()).isLessThanOrEqualTo(timeout.multipliedBy(3));
+        if (status == 200) {
+          sinceWrite.reset().start();
+        }
+      }
+
+      assertThat(cluster.leader()).isNotSameAs(first);
+      assertThat(client.get("leased")).hasSize(1);
+      ok(first.admin().removeAllFaults());
     }
   }
 

@@ -99,6 +99,15 @@ public final class TestCluster implements AutoCloseable {
     return cluster;
   }
 
+  /** A cluster that serves the etcd API, and accepts injected faults. */
+  public static TestCluster withEtcdAndFaults(Path root, int voters, MemberOptions options)
+      throws IOException {
+    var cluster = new TestCluster(root, options);
+    cluster.faults = true;
+    cluster.growWithEtcd(voters);
+    return cluster;
+  }
+
   /** A cluster whose nodes speak the protocol of etcd, which is in force already. */
   public static TestCluster withEtcd(Path root, int voters) throws IOException {
     var cluster = new TestCluster(root);
