@@ -12,9 +12,11 @@ public final class PortBinding {
 
   private static final Logger log = LoggerFactory.getLogger(PortBinding.class);
 
+  private static final Optional<String> STARTING = Optional.of("the etcd API is still starting");
+
   private final InetSocketAddress address;
   private final boolean requiredAtStart;
-  private volatile Optional<String> problem = Optional.empty();
+  private volatile Optional<String> problem;
 
   /**
    * @param requiredAtStart whether the member refuses to start if the first attempt fails
@@ -22,6 +24,8 @@ public final class PortBinding {
   public PortBinding(InetSocketAddress address, boolean requiredAtStart) {
     this.address = address;
     this.requiredAtStart = requiredAtStart;
+    // The health routes answer before the first attempt. Port 0 disables the API.
+    this.problem = address.getPort() == 0 ? Optional.empty() : STARTING;
   }
 
   InetSocketAddress address() {
@@ -32,7 +36,7 @@ public final class PortBinding {
     return requiredAtStart;
   }
 
-  /** Returns why the last attempt failed and what to do, or empty if it did not fail. */
+  /** Returns why the port cannot be used and what to do, or empty after a successful attempt. */
   public Optional<String> problem() {
     return problem;
   }
@@ -56,7 +60,7 @@ public final class PortBinding {
   }
 
   synchronized void succeeded() {
-    if (problem.isPresent()) {
+    if (problem.isPresent() && !problem.equals(STARTING)) {
       log.info("port {} of the etcd API is available now", address.getPort());
     }
     problem = Optional.empty();
