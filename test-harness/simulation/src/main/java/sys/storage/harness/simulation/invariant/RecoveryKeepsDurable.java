@@ -13,7 +13,8 @@ import sys.storage.raft.core.log.SnapshotMetadata;
  * A restart recovers everything that was durable, plus a prefix of the writes in flight. The prefix
  * consists of whole batches in order, and contains nothing that was not written (section 3.8). As
  * an exception, a batch that completes a received snapshot may be split between the snapshot and
- * the rest of the batch.
+ * the rest of the batch. The disk may also have refused that snapshot. The old log must then be
+ * whole.
  */
 final class RecoveryKeepsDurable extends Invariant {
 
@@ -29,7 +30,10 @@ final class RecoveryKeepsDurable extends Invariant {
     while (!found && !open.isEmpty()) {
       PersistBatch next = open.remove();
       Optional<SnapshotMetadata> installed =
-          next.snapshotChunk().filter(SnapshotChunkWrite::last).map(SnapshotChunkWrite::snapshot);
+          next.snapshotChunk()
+              .filter(SnapshotChunkWrite::last)
+              .map(SnapshotChunkWrite::snapshot)
+              .filter(snapshot -> snapshot.index() <= recovery.found().executedIndex());
       if (installed.isPresent()) {
         expected.resetTo(installed.get());
         found = isEqual(expected, withTermOf(installed.get(), hardState), retired, recovery);
