@@ -304,7 +304,7 @@ public final class TestNode implements AutoCloseable {
       this.proxy = Optional.of(proxy);
     }
 
-    /** From now on the node is asked for at another port of the HTTP API. */
+    /** Redirects requests for the HTTP API of a member to another port. */
     public void pretendClient(String name, int client) {
       ports.computeIfPresent(
           name, (_, real) -> new Ports(client, real.peer(), real.admin(), real.etcd()));

@@ -6,7 +6,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import sys.storage.raft.node.member.Scheduler;
 
-/** A clock that moves only when the test says so. */
+/** A scheduler with a virtual clock that the test advances. */
 final class ManualScheduler implements Scheduler {
   private record Timer(long dueNanos, Runnable task) {}
 

@@ -67,7 +67,7 @@ public final class GrpcLeaderForwarder implements CallRelay {
   }
 
   /**
-   * As in etcd, the member answers only after it has executed the request too, so that the next
+   * Delays the response until this member has executed the request too, as in etcd, so the next
    * read or watch here sees the write.
    */
   private <A> CompletableFuture<A> executedHere(MemberId leader, A answer) {

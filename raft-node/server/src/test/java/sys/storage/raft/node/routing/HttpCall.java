@@ -24,7 +24,7 @@ record HttpCall(String method, String path, Map<String, String> headers, String 
     return head(response) + response.body();
   }
 
-  /** As {@link #whole}, but reads only the first line of JSON, because the body may never end. */
+  /** Describes the response up to its first line of JSON, because the body may never end. */
   String firstLine(URI port) throws IOException, InterruptedException {
     var response = send(port, HttpResponse.BodyHandlers.ofLines());
     try (Stream<String> lines = response.body()) {
@@ -32,7 +32,7 @@ record HttpCall(String method, String path, Map<String, String> headers, String 
     }
   }
 
-  /** As {@link #whole}, without the body. */
+  /** Describes the response without its body. */
   String withoutBody(URI port) throws IOException, InterruptedException {
     var response = send(port, HttpResponse.BodyHandlers.ofInputStream());
     response.body().close();
