@@ -17,6 +17,7 @@ import sys.storage.harness.simulation.node.LeaseCommand.Revoke;
 import sys.storage.harness.simulation.node.Machine;
 import sys.storage.harness.simulation.node.RegisterMachine;
 import sys.storage.harness.simulation.node.SimulatedMember;
+import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.lease.RenewalResult;
 import sys.storage.raft.node.member.CommandResult;
@@ -157,17 +158,24 @@ public final class LeaseHolder implements BackgroundClient {
                 .execute(
                     command,
                     Duration.ofNanos(timeoutNanos),
-                    result -> answer(member, asked, () -> told(member, command, result, sent))));
+                    result -> {
+                      long decided = decidedNanos(member, sent);
+                      answer(member, asked, () -> told(member, command, result, sent, decided));
+                    }));
     // Assume that the lease exists, whatever the outcome. The next renewal will find out.
     holds = true;
   }
 
   private void told(
-      SimulatedMember member, LeaseCommand command, CommandResult result, long sentNanos) {
+      SimulatedMember member,
+      LeaseCommand command,
+      CommandResult result,
+      long sentNanos,
+      long decidedNanos) {
     boolean done =
         result instanceof CommandResult.Executed executed && LeaseCommand.isDone(executed.reply());
     if (done && command instanceof Grant) {
-      promised(member, seconds, sentNanos);
+      promised(member, seconds, sentNanos, decidedNanos);
     }
     watch.answered(name, done ? "done" : "refused");
     if (done && command instanceof Revoke) {
@@ -195,7 +203,7 @@ public final class LeaseHolder implements BackgroundClient {
             LEADER_WAIT,
             begun -> {
               renewal.attempted(member.status(), begun);
-              if (!begun.isDone()) {
+              if (!begun.isDone() && !leads(member)) {
                 leases.renewed(lease); // The leader's response may be lost.
               }
             },
@@ -211,18 +219,19 @@ public final class LeaseHolder implements BackgroundClient {
     switch (renewal) {
       case RenewalResult.Renewed(long granted) -> {
         leases.renewed(renewed);
+        long decided = decidedNanos(member, sentNanos);
         answer(
             member,
             asked,
             () -> {
-              promised(member, granted, sentNanos);
+              promised(member, granted, sentNanos, decided);
               watch.answered(name, "renewed for %d s".formatted(granted));
               pause();
             });
       }
       case RenewalResult.Over() -> {
-        // The answer to an abandoned request may be about an older lease with the same ID.
-        if (attempt == asked) {
+        // A follower may get a late response about an older lease with the same ID.
+        if (leads(member) || attempt == asked) {
           leases.denied(member.id(), renewed);
         }
         rare.saw(
@@ -242,8 +251,17 @@ public final class LeaseHolder implements BackgroundClient {
     }
   }
 
-  private void promised(SimulatedMember member, long granted, long sentNanos) {
-    leases.acknowledged(member.id(), id, granted, sentNanos);
+  private static boolean leads(SimulatedMember member) {
+    return member.status().role() == Role.LEADER;
+  }
+
+  /** A leader answers at once. A follower's answer may be as old as the request. */
+  private long decidedNanos(SimulatedMember member, long sentNanos) {
+    return leads(member) ? cluster.timeline().nowNanos() : sentNanos;
+  }
+
+  private void promised(SimulatedMember member, long granted, long sentNanos, long decidedNanos) {
+    leases.acknowledged(member.id(), id, granted, sentNanos, decidedNanos);
     MemberId promising = member.status().leader().orElse(member.id());
     if (promisedBy.filter(before -> !before.equals(promising)).isPresent()) {
       rare.saw(Rare.CLIENT_LEASE_RENEWED_BY_ANOTHER_LEADER);

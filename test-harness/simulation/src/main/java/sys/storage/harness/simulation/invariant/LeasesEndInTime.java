@@ -68,11 +68,13 @@ public final class LeasesEndInTime extends Invariant {
    * A client was told that it holds a lease.
    *
    * @param sentNanos when the client sent its request
+   * @param decidedNanos the earliest time at which the leader can have decided on the request
    */
-  public void acknowledged(MemberId member, long id, long seconds, long sentNanos) {
+  public void acknowledged(
+      MemberId member, long id, long seconds, long sentNanos, long decidedNanos) {
     Lease lease = lease(id);
-    if (lease.givenBackNanos >= sentNanos) {
-      return; // A delayed revocation by the client itself may have followed the request.
+    if (lease.givenBackNanos >= decidedNanos) {
+      return; // A revocation by the client itself has overtaken the answer.
     }
     long until = sentNanos + (long) (seconds * SECOND / (1 + clockDrift));
     lease.promisedUntilNanos = Math.max(lease.promisedUntilNanos, until);
