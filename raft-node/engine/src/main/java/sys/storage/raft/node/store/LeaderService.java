@@ -54,8 +54,10 @@ final class LeaderService {
     this.account = account;
   }
 
-  CompletableFuture<CommandResult> execute(RaftMember leader, byte[] command) {
-    OptionalLong lease = leases.grantedBy(command);
+  /**
+   * @param lease the ID of the lease that the command grants, if any
+   */
+  CompletableFuture<CommandResult> execute(RaftMember leader, byte[] command, OptionalLong lease) {
     return lease.isEmpty()
         ? leader.execute(command)
         : lessor.grant(
@@ -110,7 +112,11 @@ final class LeaderService {
       RaftMember leader, ForwardedRequest request, Executor starter) {
     long id = request.id();
     return switch (request.kind()) {
-      case EXECUTE -> holding(request, leader, () -> execute(leader, request.payload()));
+      case EXECUTE ->
+          holding(
+              request,
+              leader,
+              () -> execute(leader, request.payload(), leases.grantedBy(request.payload())));
       case QUERY ->
           holding(
               request,

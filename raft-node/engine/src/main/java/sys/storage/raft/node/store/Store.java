@@ -4,6 +4,7 @@ import com.google.common.primitives.Longs;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -235,12 +236,11 @@ public final class Store implements AutoCloseable {
     }
     RaftMember member = node.member().get();
     long term = member.status().term();
-    Route route =
-        routes.find(
-            member, leases.grantedBy(command).isPresent() ? Route.Need.GRANT : Route.Need.COMMAND);
+    OptionalLong lease = leases.grantedBy(command);
+    Route route = routes.find(member, lease.isPresent() ? Route.Need.GRANT : Route.Need.COMMAND);
     return switch (route) {
       case Route.Local _ ->
-          waits.forWrite(term, asLeader.execute(member, command)).thenApply(receive);
+          waits.forWrite(term, asLeader.execute(member, command, lease)).thenApply(receive);
       case Route.Linked linked ->
           afterOwnExecution(
               waits
