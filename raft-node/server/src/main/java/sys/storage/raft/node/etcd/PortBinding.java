@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,7 @@ public final class PortBinding {
   private final InetSocketAddress address;
   private final boolean requiredAtStart;
   private volatile Optional<String> problem;
+  private volatile BooleanSupplier opening = () -> false;
 
   /**
    * @param requiredAtStart whether the member refuses to start if the first attempt fails
@@ -38,7 +40,11 @@ public final class PortBinding {
 
   /** Returns why the port cannot be used and what to do, or empty after a successful attempt. */
   public Optional<String> problem() {
-    return problem;
+    return problem.or(() -> opening.getAsBoolean() ? STARTING : Optional.empty());
+  }
+
+  boolean hasFailed() {
+    return problem.isPresent() && !problem.equals(STARTING);
   }
 
   /** Returns an error message for a failed attempt. */
@@ -59,8 +65,13 @@ public final class PortBinding {
     problem = Optional.of(text);
   }
 
-  synchronized void succeeded() {
-    if (problem.isPresent() && !problem.equals(STARTING)) {
+  /**
+   * @param opening whether the port is needed but not open yet. Outside a cluster, an attempt only
+   *     checks that the port is free
+   */
+  synchronized void succeeded(BooleanSupplier opening) {
+    this.opening = opening;
+    if (hasFailed()) {
       log.info("port {} of the etcd API is available now", address.getPort());
     }
     problem = Optional.empty();

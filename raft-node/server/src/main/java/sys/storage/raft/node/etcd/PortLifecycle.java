@@ -77,7 +77,7 @@ final class PortLifecycle implements AutoCloseable {
   private void keep() {
     try {
       while (!listening) {
-        boolean failed = binding.problem().isPresent();
+        boolean failed = binding.hasFailed();
         Thread.sleep(failed ? TRY_AGAIN_MILLIS : LOOK_MILLIS);
         if (failed || isMember()) {
           tryToBind();
@@ -112,7 +112,7 @@ final class PortLifecycle implements AutoCloseable {
         free.bind(binding.address());
       }
     }
-    binding.succeeded();
+    binding.succeeded(() -> !listening && isMember());
   }
 
   /** Ends the streams, waits briefly for other responses to be sent, and closes the port. */
