@@ -29,6 +29,18 @@ public final class Catalogue {
     return made().filter(mutant -> UNREACHED.contains(mutant.name())).toList();
   }
 
+  static Simulation simulationOf(Mutant mutant) {
+    if (StateMutants.all().contains(mutant)) {
+      return Simulation.STATE;
+    }
+    if (WatchMutants.all().contains(mutant)) {
+      return Simulation.WATCHES;
+    }
+    return StandbyMutants.all().contains(mutant) || BackupMutants.all().contains(mutant)
+        ? Simulation.STANDBYS
+        : Simulation.CLUSTER;
+  }
+
   private static Stream<Mutant> made() {
     return Stream.of(
             ElectionMutants.all(),

@@ -7,8 +7,8 @@ import sys.storage.harness.mutation.Mutant;
  * The result of running seeds against a mutant.
  *
  * @param killer the invariant that detected the mutant first, or the exception that ended the run
- * @param seeds the number of seeds run, up to and including the one that detected the mutant
- * @param events the total number of events in those runs
+ * @param seeds the seed that detected the mutant, or the number of seeds that the mutant survived
+ * @param events the total number of events in the seeds that ran
  * @param text the failure message
  */
 record MutantOutcome(Mutant mutant, Optional<String> killer, long seeds, long events, String text) {

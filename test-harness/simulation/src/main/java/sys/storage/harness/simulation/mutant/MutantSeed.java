@@ -1,7 +1,7 @@
 package sys.storage.harness.simulation.mutant;
 
 import java.util.Map;
-import java.util.function.LongFunction;
+import java.util.function.BiFunction;
 import sys.storage.harness.simulation.RunReport;
 import sys.storage.harness.simulation.SeedRun;
 import sys.storage.harness.simulation.SimulationFailure;
@@ -14,7 +14,7 @@ import sys.storage.harness.simulation.watch.WatchRun;
  * Runs a seed inside a mutant's class loader. The result uses only JDK types, because this
  * project's classes are different classes outside that loader.
  */
-public final class MutantSeed implements LongFunction<Map<String, String>> {
+public final class MutantSeed implements BiFunction<String, Long, Map<String, String>> {
 
   static final String EVENTS = "events";
   static final String HASH = "hash";
@@ -24,15 +24,33 @@ public final class MutantSeed implements LongFunction<Map<String, String>> {
 
   static final String TEXT = "text";
 
+  /**
+   * @param simulation the name of a {@link Simulation}
+   */
   @Override
-  public Map<String, String> apply(long seed) {
+  public Map<String, String> apply(String simulation, Long seed) {
+    return switch (Simulation.valueOf(simulation)) {
+      case CLUSTER -> playCluster(seed);
+      case STATE -> play(() -> new StateRun(seed).run());
+      case WATCHES -> play(() -> new WatchRun(seed).run());
+      case STANDBYS ->
+          play(
+              () -> {
+                var _ = new StandbyRun(seed).run();
+              });
+    };
+  }
+
+  private static Map<String, String> play(Runnable run) {
     try {
-      new StateRun(seed).run();
-      new WatchRun(seed).run();
-      var unused = new StandbyRun(seed).run();
+      run.run();
+      return Map.of();
     } catch (Violation violation) {
       return Map.of(KILLER, violation.invariant(), TEXT, String.valueOf(violation.getMessage()));
     }
+  }
+
+  private static Map<String, String> playCluster(long seed) {
     try {
       RunReport report = new SeedRun(seed).run();
       return Map.of(EVENTS, Long.toString(report.events()), HASH, Long.toHexString(report.hash()));

@@ -1,5 +1,6 @@
 package sys.storage.harness.simulation.mutant;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
@@ -78,10 +79,16 @@ public final class MutantsMain implements Callable<Integer> {
 
   private List<MutantOutcome> fates(List<Mutant> mutants)
       throws InterruptedException, ExecutionException {
+    Map<String, Long> earlier = earlierSeeds();
     try (var workers = Executors.newFixedThreadPool(threads)) {
       List<Future<MutantOutcome>> running =
           mutants.stream()
-              .map(mutant -> workers.submit(() -> new MutantRun(mutant).run(seeds)))
+              .map(
+                  mutant ->
+                      workers.submit(
+                          () ->
+                              new MutantRun(mutant)
+                                  .run(seeds, earlier.getOrDefault(mutant.name(), 1L))))
               .toList();
       var fates = new ArrayList<MutantOutcome>();
       for (Future<MutantOutcome> future : running) {
@@ -91,6 +98,19 @@ public final class MutantsMain implements Callable<Integer> {
       }
       return fates;
     }
+  }
+
+  /** The seed that detected a mutant in the previous run will probably detect the mutant again. */
+  private Map<String, Long> earlierSeeds() {
+    var found = new TreeMap<String, Long>();
+    try {
+      for (JsonNode row : new ObjectMapper().readTree(json.toFile()).path("mutants")) {
+        found.put(row.path("mutant").asText(), row.path("seeds").asLong(1));
+      }
+    } catch (IOException _) {
+      // Without a readable table, each search begins with the first seed.
+    }
+    return found;
   }
 
   private void print(MutantOutcome fate) {
