@@ -219,6 +219,9 @@ public final class LeaseHolder implements BackgroundClient {
     switch (renewal) {
       case RenewalResult.Renewed(long granted) -> {
         leases.renewed(renewed);
+        if (leads(member)) {
+          leases.accepted(member.id(), member.status().term(), renewed, sentNanos);
+        }
         long decided = decidedNanos(member, sentNanos);
         answer(
             member,

@@ -31,6 +31,8 @@ public final class Endings {
   private static final double LEADER_RETURNS_SHARE = 0.5;
   private static final double OUTDATED_SNAPSHOT_SHARE = 0.2;
 
+  private static final double UNHEARD_SUCCESSOR_SHARE = 0.3;
+  private static final int STALE_READS = 10;
   private static final int STALLS = 15;
 
   /** Longer than an election and the longest lease together. */
@@ -64,6 +66,8 @@ public final class Endings {
       cluster.leader().ifPresent(this::slowDownAndFreeze);
     } else if (draws.chance(OUTDATED_SNAPSHOT_SHARE)) {
       cluster.leader().ifPresent(this::sendOutdatedSnapshot);
+    } else if (draws.chance(UNHEARD_SUCCESSOR_SHARE)) {
+      cluster.leader().ifPresent(this::transferUnheard);
     }
   }
 
@@ -72,7 +76,7 @@ public final class Endings {
    * clients renewed in between.
    */
   private void leaveAndReturn(SimulatedMember first) {
-    transfer(first, Optional.empty());
+    transferUnheard(first);
     runMillis(500, 2_500);
     cluster.leader().ifPresent(second -> transfer(second, names.apply(first.id())));
     runTimeouts(2);
@@ -99,6 +103,27 @@ public final class Endings {
     runTimeouts(1);
     perform.accept(new ClientStep.StopClients());
     perform.accept(new FlowStep.Run(FREEZE));
+  }
+
+  /** Lets a successor take over while the leader hears nothing, and still gets requests. */
+  private void transferUnheard(SimulatedMember leader) {
+    String name = leader.id().name();
+    var order = new Traffic(MessageKind.TIMEOUT_NOW, name, Traffic.ANYONE);
+    var toLeader = new Traffic(MessageKind.ANY, Traffic.ANYONE, name);
+    var moment =
+        new FlowStep.Run(
+            Duration.ofNanos(cluster.options().core().electionTimeoutNanos() / STALE_READS));
+    perform.accept(new MessageStep.Hold(OptionalInt.empty(), order));
+    transfer(leader, Optional.empty());
+    perform.accept(moment);
+    perform.accept(new MessageStep.Hold(OptionalInt.empty(), toLeader));
+    perform.accept(new MessageStep.Release(OptionalInt.empty(), order, false));
+    for (int i = 0; i < STALE_READS; i++) {
+      perform.accept(moment);
+      perform.accept(new ClientStep.Read("reader" + i, 0, true, name));
+    }
+    perform.accept(new MessageStep.Release(OptionalInt.empty(), toLeader, false));
+    runTimeouts(2);
   }
 
   private void transfer(SimulatedMember leader, Optional<MemberName> target) {

@@ -2,6 +2,8 @@ package sys.storage.harness.simulation.invariant;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import sys.storage.harness.simulation.node.Command;
 import sys.storage.harness.simulation.node.LeaseCommand;
@@ -25,6 +27,7 @@ public final class LeasesEndInTime extends Invariant {
   private final LongSupplier now;
   private final double clockDrift;
   private final Map<Long, Lease> leases = new HashMap<>();
+  private final NavigableMap<Long, Long> electedNanosByTerm = new TreeMap<>();
   private long executedIndex;
   private long leaderSinceNanos;
   private long calmSinceNanos = Long.MAX_VALUE;
@@ -81,6 +84,17 @@ public final class LeasesEndInTime extends Invariant {
     check(member, id, lease, lease.ranOutNanos);
   }
 
+  /** A leader accepts a renewal. A successor that was elected earlier would count without it. */
+  public void accepted(MemberId leader, long term, long id, long sentNanos) {
+    require(
+        electedNanosByTerm.tailMap(term, false).values().stream()
+            .allMatch(elected -> elected >= sentNanos),
+        leader,
+        "renews lease %d in term %d, and was replaced before the client sent the renewal",
+        id,
+        term);
+  }
+
   /** A leader tells a client that its lease has expired. */
   public void denied(MemberId member, long id) {
     check(member, id, lease(id), now.getAsLong());
@@ -123,6 +137,7 @@ public final class LeasesEndInTime extends Invariant {
   protected void turned(Turn turn) {
     if (turn.elected()) {
       leaderSinceNanos = now.getAsLong();
+      electedNanosByTerm.put(turn.after().term(), leaderSinceNanos);
     }
   }
 

@@ -19,6 +19,10 @@ final class OnlyVotersCampaign extends Invariant {
   @Override
   protected void started(MemberHistory member) {
     candidacies.remove(member.id());
+    require(
+        !member.isRetired() || member.status().orElseThrow().role() == Role.RETIRED,
+        member,
+        "has recorded its removal, and starts in a role that may campaign");
   }
 
   @Override
