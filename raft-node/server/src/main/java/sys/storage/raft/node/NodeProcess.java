@@ -27,6 +27,7 @@ import sys.storage.raft.node.adminapi.LogRoutes;
 import sys.storage.raft.node.adminapi.PeerAdminClient;
 import sys.storage.raft.node.api.ApiPort;
 import sys.storage.raft.node.api.ShutdownDrain;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
@@ -268,6 +269,7 @@ public final class NodeProcess implements AutoCloseable {
     levels.start();
     var warning = UnsafeModeWarningLogger.start(options.safetyMode());
     String bind = settings.bindAddress;
+    var clientLog = new ClientLog();
     // The ports share this object, so that the process verifies only one password at a time.
     var passwords = new Passwords();
     var drain = new ShutdownDrain();
@@ -275,6 +277,7 @@ public final class NodeProcess implements AutoCloseable {
         new ApiPort(
             standby.cluster(),
             passwords,
+            clientLog,
             addresses,
             calls,
             new HttpLeaderForwarder(calls, store),
@@ -336,6 +339,7 @@ public final class NodeProcess implements AutoCloseable {
                     store,
                     new GrpcLeaderForwarder(store, addresses, tls),
                     passwords,
+                    clientLog,
                     tls,
                     metrics,
                     account,

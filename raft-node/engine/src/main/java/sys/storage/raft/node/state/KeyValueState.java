@@ -56,6 +56,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
       long revision,
       long oldestRevision,
       long size,
+      long puts,
       long hash,
       int featureLevel,
       long memoryBytes,
@@ -148,6 +149,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
             keyspace.revision(),
             keyspace.oldestRevision(),
             keyspace.size(),
+            data.puts(),
             keyspace.hash(),
             data.sessions().level(),
             keyspace.memoryBytes() - keyspace.compactor().surplusBytes(),
@@ -312,6 +314,11 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   /** Number of keys. Never blocks. */
   public long size() {
     return summary.size();
+  }
+
+  /** The number of puts that this process has executed. Never blocks. */
+  public long puts() {
+    return summary.puts();
   }
 
   /**

@@ -36,6 +36,7 @@ final class Keyspace implements AutoCloseable {
   private final Leases leases;
   private long revision;
   private long size;
+  private long puts;
   private PermissionChecker rights = PermissionChecker.OF_ALL;
 
   /** Creates an empty keyspace. */
@@ -97,6 +98,7 @@ final class Keyspace implements AutoCloseable {
     var passed = new HistoryCompactor.Reach(last, last, reach.limits(), reach.agreed());
     var following = new Keyspace(passed, records, history, hash, leases, last, size);
     following.rights = rights;
+    following.puts = puts;
     return following;
   }
 
@@ -120,6 +122,11 @@ final class Keyspace implements AutoCloseable {
 
   long size() {
     return size;
+  }
+
+  /** The number of puts since the keys were loaded. It is no part of the replicated state. */
+  long puts() {
+    return puts;
   }
 
   /** The permissions of callers. */
@@ -198,6 +205,7 @@ final class Keyspace implements AutoCloseable {
     records.put(key, block, new KeyRecord(next, position, Optional.of(written)));
     before.ifPresentOrElse(hash::remove, () -> size++);
     hash.add(written);
+    puts++;
     return before.isEmpty();
   }
 

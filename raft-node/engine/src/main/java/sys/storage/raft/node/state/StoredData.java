@@ -17,6 +17,7 @@ final class StoredData implements AutoCloseable {
   private final DeduplicatingExecutor sessions =
       new DeduplicatingExecutor(new SessionTable(Retention.BY_LEVEL));
   private Keyspace keyspace;
+  private long putsBeforeSnapshot;
 
   StoredData(HistoryLimits options) {
     this.options = options;
@@ -26,6 +27,10 @@ final class StoredData implements AutoCloseable {
   /** The current keyspace. {@link #replace} and skipping revisions both create a new object. */
   Keyspace keyspace() {
     return keyspace;
+  }
+
+  long puts() {
+    return putsBeforeSnapshot + keyspace.puts();
   }
 
   DeduplicatingExecutor sessions() {
@@ -60,6 +65,7 @@ final class StoredData implements AutoCloseable {
    * @throws IOException when the body cannot be read; the data is then lost
    */
   SnapshotBody.Head replace(DataInputStream body) throws IOException {
+    putsBeforeSnapshot = puts();
     keyspace.close(); // Closed first, so that only one keyspace is in memory at a time.
     SnapshotBody.Head head = SnapshotBody.readHead(body, options);
     keyspace = SnapshotBody.readKeyspace(head, body);

@@ -166,6 +166,10 @@ public final class Store implements AutoCloseable {
     return node;
   }
 
+  public MemoryAccount account() {
+    return account;
+  }
+
   /** Returns the operations of this member itself. The node must have joined a cluster. */
   public LocalOperations local() {
     return running();

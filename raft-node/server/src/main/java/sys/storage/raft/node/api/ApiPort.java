@@ -3,6 +3,7 @@ package sys.storage.raft.node.api;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.HandlerType;
 import java.util.Optional;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestAuth;
@@ -55,6 +56,7 @@ public final class ApiPort implements AutoCloseable {
   public ApiPort(
       MemberClusterAccess cluster,
       Passwords passwords,
+      ClientLog clientLog,
       PeerAddresses addresses,
       NodeHttpClient calls,
       RequestRelay relay,
@@ -107,9 +109,12 @@ public final class ApiPort implements AutoCloseable {
               new StandbyRoutes(cluster).addTo(config.routes);
               watch.addTo(config.routes);
               page.addTo(config.routes);
-              new StreamRoute(node, state, forwarding, addresses, account, users, streams)
+              new StreamRoute(
+                      node, state, forwarding, addresses, account, users, streams, clientLog)
                   .addTo(config);
               metrics(config, metrics);
+              config.jetty.modifyServer(
+                  server -> server.setRequestLog(new ExpensiveRequestLogger(clientLog)));
             });
   }
 

@@ -125,6 +125,7 @@ final class KvListAndBatchRoutes {
       }
       operations.add(operation(part, key));
     }
+    ExpensiveRequestLogger.noteKeys(ctx, parts.stream().map(BatchOperation::key));
     router.route(
         ctx,
         body,

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
@@ -108,7 +109,9 @@ final class RaftExampleCompatRoutes {
     RequestParser.checkParameters(ctx);
     RequestBodyReader.requireJson(ctx);
     byte[] body = RequestBodyReader.read(ctx, MAX_BODY_BYTES);
-    Plan plan = plan(RequestBodyReader.parse(body, Change.class));
+    Change change = RequestBodyReader.parse(body, Change.class);
+    Plan plan = plan(change);
+    ExpensiveRequestLogger.noteKeys(ctx, Stream.of(change.key()));
     MemberView member = router.present();
     if (member.status().role() == Role.RETIRED) {
       // A removed member cannot name the leader for the client, so it searches for the leader.

@@ -1,17 +1,27 @@
 package sys.storage.raft.node.etcd;
 
+import com.google.common.base.Suppliers;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import sys.storage.raft.etcd.api.AuthGrpc;
+import sys.storage.raft.etcd.api.ElectionGrpc;
+import sys.storage.raft.etcd.api.LockGrpc;
+import sys.storage.raft.node.rpc.ApiMethod;
 import sys.storage.raft.node.telemetry.RequestMetrics;
 
 /**
@@ -20,11 +30,47 @@ import sys.storage.raft.node.telemetry.RequestMetrics;
  */
 final class CallMetrics extends ServerStreamTracer.Factory {
 
+  /**
+   * These calls wait for other clients or for bcrypt. Their durations would raise etcd's alert on
+   * slow requests in a healthy cluster.
+   */
+  private static final Set<MethodDescriptor<?, ?>> UNTIMED =
+      Set.of(
+          LockGrpc.getLockMethod(),
+          ElectionGrpc.getCampaignMethod(),
+          AuthGrpc.getAuthenticateMethod());
+
   private final MeterRegistry registry;
+  private final List<ServerServiceDefinition> services;
+  private final Counter sentBytes;
   private final ConcurrentHashMap<String, Meters> methods = new ConcurrentHashMap<>();
 
-  CallMetrics(MeterRegistry registry) {
+  CallMetrics(MeterRegistry registry, List<ServerServiceDefinition> services) {
     this.registry = registry;
+    this.services = services;
+    this.sentBytes =
+        Counter.builder("etcd.network.client.grpc.sent.bytes")
+            .description("Bytes in the responses of the etcd API, encoded as protobuf")
+            .register(registry);
+  }
+
+  /**
+   * Registers the counters that are still zero, because {@code rate()} misses the events with which
+   * a series begins. There are hundreds of them, so this is no part of a member's start.
+   */
+  void registerAll() {
+    for (ApiMethod method : ApiMethod.allOf(services)) {
+      Meters meters = metersOf(method.definition().getMethodDescriptor());
+      EnumSet.allOf(Status.Code.class).forEach(meters::counter);
+    }
+  }
+
+  void sent(long bytes) {
+    sentBytes.increment((double) bytes);
+  }
+
+  private Meters metersOf(MethodDescriptor<?, ?> method) {
+    return methods.computeIfAbsent(method.getFullMethodName(), _ -> new Meters(method));
   }
 
   @Override
@@ -43,8 +89,7 @@ final class CallMetrics extends ServerStreamTracer.Factory {
 
     @Override
     public void serverCallStarted(ServerCallInfo<?, ?> call) {
-      MethodDescriptor<?, ?> method = call.getMethodDescriptor();
-      Meters found = methods.computeIfAbsent(method.getFullMethodName(), _ -> new Meters(method));
+      Meters found = metersOf(call.getMethodDescriptor());
       found.started.increment();
       meters = Optional.of(found);
     }
@@ -60,7 +105,8 @@ final class CallMetrics extends ServerStreamTracer.Factory {
 
     private final Tags tags;
     private final Counter started;
-    private final Timer time;
+    private final boolean timed;
+    private final Supplier<Timer> time = Suppliers.memoize(this::newTimer);
     private final ConcurrentHashMap<Status.Code, Counter> handled = new ConcurrentHashMap<>();
 
     private Meters(MethodDescriptor<?, ?> method) {
@@ -74,24 +120,33 @@ final class CallMetrics extends ServerStreamTracer.Factory {
               .description("Calls of the etcd API that began")
               .tags(tags)
               .register(registry);
-      time =
-          RequestMetrics.timer("grpc.server.handling", "Time that calls of the etcd API took")
-              .tags(tags)
-              .register(registry);
+      timed = !UNTIMED.contains(method);
+    }
+
+    private Timer newTimer() {
+      return RequestMetrics.timer(
+              "grpc.server.handling",
+              "Time that calls of the etcd API took, except Lock, Campaign and Authenticate")
+          .tags(tags)
+          .register(registry);
     }
 
     private void handled(Status.Code code, long nanos) {
-      time.record(nanos, TimeUnit.NANOSECONDS);
-      handled
-          .computeIfAbsent(
-              code,
-              _ ->
-                  Counter.builder("grpc.server.handled")
-                      .description("Calls of the etcd API that ended")
-                      .tags(tags)
-                      .tag("grpc_code", inGo(code))
-                      .register(registry))
-          .increment();
+      if (timed) {
+        time.get().record(nanos, TimeUnit.NANOSECONDS);
+      }
+      counter(code).increment();
+    }
+
+    private Counter counter(Status.Code code) {
+      return handled.computeIfAbsent(
+          code,
+          _ ->
+              Counter.builder("grpc.server.handled")
+                  .description("Calls of the etcd API that ended")
+                  .tags(tags)
+                  .tag("grpc_code", inGo(code))
+                  .register(registry));
     }
   }
 

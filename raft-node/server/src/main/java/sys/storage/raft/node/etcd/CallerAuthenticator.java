@@ -9,6 +9,7 @@ import io.grpc.ServerInterceptor;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Tokens;
@@ -107,6 +108,12 @@ final class CallerAuthenticator implements ServerInterceptor {
     if (!accounts.enabled() || shown == null) {
       return Caller.ANONYMOUS;
     }
+    Caller caller = identify(accounts, shown);
+    ApiCall.current().identify(caller.user());
+    return caller;
+  }
+
+  private Caller identify(Accounts accounts, Presented shown) throws EtcdFailure {
     if (shown.token.isPresent()) {
       Caller caller =
           tokens

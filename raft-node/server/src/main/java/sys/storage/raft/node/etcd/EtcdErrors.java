@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
 import sys.storage.raft.node.member.NodeBusyException;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
-import sys.storage.raft.node.rpc.ApiCall;
+import sys.storage.raft.node.rpc.TooManyRequests;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
@@ -28,8 +28,6 @@ public final class EtcdErrors {
 
   private static final String STANDBY = "etcdserver: not the primary: ";
 
-  private static final String TOO_MANY_REQUESTS = "etcdserver: too many requests: ";
-
   private EtcdErrors() {}
 
   /**
@@ -44,8 +42,7 @@ public final class EtcdErrors {
 
   /** Returns whether the cause of a failure is likely to go away by itself. */
   static boolean isTransient(Throwable failure) {
-    return isUnavailable(failure)
-        || String.valueOf(of(failure).getStatus().getDescription()).startsWith(TOO_MANY_REQUESTS);
+    return isUnavailable(failure) || TooManyRequests.reasonOf(of(failure).getStatus()).isPresent();
   }
 
   /**
@@ -101,9 +98,7 @@ public final class EtcdErrors {
   }
 
   static StatusRuntimeException tooManyRequests(String reason) {
-    return Status.RESOURCE_EXHAUSTED
-        .withDescription(TOO_MANY_REQUESTS + reason)
-        .asRuntimeException();
+    return TooManyRequests.because(reason).asRuntimeException();
   }
 
   /** Returns whether the leader has not executed a write because too many others are waiting. */
@@ -140,7 +135,7 @@ public final class EtcdErrors {
       case TimeoutException _ -> timedOut();
       case CancellationException _ -> stopped();
       case MemoryExhaustedException overloaded ->
-          ApiCall.overloaded(overloaded).asRuntimeException();
+          TooManyRequests.because(overloaded).asRuntimeException();
       case NodeBusyException busy -> of(busy.reason());
       case Throwable fault ->
           Status.INTERNAL.withDescription(fault.toString()).withCause(fault).asRuntimeException();

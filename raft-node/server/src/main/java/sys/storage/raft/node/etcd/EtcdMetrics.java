@@ -27,6 +27,10 @@ final class EtcdMetrics {
     var metrics = new EtcdMetrics(registry, node);
     metrics.ofRaft();
     metrics.ofStore(state);
+    Gauge.builder("etcd.server.version", () -> 1)
+        .description("Always 1; the label is the etcd release whose API this member serves")
+        .tag("server_version", MaintenanceService.PROTOCOL_VERSION)
+        .register(registry);
   }
 
   private void ofRaft() {
@@ -53,6 +57,7 @@ final class EtcdMetrics {
   }
 
   private void ofStore(KeyValueState state) {
+    total("etcd.mvcc.put", "Puts of any API that this member has executed", _ -> state.puts());
     gauge(
         "etcd.server.quota.backend.bytes",
         "Size of the state at which new data is refused",

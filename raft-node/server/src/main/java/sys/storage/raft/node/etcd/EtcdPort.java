@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.member.NodeView;
@@ -60,6 +61,7 @@ public final class EtcdPort implements AutoCloseable {
       Store store,
       CallRelay relay,
       Passwords passwords,
+      ClientLog clientLog,
       Optional<NodeTls> tls,
       NodeMetrics metrics,
       MemoryAccount account,
@@ -87,7 +89,7 @@ public final class EtcdPort implements AutoCloseable {
         ClientQuota.divided("etcd", account.limits().connectionsPerPort(), connectionsPerClient)
             .charging(account, tls.isPresent() ? TLS_CONNECTION_BYTES : CONNECTION_BYTES)
             .showIn(metrics.registry());
-    var tracers = List.of(new CallMetrics(metrics.registry()), new GrpcCallLogger());
+
     List<ServerServiceDefinition> services =
         Stream.of(
                 keys,
@@ -109,6 +111,8 @@ public final class EtcdPort implements AutoCloseable {
                         new CallHeadersInterceptor(),
                         leaderRequirement)) // The last interceptor runs first.
             .toList();
+    var callMetrics = new CallMetrics(metrics.registry(), services);
+    metrics.beforeScrape(callMetrics::registerAll);
     var pages =
         new MonitoringEndpoints(
             MaintenanceService.PROTOCOL_VERSION,
@@ -119,7 +123,7 @@ public final class EtcdPort implements AutoCloseable {
         new EtcdServer(
             address,
             threads,
-            new EtcdServer.Api(services, tracers, pages),
+            new EtcdServer.Api(services, callMetrics, clientLog, pages),
             account,
             quota,
             channels);

@@ -6,7 +6,6 @@ import io.grpc.Grpc;
 import io.grpc.InternalServer;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServerStreamTracer;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -27,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.gateway.Gateway;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
@@ -67,14 +67,11 @@ final class EtcdServer extends Server {
   private volatile Optional<Channel> listener = Optional.empty();
   private volatile boolean shutDown;
 
-  /**
-   * What the port offers.
-   *
-   * @param tracers notified of each call
-   */
+  /** What the port offers, and where it records its calls. */
   record Api(
       List<ServerServiceDefinition> services,
-      List<? extends ServerStreamTracer.Factory> tracers,
+      CallMetrics metrics,
+      ClientLog clientLog,
       MonitoringEndpoints pages) {}
 
   /**
@@ -96,7 +93,9 @@ final class EtcdServer extends Server {
     this.calls =
         new CallRegistry(
             account,
-            api.tracers(),
+            List.of(api.metrics(), new GrpcCallLogger()),
+            api.metrics()::sent,
+            api.clientLog(),
             Context.ROOT.withValue(InternalServer.SERVER_CONTEXT_KEY, this));
     List<ApiMethod> methods = ApiMethod.allOf(services);
     this.gateway = new Gateway(calls, methods, api.pages());

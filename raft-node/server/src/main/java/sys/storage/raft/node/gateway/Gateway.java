@@ -25,11 +25,11 @@ import sys.storage.raft.node.gateway.Routes.Route;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.Payload;
-import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.rpc.ApiMethod;
 import sys.storage.raft.node.rpc.CallRegistry;
 import sys.storage.raft.node.rpc.Http2Streams;
 import sys.storage.raft.node.rpc.RequestWeight;
+import sys.storage.raft.node.rpc.TooManyRequests;
 
 /**
  * Serves etcd clients that use HTTP and JSON instead of gRPC. Their calls go through the same
@@ -131,7 +131,7 @@ public final class Gateway implements AutoCloseable {
           } catch (StatusRuntimeException refused) {
             refuse(exchange, refused.getStatus());
           } catch (MemoryExhaustedException refused) {
-            refuse(exchange, ApiCall.overloaded(refused));
+            refuse(exchange, TooManyRequests.because(refused));
           } catch (CancellationException _) {
             // The client disconnected while its request waited for memory.
           } catch (RuntimeException fault) {

@@ -26,10 +26,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.node.memory.Spool;
-import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.rpc.CallRegistry;
 import sys.storage.raft.node.rpc.Http2Streams;
 import sys.storage.raft.node.rpc.RequestWeight;
+import sys.storage.raft.node.rpc.TooManyRequests;
 
 /**
  * Assembles the requests of an HTTP/1.1 connection, or the single request of an HTTP/2 stream.
@@ -196,7 +196,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     try {
       request.body.append(part.nioBuffer());
     } catch (IOException noRoom) {
-      request.refusal = Optional.of(ApiCall.overloaded(port.account().refusal(noRoom)));
+      request.refusal = Optional.of(TooManyRequests.because(port.account().refusal(noRoom)));
     }
   }
 

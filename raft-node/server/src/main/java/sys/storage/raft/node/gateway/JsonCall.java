@@ -73,7 +73,7 @@ final class JsonCall extends ApiCall implements GatewayHttpExchange.Listener {
   }
 
   @Override
-  public synchronized void send(Payload response) {
+  protected synchronized void write(Payload response) {
     if (finished) {
       return;
     }

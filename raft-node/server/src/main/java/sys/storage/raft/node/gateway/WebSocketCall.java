@@ -165,7 +165,7 @@ final class WebSocketCall extends ApiCall {
 
   /** Converts the response twice, because the length of a frame precedes its bytes. */
   @Override
-  public void send(Payload response) {
+  protected void write(Payload response) {
     long length = 0;
     try (ByteSource json = json(response)) {
       ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);

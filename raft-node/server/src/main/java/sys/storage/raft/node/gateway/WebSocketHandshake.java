@@ -23,8 +23,8 @@ import sys.storage.raft.node.gateway.Routes.Route;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Share;
-import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.rpc.CallRegistry;
+import sys.storage.raft.node.rpc.TooManyRequests;
 
 /** Turns an HTTP/1.1 connection into a WebSocket that carries one call. Runs on the event loop. */
 final class WebSocketHandshake {
@@ -67,7 +67,7 @@ final class WebSocketHandshake {
               "a page of another origin may not use a client certificate"));
     } else if (!reserveMemory(exchange.connection(), port.account())) {
       Gateway.refuse(
-          exchange, ApiCall.overloaded(port.account().pool(Share.CONNECTIONS).refusal()));
+          exchange, TooManyRequests.because(port.account().pool(Share.CONNECTIONS).refusal()));
     } else {
       upgrade(exchange, port, route);
     }

@@ -16,6 +16,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.query.KeyPermissions;
@@ -73,7 +74,9 @@ public final class RequestAuth {
     PermissionChecker rights = state.rights();
     if (rights.areChecked()) {
       try {
-        rights.requireUser(caller(ctx));
+        Caller caller = caller(ctx);
+        rights.requireUser(caller);
+        ctx.attribute(ClientLog.USER, caller.user());
       } catch (EtcdFailure refused) {
         throw problem(ctx, refused);
       }
@@ -166,6 +169,7 @@ public final class RequestAuth {
                       : ClientCertificates.of(request),
               (_, _, _) -> Caller.ANONYMOUS);
       state.rights().requireUser(caller);
+      request.setAttribute(ClientLog.USER, caller.user());
       return Optional.of(caller);
     } catch (EtcdFailure _) {
       return Optional.empty();

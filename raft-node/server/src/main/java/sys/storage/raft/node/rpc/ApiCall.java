@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Context.CancellableContext;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
@@ -14,8 +15,10 @@ import io.grpc.ServerStreamTracer.ServerCallInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.util.concurrent.EventExecutor;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +43,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   private final Attributes client;
   private final CallMemory memory;
   private final EventExecutor loop;
+  private final CallLogEntry logEntry;
   private final AtomicBoolean over = new AtomicBoolean();
   private volatile boolean cancelled;
 
@@ -69,6 +73,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
     this.client = client;
     this.memory = memory;
     this.loop = loop;
+    this.logEntry = new CallLogEntry(method.getMethodDescriptor());
   }
 
   /** Returns the call that the current context belongs to. */
@@ -80,10 +85,14 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
     return call;
   }
 
-  /** Returns the status for a request that got no memory. */
-  public static Status overloaded(MemoryExhaustedException reason) {
-    return Status.RESOURCE_EXHAUSTED.withDescription(
-        "etcdserver: too many requests: " + reason.getMessage());
+  /** Returns the address of the call's client. */
+  public final InetSocketAddress client() {
+    return (InetSocketAddress) Objects.requireNonNull(client.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+  }
+
+  /** Names the call's authenticated user for the log. */
+  public final void identify(String user) {
+    logEntry.identify(user);
   }
 
   /** Returns the next request, or empty if none is available yet. Runs on the event loop. */
@@ -93,7 +102,14 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   protected abstract boolean hasReceivedAll();
 
   /** Sends an encoded response. The caller still has to close the payload. */
-  public abstract void send(Payload response);
+  public final void send(Payload response) {
+    logEntry.sent(response.size());
+    port.countSent(response.size());
+    write(response);
+  }
+
+  /** Carries out {@link #send} in the client's protocol. */
+  protected abstract void write(Payload response);
 
   /** Lets responses wait for {@link #flush}, so that several of them share a system call. */
   public void batchResponses() {}
@@ -171,7 +187,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
     } catch (StatusRuntimeException refused) {
       fail(refused.getStatus(), Optional.ofNullable(refused.getTrailers()).orElse(new Metadata()));
     } catch (MemoryExhaustedException refused) {
-      fail(overloaded(refused));
+      fail(TooManyRequests.because(refused));
     } catch (RuntimeException | Error fault) {
       UncaughtErrors.report(fault);
       log.error("{} failed", getMethodDescriptor().getFullMethodName(), fault);
@@ -197,6 +213,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
         break;
       }
       asked--;
+      logEntry.received(request.get());
       service.onMessage(request.get());
     }
     if (!over.get() && hasReceivedAll()) {
@@ -274,6 +291,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
           // Count the call first, so that a client with the response also sees it in the metrics.
           tracers.forEach(tracer -> tracer.streamClosed(status));
           respond.run();
+          logEntry.write(port.clientLog(), client(), status, memory.isLongLived());
           deadline.ifPresent(timer -> timer.cancel(false));
           port.remove(this);
           cancellation.ifPresent(CancellableContext::close);

@@ -121,6 +121,11 @@ public final class CallMemory implements AutoCloseable {
     }
   }
 
+  /** Whether {@link #stayOpen} has been called. */
+  synchronized boolean isLongLived() {
+    return longLived;
+  }
+
   /**
    * Counts a thread that may wait for a long time. Close the result when the wait is over.
    *

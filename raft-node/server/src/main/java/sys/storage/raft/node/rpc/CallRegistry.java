@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongConsumer;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.memory.MemoryAccount;
 
 /** The calls in progress on a port, and what they share. Runs on the port's event loop. */
@@ -15,18 +17,27 @@ public final class CallRegistry {
 
   private final MemoryAccount account;
   private final List<? extends ServerStreamTracer.Factory> tracers;
+  private final LongConsumer sentBytes;
+  private final ClientLog clientLog;
   private final Context root;
   private final SlowClients slowClients;
   private final Set<ApiCall> open = new HashSet<>();
 
   /**
    * @param tracers notified of each call
+   * @param sentBytes told the size of each response, on any thread
    * @param root the context from which the context of each call is derived
    */
   public CallRegistry(
-      MemoryAccount account, List<? extends ServerStreamTracer.Factory> tracers, Context root) {
+      MemoryAccount account,
+      List<? extends ServerStreamTracer.Factory> tracers,
+      LongConsumer sentBytes,
+      ClientLog clientLog,
+      Context root) {
     this.account = account;
     this.tracers = tracers;
+    this.sentBytes = sentBytes;
+    this.clientLog = clientLog;
     this.root = root;
     this.slowClients = new SlowClients(account);
   }
@@ -41,6 +52,14 @@ public final class CallRegistry {
 
   List<? extends ServerStreamTracer.Factory> tracers() {
     return tracers;
+  }
+
+  void countSent(long bytes) {
+    sentBytes.accept(bytes);
+  }
+
+  ClientLog clientLog() {
+    return clientLog;
   }
 
   Context root() {

@@ -84,7 +84,7 @@ final class GrpcCall extends ApiCall {
       reader.add(data.content());
       deliver();
     } catch (IOException noRoom) {
-      fail(overloaded(port.account().refusal(noRoom)));
+      fail(TooManyRequests.because(port.account().refusal(noRoom)));
     }
   }
 
@@ -185,7 +185,7 @@ final class GrpcCall extends ApiCall {
   }
 
   @Override
-  public void send(Payload response) {
+  protected void write(Payload response) {
     byte[] prefix =
         ByteBuffer.allocate(GrpcMessageReader.PREFIX_BYTES)
             .putInt(1, Math.toIntExact(response.size()))

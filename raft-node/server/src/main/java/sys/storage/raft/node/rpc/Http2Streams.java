@@ -171,7 +171,7 @@ public final class Http2Streams {
       if (GrpcHeaders.isGrpc(head.headers())) {
         try {
           if (!charged) {
-            throw ApiCall.overloaded(port.account().pool(Share.CONNECTIONS).refusal())
+            throw TooManyRequests.because(port.account().pool(Share.CONNECTIONS).refusal())
                 .asRuntimeException();
           }
           startCall(stream, head);

@@ -72,6 +72,11 @@ final class StreamAuthenticator {
     }
   }
 
+  /** Returns the user's name, which is empty without a valid login. */
+  String name() {
+    return known.caller().user();
+  }
+
   private Caller caller() throws EtcdFailure {
     Verification now = known;
     if (now.refusal().isPresent()) {

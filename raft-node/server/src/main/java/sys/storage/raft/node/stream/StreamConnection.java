@@ -1,5 +1,8 @@
 package sys.storage.raft.node.stream;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +19,10 @@ import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamReply.Status;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.clientlog.AnsweredRequest;
+import sys.storage.raft.node.clientlog.ClientLog;
+import sys.storage.raft.node.clientlog.RequestCost;
+import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.MemberView;
@@ -67,6 +74,8 @@ final class StreamConnection {
   private final MemoryAccount memory;
   private final StreamAuthenticator user;
   private final StreamMetrics metrics;
+  private final ClientLog clientLog;
+  private final SocketAddress clientAddress;
   private final Session session;
 
   /** How many more operations may be accepted before earlier ones are answered. */
@@ -76,7 +85,8 @@ final class StreamConnection {
   private final StreamReplyWriter answers;
 
   /** A request in progress, with the memory that it holds until its reply is written. */
-  private record PendingRequest(long id, Method method, long sinceNanos, Reservation memory) {}
+  private record PendingRequest(
+      long id, Method method, ByteString key, int bytes, long sinceNanos, Reservation memory) {}
 
   StreamConnection(
       NodeView node,
@@ -86,6 +96,7 @@ final class StreamConnection {
       MemoryAccount memory,
       StreamAuthenticator user,
       StreamMetrics metrics,
+      ClientLog clientLog,
       Session session) {
     this.node = node;
     this.state = state;
@@ -94,6 +105,8 @@ final class StreamConnection {
     this.memory = memory;
     this.user = user;
     this.metrics = metrics;
+    this.clientLog = clientLog;
+    this.clientAddress = session.getRemoteSocketAddress();
     this.session = session;
     this.answers = new StreamReplyWriter(node, session, memory, reads);
   }
@@ -142,12 +155,22 @@ final class StreamConnection {
   }
 
   private static int heapBytes(StreamRequest request) {
+    return OPERATION_BYTES + dataBytes(request);
+  }
+
+  private static int dataBytes(StreamRequest request) {
     int value = request instanceof StreamRequest.Put put ? put.value().length : 0;
-    return OPERATION_BYTES + request.key().length + value;
+    return request.key().length + value;
   }
 
   private static PendingRequest asked(StreamRequest request, Reservation taken) {
-    return new PendingRequest(request.id(), method(request), System.nanoTime(), taken);
+    return new PendingRequest(
+        request.id(),
+        method(request),
+        UnsafeByteOperations.unsafeWrap(request.key()),
+        dataBytes(request),
+        System.nanoTime(),
+        taken);
   }
 
   private void start(PendingRequest asked, StreamRequest request) {
@@ -363,8 +386,22 @@ final class StreamConnection {
     answer(asked, new StreamReply(asked.id(), status, 0, 0, text.getBytes(StandardCharsets.UTF_8)));
   }
 
+  private AnsweredRequest describe(PendingRequest asked, StreamReply reply) {
+    return new AnsweredRequest(
+        user.name(),
+        asked.method() + " " + HttpRoute.STREAM.path(),
+        List.of(new AnsweredRequest.Keys(asked.key(), ByteString.EMPTY)),
+        reply.status().name());
+  }
+
   private void answer(PendingRequest asked, StreamReply reply) {
-    metrics.answered(asked.method(), reply.status(), System.nanoTime() - asked.sinceNanos());
+    var cost =
+        new RequestCost(
+            System.nanoTime() - asked.sinceNanos(), asked.bytes(), reply.payload().length);
+    metrics.answered(asked.method(), reply.status(), cost.nanos());
+    if (cost.isSlowOrLarge()) {
+      clientLog.expensive(clientAddress, cost, () -> describe(asked, reply));
+    }
     answers.add(
         reply,
         () -> {

@@ -8,6 +8,7 @@ import org.eclipse.jetty.ee10.websocket.server.JettyServerUpgradeRequest;
 import org.eclipse.jetty.ee10.websocket.server.JettyWebSocketServerContainer;
 import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletContainerInitializer;
 import sys.storage.raft.client.stream.StreamCodec;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestAuth;
@@ -36,6 +37,7 @@ public final class StreamRoute {
   private final MemoryAccount memory;
   private final RequestAuth users;
   private final StreamMetrics metrics;
+  private final ClientLog clientLog;
 
   public StreamRoute(
       NodeView node,
@@ -44,7 +46,8 @@ public final class StreamRoute {
       PeerAddresses addresses,
       MemoryAccount memory,
       RequestAuth users,
-      StreamMetrics metrics) {
+      StreamMetrics metrics,
+      ClientLog clientLog) {
     this.node = node;
     this.state = state;
     this.forwarding = forwarding;
@@ -52,6 +55,7 @@ public final class StreamRoute {
     this.memory = memory;
     this.users = users;
     this.metrics = metrics;
+    this.clientLog = clientLog;
   }
 
   public void addTo(JavalinConfig config) {
@@ -92,7 +96,7 @@ public final class StreamRoute {
           return new StreamWebSocketListener(
               session ->
                   new StreamConnection(
-                      node, state, router, addresses, memory, user, metrics, session),
+                      node, state, router, addresses, memory, user, metrics, clientLog, session),
               memory,
               metrics);
         });

@@ -11,7 +11,9 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -33,6 +35,8 @@ import sys.storage.raft.node.transport.TransportCounters;
 /** The metrics of one member. Gauges are evaluated at each scrape. Thread-safe. */
 public final class NodeMetrics {
 
+  private static final String DROPPED = "Messages dropped because the peer was unreachable";
+
   private static final Duration[] WRITE_BUCKETS = {
     Duration.ofNanos(100_000),
     Duration.ofNanos(250_000),
@@ -51,6 +55,7 @@ public final class NodeMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final ConcurrentHashMap<RequestKind, Timer> requestTimers = new ConcurrentHashMap<>();
+  private final List<Runnable> beforeScrape = new CopyOnWriteArrayList<>();
   private final RaftNode node;
 
   private final Timer logWrite;
@@ -70,13 +75,7 @@ public final class NodeMetrics {
         .description("1 if this member was started in an unsafe mode")
         .tags("mode", mode.text())
         .register(registry);
-    // Uses the standard Prometheus name, which tools expect.
-    Gauge.builder("process.resident.memory.bytes", ProcessMemory::residentBytes)
-        .description("Resident memory size in bytes")
-        .register(registry);
-    FunctionCounter.builder("process.cpu.seconds", node, _ -> cpuSeconds())
-        .description("CPU time that the process has used")
-        .register(registry);
+    ProcessMetrics.register(registry);
     logWrite =
         Timer.builder("raft.log.write")
             .description("Duration of one log write, including its fsync")
@@ -121,12 +120,9 @@ public final class NodeMetrics {
         .register(registry);
   }
 
-  private static double cpuSeconds() {
-    return ProcessHandle.current()
-        .info()
-        .totalCpuDuration()
-        .map(used -> used.toNanos() / 1e9)
-        .orElse(Double.NaN);
+  /** Adds an action that registers meters before each scrape. Scrapes may run concurrently. */
+  public void beforeScrape(Runnable action) {
+    beforeScrape.add(action);
   }
 
   private Counter counter(String name, String description) {
@@ -207,13 +203,8 @@ public final class NodeMetrics {
         "raft.peer.received.bytes",
         "Bytes received from other members",
         TransportCounters::receivedBytes);
-    for (String name : List.of("raft.peer.dropped.messages", "etcd.network.peer.sent.failures")) {
-      passed(
-          transport,
-          name,
-          "Messages dropped because the peer was unreachable",
-          TransportCounters::droppedMessages);
-    }
+    passed(transport, "raft.peer.dropped.messages", DROPPED, TransportCounters::droppedMessages);
+    watchDroppedByPeer(transport);
     passed(
         transport,
         "raft.peer.malformed.frames",
@@ -262,6 +253,23 @@ public final class NodeMetrics {
           .tag("kind", kind.toString())
           .register(registry);
     }
+  }
+
+  /** etcd's alert on members that are down counts the values of the label {@code To}. */
+  private void watchDroppedByPeer(TransportCounters transport) {
+    Set<String> registered = ConcurrentHashMap.newKeySet();
+    beforeScrape(
+        () -> {
+          for (String peer : transport.peers()) {
+            if (registered.add(peer)) {
+              FunctionCounter.builder(
+                      "etcd.network.peer.sent.failures", transport, it -> it.droppedMessages(peer))
+                  .description(DROPPED)
+                  .tag("To", peer)
+                  .register(registry);
+            }
+          }
+        });
   }
 
   private void passed(
@@ -344,6 +352,7 @@ public final class NodeMetrics {
 
   /** Returns all metrics in Prometheus' text format. */
   public String scrape() {
+    beforeScrape.forEach(Runnable::run);
     List<MultiGauge.Row<?>> rows =
         node.member().stream()
             .map(RaftMember::status)

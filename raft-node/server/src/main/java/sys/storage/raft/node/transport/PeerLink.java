@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
@@ -46,6 +47,7 @@ final class PeerLink implements AutoCloseable {
   private final MemberId peer;
   private final PeerConnector connector;
   private final TransportCounters counters;
+  private final LongAdder droppedMessages;
   private final Consumer<MemberId> unreachable;
   private final Consumer<PeerLink> ended;
   private final ArrayBlockingQueue<Message> queue = new ArrayBlockingQueue<>(QUEUE_MESSAGES);
@@ -85,6 +87,7 @@ final class PeerLink implements AutoCloseable {
     this.peer = peer;
     this.connector = connector;
     this.counters = counters;
+    this.droppedMessages = counters.droppedFor(peer.name());
     this.unreachable = unreachable;
     this.ended = ended;
     this.thread = Thread.ofPlatform().daemon().name("link-" + peer.name()).unstarted(this::run);
@@ -117,7 +120,7 @@ final class PeerLink implements AutoCloseable {
       queued.incrementAndGet();
       if (!queue.offer(message)) {
         queued.decrementAndGet();
-        counters.dropped();
+        droppedMessages.increment();
         unreachable.accept(peer);
       }
     }
@@ -153,7 +156,7 @@ final class PeerLink implements AutoCloseable {
             _ -> {
               // The link's thread notices and logs the closed connection at the next message.
               open.close();
-              counters.dropped(messages);
+              droppedMessages.add(messages);
               turn.release();
               unreachable.accept(peer);
             }));
@@ -248,7 +251,7 @@ final class PeerLink implements AutoCloseable {
   private void drop() {
     int dropped = queue.drainTo(new ArrayList<>());
     queued.addAndGet(-dropped);
-    counters.dropped(dropped);
+    droppedMessages.add(dropped);
   }
 
   @Override

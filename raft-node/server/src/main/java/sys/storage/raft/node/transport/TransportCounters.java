@@ -1,5 +1,8 @@
 package sys.storage.raft.node.transport;
 
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import sys.storage.raft.core.message.Message;
 
@@ -12,7 +15,7 @@ public final class TransportCounters {
   private final LongAdder sentVoteRequests = new LongAdder();
   private final LongAdder receivedMessages = new LongAdder();
   private final LongAdder receivedBytes = new LongAdder();
-  private final LongAdder droppedMessages = new LongAdder();
+  private final Map<String, LongAdder> droppedMessages = new ConcurrentHashMap<>();
   private final LongAdder malformedFrames = new LongAdder();
   private final LongAdder refusedHandshakes = new LongAdder();
 
@@ -34,12 +37,9 @@ public final class TransportCounters {
     receivedBytes.add(bytes);
   }
 
-  void dropped() {
-    droppedMessages.increment();
-  }
-
-  void dropped(int messages) {
-    droppedMessages.add(messages);
+  /** Returns the counter for the dropped messages to the member with the given name. */
+  LongAdder droppedFor(String peer) {
+    return droppedMessages.computeIfAbsent(peer, _ -> new LongAdder());
   }
 
   void malformed() {
@@ -78,7 +78,16 @@ public final class TransportCounters {
 
   /** Returns the number of messages that were dropped because the peer was unreachable. */
   public long droppedMessages() {
-    return droppedMessages.sum();
+    return droppedMessages.values().stream().mapToLong(LongAdder::sum).sum();
+  }
+
+  public long droppedMessages(String peer) {
+    return droppedFor(peer).sum();
+  }
+
+  /** Returns the names of the members for which this member has had messages. */
+  public Set<String> peers() {
+    return Set.copyOf(droppedMessages.keySet());
   }
 
   public long malformedFrames() {

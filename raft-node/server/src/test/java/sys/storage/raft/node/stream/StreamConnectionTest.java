@@ -7,6 +7,8 @@ import static sys.storage.harness.patience.Eventually.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +31,7 @@ import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.client.stream.StreamReply;
 import sys.storage.raft.client.stream.StreamRequest;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.lease.StoredLeases;
 import sys.storage.raft.node.member.MemberOptions;
@@ -198,11 +201,15 @@ class StreamConnectionTest {
         account,
         user,
         new StreamMetrics(new SimpleMeterRegistry()),
+        new ClientLog(),
         session);
   }
 
   private @Nullable Object called(String method, List<Object> arguments) {
     switch (method) {
+      case "getRemoteSocketAddress" -> {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+      }
       case "sendBinary" ->
           sent.add(
               new Sent(
