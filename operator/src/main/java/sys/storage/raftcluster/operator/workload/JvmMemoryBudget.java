@@ -6,7 +6,10 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Divides the memory limit of a member's container. The heap holds requests and data in transit.
@@ -31,6 +34,10 @@ final class JvmMemoryBudget {
 
   /** MiB reserved for compiled code, classes, thread stacks and connection buffers. */
   private static final long JVM_ITSELF = 128;
+
+  /** The sizes with a unit that {@code bin/raft-node} accepts, but the JVM does not. */
+  private static final Pattern OTHER_SPELLING =
+      Pattern.compile("(?!\\d+[kmgt]$)(\\d+(?:\\.\\d+)?) ?([kmgt])i?b?");
 
   private JvmMemoryBudget() {}
 
@@ -74,16 +81,33 @@ final class JvmMemoryBudget {
   static List<EnvVar> jvmOptions(List<EnvVar> environment) {
     var options = new StringBuilder("@/app/jvm.options");
     if (isSet(environment, HEAP)) {
-      options.append(" -Xmx$(").append(HEAP).append(')');
+      options.append(" -Xmx").append(size(environment, HEAP));
     }
     if (isSet(environment, DATA)) {
-      options.append(" -XX:MaxDirectMemorySize=$(").append(DATA).append(')');
+      options.append(" -XX:MaxDirectMemorySize=").append(size(environment, DATA));
     }
     var added = new ArrayList<EnvVar>();
     if (isSet(environment, HEAP) || isSet(environment, DATA)) {
       add(added, environment, JVM, options.toString());
     }
     return added;
+  }
+
+  /** Refers to the variable, unless the JVM cannot read its value, such as {@code 2Gi}. */
+  private static String size(List<EnvVar> environment, String name) {
+    return environment.stream()
+        .filter(variable -> variable.getName().equals(name))
+        .findFirst()
+        .map(EnvVar::getValue)
+        .map(value -> OTHER_SPELLING.matcher(value.toLowerCase(Locale.ROOT)))
+        .filter(Matcher::matches)
+        .map(
+            size ->
+                Math.round(
+                        Double.parseDouble(size.group(1))
+                            * Math.pow(1024, "kmgt".indexOf(size.group(2))))
+                    + "k")
+        .orElse("$(" + name + ")");
   }
 
   private static void add(List<EnvVar> to, List<EnvVar> users, String name, String value) {

@@ -53,6 +53,19 @@ class JvmMemoryBudgetTest {
             Map.of("RAFT_HEAP", "300m", "JDK_JAVA_OPTIONS", "@/app/jvm.options -Xmx$(RAFT_HEAP)"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "2Gi, 2097152k",
+    "2GB, 2097152k",
+    "1.5g, 1572864k",
+    "512 MiB, 524288k",
+    "2G, $(RAFT_HEAP)"
+  })
+  void aUsualSpellingOfASizeIsTranslatedForTheJvm(String given, String passed) {
+    assertThat(environment(new ResourceRequirements(), List.of(variable("RAFT_HEAP", given))))
+        .containsEntry("JDK_JAVA_OPTIONS", "@/app/jvm.options -Xmx" + passed);
+  }
+
   @Test
   void whatTheUserSetsIsSetOnce() {
     List<EnvVar> users =

@@ -90,7 +90,7 @@ final class Node {
     this.patience = new Patience(options.electionTimeoutNanos());
     restored.staticPeers().ifPresent(log::impose);
     if (commit > log.lastIndex()) {
-      throw new InvariantViolation(
+      throw InvariantViolation.ofLostEntries(
           "the log ends at %d, but %d was known to be committed: the disk lost entries"
               .formatted(log.lastIndex(), commit));
     }

@@ -46,7 +46,7 @@ final class StrictSafeguard implements Safeguard {
 
   @Override
   public long commitBeyondLog(long index) {
-    throw new InvariantViolation(
+    throw InvariantViolation.ofLostEntries(
         "entry %d is committed, but the log ends at %d: the disk lost entries that it had confirmed"
             .formatted(index, node.log.lastIndex()));
   }

@@ -7,7 +7,7 @@ import sys.storage.raft.node.transport.PeerAddresses;
 
 /** Builds the addresses of members from a host name template. All members use the same ports. */
 record HostTemplatePeerAddresses(
-    String hostTemplate,
+    PeerHosts hosts,
     int clientPort,
     int peerPort,
     int adminPort,
@@ -15,8 +15,6 @@ record HostTemplatePeerAddresses(
     String clientUrlTemplate,
     String etcdUrlTemplate)
     implements PeerAddresses {
-
-  static final String NAME = "{name}";
 
   @Override
   public URI peer(MemberId member) {
@@ -51,16 +49,10 @@ record HostTemplatePeerAddresses(
   private static Optional<String> filled(String template, MemberId member) {
     return template.isEmpty()
         ? Optional.empty()
-        : Optional.of(template.replace(NAME, member.name()));
+        : Optional.of(template.replace(PeerHosts.NAME, member.name()));
   }
 
   private URI address(String scheme, MemberId member, int port) {
-    String host = bracketed(hostTemplate.replace(NAME, member.name()));
-    return URI.create(scheme + "://" + host + ":" + port);
-  }
-
-  /** Returns the host as it appears in a URI, where an IPv6 address needs brackets. */
-  static String bracketed(String host) {
-    return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    return hosts.address(scheme, member.name(), port);
   }
 }

@@ -2,6 +2,9 @@ package sys.storage.raft.node;
 
 import io.javalin.util.JavalinBindException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.security.Security;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -17,11 +20,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import sys.storage.raft.core.InvariantViolation;
 import sys.storage.raft.node.backup.BackupCommands;
 import sys.storage.raft.node.disk.CorruptionException;
 import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.memory.ProcessLimits;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.LongReads;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.tls.TlsFilesException;
@@ -36,15 +42,16 @@ import sys.storage.raft.node.tls.TlsFilesException;
     footer = {
       "",
       "Backup commands: backup, archive, send-backup, try-backup, read-backup.",
-      "Each command accepts --help."
+      "Each command accepts --help.",
+      "RAFT_HEAP (256m) and RAFT_DIRECT_MEMORY (1g, for keys and values) set the memory."
     },
-    subcommands = {RestoreCommand.class, VotersCommand.class},
+    subcommands = {RestoreCommand.class, VotersCommand.class, RecoverCommand.class},
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:clean shutdown after SIGTERM or SIGINT",
-      "1:could not start: the data directory, the TLS files or a port cannot be used",
-      "2:invalid flag or environment variable",
-      "3:out of memory, or storage failed or is corrupt: see the log; after a storage failure the"
+      "1:could not start: the data directory, the TLS files, the address or a port cannot be used",
+      "2:invalid flag or environment variable, or Java 25 is missing",
+      "3:out of memory, or storage failed, is corrupt or was reverted: see the log; the"
           + " member may have to be replaced",
       "4:internal error (an inconsistent state, or a thread died): restarting is safe; please"
           + " report the error"
@@ -90,12 +97,13 @@ public final class Main implements Callable<Integer> {
 
   public static CommandLine commandLine() {
     var commandLine = new CommandLine(new Main());
+    new EnvironmentVariables(System.getenv()).ignoreServices(commandLine);
     commandLine.setParameterExceptionHandler(
         (wrong, _) -> {
           commandLine
               .getErr()
               .println(
-                  wrong.getMessage()
+                  Printable.of(String.valueOf(wrong.getMessage()))
                       + "; the value of a flag such as --a-b can also come from the variable"
                       + " RAFT_A_B; see raft-node --help");
           return commandLine.getCommandSpec().exitCodeOnInvalidInput();
@@ -107,10 +115,12 @@ public final class Main implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     try {
       settings.check();
+      NodeSettings.checkMemory(ProcessLimits.ofThisProcess());
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
     LogSetup.configure(settings.logLevel, settings.logFormat);
+    warnOfSettings();
     OpenFileLimitCheck.check();
     var end = new EndProcess();
     Thread.setDefaultUncaughtExceptionHandler(end::threadDied);
@@ -129,6 +139,7 @@ public final class Main implements Callable<Integer> {
           System.exit(0);
         });
     try {
+      requireLocalAddress(settings.bindAddress);
       NodeProcess process =
           NodeProcess.start(
               settings,
@@ -138,7 +149,7 @@ public final class Main implements Callable<Integer> {
                       settings.historyRevisions)
                   .withSafetyMode(settings.safetyMode),
               new HostTemplatePeerAddresses(
-                  settings.peerHost,
+                  PeerHosts.parse(settings.peerHost),
                   settings.clientPort,
                   settings.peerPort,
                   settings.adminPort,
@@ -159,8 +170,10 @@ public final class Main implements Callable<Integer> {
       new CountDownLatch(1).await();
       return 0;
     } catch (CorruptionException e) {
-      log.error("{}", e.getMessage());
+      logDamage(e);
       return STORAGE_FAILED;
+    } catch (InvariantViolation e) {
+      return report(e);
     } catch (JavalinBindException e) {
       log.error("cannot listen on {}: {}", settings.bindAddress, e.getMessage());
       return CANNOT_START;
@@ -171,6 +184,50 @@ public final class Main implements Callable<Integer> {
       log.error("cannot start: {}", DiskTrouble.of(e));
       return CANNOT_START;
     }
+  }
+
+  private void warnOfSettings() {
+    var variables = new EnvironmentVariables(System.getenv());
+    // Loading the backup commands would slow down every start, so they are consulted last.
+    if (!variables.warnings(spec).isEmpty()) {
+      BackupCommands.addTo(spec.commandLine(), "backup");
+      variables.warnings(spec).forEach(warning -> log.warn("{}", warning));
+    }
+    PeerHosts.parse(settings.peerHost).warning().ifPresent(warning -> log.warn("{}", warning));
+  }
+
+  /**
+   * Javalin reports a missing address as a port in use. The failure does not count as an invalid
+   * setting, because a machine may get its address late, and a restart then succeeds.
+   */
+  private static void requireLocalAddress(String address) throws IOException {
+    try (var socket = new Socket()) {
+      socket.bind(new InetSocketAddress(address, 0));
+    } catch (SocketException e) {
+      throw new IOException(
+          "--bind-address %s is not an address of this machine (%s): use one of its addresses, or 0.0.0.0 for all"
+              .formatted(address, e.getMessage()),
+          e);
+    }
+  }
+
+  /** Logs why the member's state is impossible, and returns the exit code. */
+  private static int report(Throwable cause) {
+    if (cause instanceof InvariantViolation violation && violation.hasLostEntries()) {
+      log.error("the data directory may have been reverted to an earlier copy or VM snapshot");
+      logDamage(violation);
+      return STORAGE_FAILED;
+    }
+    log.error("internal error: inconsistent state, the member is stopping", cause);
+    return INVARIANT_VIOLATED;
+  }
+
+  private static void logDamage(Exception damage) {
+    log.error(
+        "{}. This member may have acknowledged that data, so it must be replaced. {}."
+            + " If the other voters are no majority, keep the directory, and see docs/lost-majority.md",
+        damage.getMessage(),
+        Remedy.REPLACE_MEMBER.text());
   }
 
   /**
@@ -236,8 +293,7 @@ public final class Main implements Callable<Integer> {
 
     @Override
     public void invariantViolated(Throwable cause) {
-      log.error("internal error: inconsistent state, the member is stopping", cause);
-      Runtime.getRuntime().halt(INVARIANT_VIOLATED);
+      Runtime.getRuntime().halt(report(cause));
     }
   }
 }

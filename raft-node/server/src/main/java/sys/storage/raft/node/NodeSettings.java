@@ -9,12 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 import sys.storage.raft.client.settings.SettingLimits;
 import sys.storage.raft.core.SafetyMode;
-import sys.storage.raft.node.directory.MemberNameValidator;
+import sys.storage.raft.node.memory.ProcessLimits;
 
 /**
  * The user's settings for a member. Each setting has a flag and a matching environment variable.
@@ -38,6 +36,8 @@ final class NodeSettings {
    * follower opens to the leader to forward client requests.
    */
   private static final int FEWEST_CONNECTIONS_PER_CLIENT = 1_000;
+
+  private static final long LEAST_DIRECT_MEBIBYTES = 16;
 
   /** The standard client port of etcd. */
   static final int ETCD_PORT = 2_379;
@@ -132,28 +132,31 @@ final class NodeSettings {
   @Option(
       names = "--peer-host",
       paramLabel = "TEMPLATE",
-      defaultValue = "${env:RAFT_PEER_HOST:-" + HostTemplatePeerAddresses.NAME + "}",
+      defaultValue = "${env:RAFT_PEER_HOST:-" + PeerHosts.NAME + "}",
       description =
           "Template for a member's host name; {name} is replaced by the member name, for example"
-              + " {name}.demo-peers.default.svc.cluster.local. RAFT_PEER_HOST; default {name}.")
-  String peerHost = HostTemplatePeerAddresses.NAME;
+              + " {name}.demo-peers.default.svc.cluster.local. Hosts can also be listed, as in"
+              + " kv1=10.0.0.7,kv2=fd70::1. RAFT_PEER_HOST; default {name}.")
+  String peerHost = PeerHosts.NAME;
 
   @Option(
       names = "--advertise-client-url",
       paramLabel = "TEMPLATE",
       defaultValue = "${env:RAFT_ADVERTISE_CLIENT_URL:-}",
+      converter = Spellings.OfUrl.class,
       description =
-          "The URL at which Java clients are told to find the leader, for example"
-              + " https://{name}.example.com:8080. RAFT_ADVERTISE_CLIENT_URL; default: the peer host"
-              + " with the client port.")
+          "The URL at which Java clients find the leader: this member's own URL, or a template"
+              + " such as https://{name}.example.com:8080. RAFT_ADVERTISE_CLIENT_URL; default: the"
+              + " peer host with the client port.")
   String advertiseClientUrl = "";
 
   @Option(
       names = "--advertise-etcd-url",
       paramLabel = "TEMPLATE",
       defaultValue = "${env:RAFT_ADVERTISE_ETCD_URL:-}",
+      converter = Spellings.OfUrl.class,
       description =
-          "The client URL of each member in etcd's member list, for example"
+          "The client URL in etcd's member list: this member's own URL, or a template such as"
               + " https://{name}.example.com:2379. RAFT_ADVERTISE_ETCD_URL; default: the peer host"
               + " with the etcd port.")
   String advertiseEtcdUrl = "";
@@ -171,7 +174,7 @@ final class NodeSettings {
       names = "--snapshot-interval",
       paramLabel = "DURATION",
       defaultValue = "${env:RAFT_SNAPSHOT_INTERVAL:-30s}",
-      converter = DurationConverter.class,
+      converter = Spellings.OfDuration.class,
       description =
           "Interval between snapshots, for example 500ms, 30s, 5m or 1h. RAFT_SNAPSHOT_INTERVAL;"
               + " default 30s.")
@@ -181,7 +184,7 @@ final class NodeSettings {
       names = "--safety-mode",
       paramLabel = "MODE",
       defaultValue = "${env:RAFT_SAFETY_MODE:-safe}",
-      converter = SafetyModeConverter.class,
+      converter = Spellings.OfSafetyMode.class,
       description =
           "Either safe, or a mode that breaks one safety rule: unsafe-early-vote,"
               + " unsafe-no-joint, unsafe-identity-reuse. Must be the same on all members."
@@ -213,6 +216,7 @@ final class NodeSettings {
       paramLabel = "BOOLEAN",
       arity = "1",
       defaultValue = "${env:RAFT_READ_REPLICA:-false}",
+      converter = Spellings.OfBoolean.class,
       description =
           "Run as a read replica, which serves reads and never votes. It reports ready while it"
               + " is a learner. RAFT_READ_REPLICA; default false.")
@@ -223,6 +227,7 @@ final class NodeSettings {
       paramLabel = "BOOLEAN",
       arity = "1",
       defaultValue = "${env:RAFT_FAULT_INJECTION:-false}",
+      converter = Spellings.OfBoolean.class,
       description = "Allow POST /admin/faults. RAFT_FAULT_INJECTION; default false.")
   boolean faultInjection;
 
@@ -239,6 +244,7 @@ final class NodeSettings {
       names = "--log-level",
       paramLabel = "LEVEL",
       defaultValue = "${env:RAFT_LOG_LEVEL:-info}",
+      converter = Spellings.OfLogSetting.class,
       description = "Log level: error, warn, info or debug. RAFT_LOG_LEVEL; default info.")
   String logLevel = "info";
 
@@ -246,6 +252,7 @@ final class NodeSettings {
       names = "--log-format",
       paramLabel = "FORMAT",
       defaultValue = "${env:RAFT_LOG_FORMAT:-text}",
+      converter = Spellings.OfLogSetting.class,
       description =
           "Log format: text, or json (one object per line, for log collectors). RAFT_LOG_FORMAT;"
               + " default text.")
@@ -273,13 +280,16 @@ final class NodeSettings {
    * @throws IllegalArgumentException when a value is out of range; the message is for the user
    */
   void check() {
-    MemberNameValidator.check(name);
+
     require(
         PLACE.matcher(place).matches(),
         "--place '%s' must consist of at most 63 letters, digits, '-', '_' and '.'"
             .formatted(place));
-    requireHost("--peer-host", peerHost.replace(HostTemplatePeerAddresses.NAME, name));
-    requireHost("--bind-address", bindAddress);
+    PeerHosts.parse(peerHost).check(name);
+    require(
+        PeerHosts.isHost(bindAddress),
+        "--bind-address '%s' must be one address without a port, or 0.0.0.0 for all"
+            .formatted(bindAddress));
     requireUrl("--advertise-client-url", advertiseClientUrl);
     requireUrl("--advertise-etcd-url", advertiseEtcdUrl);
     requirePort("--client-port", clientPort);
@@ -327,27 +337,17 @@ final class NodeSettings {
         "--log-format '%s' is not one of %s".formatted(logFormat, SettingLimits.LOG_FORMATS));
   }
 
-  /**
-   * Rejects a host that is invalid in a URI. Member addresses are built from the host, so the error
-   * would otherwise appear much later.
-   */
-  static void requireHost(String flag, String host) {
-    boolean valid;
-    try {
-      valid =
-          new URI("http://" + HostTemplatePeerAddresses.bracketed(host) + ":1").getHost() != null;
-    } catch (URISyntaxException e) {
-      valid = false;
-    }
+  static void checkMemory(ProcessLimits limits) {
     require(
-        valid,
-        "%s gives the host '%s', which is not a valid host name or address".formatted(flag, host));
+        limits.directBytes() >= LEAST_DIRECT_MEBIBYTES << 20,
+        "RAFT_DIRECT_MEMORY gives %d bytes, but a member needs at least %dm: use a size with a unit, such as 2Gi"
+            .formatted(limits.directBytes(), LEAST_DIRECT_MEBIBYTES));
   }
 
   private void requireUrl(String flag, String template) {
     boolean valid;
     try {
-      var url = new URI(template.replace(HostTemplatePeerAddresses.NAME, name));
+      var url = new URI(template.replace(PeerHosts.NAME, name));
       valid =
           url.getHost() != null && url.getPort() <= 65_535 && template.matches("https?://[^/@?#]+");
     } catch (URISyntaxException e) {
@@ -366,39 +366,6 @@ final class NodeSettings {
   private static void require(boolean holds, String message) {
     if (!holds) {
       throw new IllegalArgumentException(message);
-    }
-  }
-
-  static final class SafetyModeConverter implements ITypeConverter<SafetyMode> {
-    @Override
-    public SafetyMode convert(String text) {
-      try {
-        return SafetyMode.of(text);
-      } catch (IllegalArgumentException unknown) {
-        throw new TypeConversionException(String.valueOf(unknown.getMessage()));
-      }
-    }
-  }
-
-  /** Parses durations such as {@code 500ms}, {@code 30s}, {@code 5m} and {@code 1h}. */
-  static final class DurationConverter implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      try {
-        if (text.endsWith("ms")) {
-          return Duration.ofMillis(Long.parseLong(text.substring(0, text.length() - 2)));
-        }
-        long number = Long.parseLong(text.substring(0, Math.max(0, text.length() - 1)));
-        return switch (text.charAt(text.length() - 1)) {
-          case 's' -> Duration.ofSeconds(number);
-          case 'm' -> Duration.ofMinutes(number);
-          case 'h' -> Duration.ofHours(number);
-          default -> throw new NumberFormatException(text);
-        };
-      } catch (NumberFormatException | ArithmeticException e) {
-        throw new TypeConversionException(
-            "'%s' is not a duration such as 500ms, 30s, 5m or 1h".formatted(text));
-      }
     }
   }
 }

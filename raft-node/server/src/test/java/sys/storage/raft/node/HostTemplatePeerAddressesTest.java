@@ -13,13 +13,18 @@ class HostTemplatePeerAddressesTest {
   @CsvSource({
     "{name}.peers, ws://7.peers:2",
     "127.0.0.{name}, ws://127.0.0.7:2",
+    "'6=a,7=fd70::1', ws://[fd70::1]:2",
+    "'6=a, 7=b', ws://b:2",
+    "'6=a,kv{name}', ws://kv7:2",
     "fd00::{name}, ws://[fd00::7]:2",
     "[fd00::{name}], ws://[fd00::7]:2"
   })
   void everyAcceptedTemplateGivesAValidAddress(String template, String address) {
     var member = new MemberId("7", new UUID(1, 2));
 
-    assertThat(new HostTemplatePeerAddresses(template, 1, 2, 3, 4, "", "").peer(member))
+    assertThat(
+            new HostTemplatePeerAddresses(PeerHosts.parse(template), 1, 2, 3, 4, "", "")
+                .peer(member))
         .hasToString(address);
   }
 }

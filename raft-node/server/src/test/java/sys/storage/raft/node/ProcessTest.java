@@ -114,6 +114,51 @@ public class ProcessTest {
   }
 
   @Test
+  void anUnknownVariableIsAWarningAndThatOfAServiceIsIgnored() throws Exception {
+    RealNode node =
+        start(
+                41,
+                "",
+                Map.of(
+                    "RAFT_TLS_DIRECTORY",
+                    "/tls",
+                    "RAFT_CLIENT_CERT_AUTH",
+                    "true",
+                    "RAFT_KEEP_LAST",
+                    "3",
+                    "RAFT_ETCD_PORT",
+                    "tcp://127.0.0.1:1",
+                    "RAFT_LOG_LEVEL",
+                    "INFO",
+                    "RAFT_DIRECT_MEMORY",
+                    "2Gi"))
+            .awaitListening();
+
+    assertThat(node.output()).contains("etcd API 2379");
+    assertThat(node.output().lines().filter(line -> line.contains("is unknown")))
+        .hasSize(2)
+        .allMatch(line -> line.contains("the files in RAFT_TLS_DIR"));
+  }
+
+  @Test
+  void tooLittleMemoryIsRefusedWithoutTheLaunchersVariableToo() throws Exception {
+    assertEnds(
+        start(1, "", Map.of("JAVA_OPTS", "-XX:MaxDirectMemorySize=1m")),
+        WRONG_FLAG,
+        "1048576 bytes",
+        "16m");
+  }
+
+  @Test
+  void anAddressThatTheMachineLacksIsNamed() throws Exception {
+    String onlyTheseFlags = "set -- \"$1\" --name=1 --bind-address=203.0.113.9;";
+    assertEnds(
+        start(1, onlyTheseFlags, Map.of("RAFT_DATA_DIR", root.resolve("1").toString())),
+        CANNOT_START,
+        "203.0.113.9 is not an address of this machine");
+  }
+
+  @Test
   void aPortThatIsTakenIsNamed() throws Exception {
     try (var taken = new ServerSocket(ports.admin(), 1, RealNode.address(1))) {
       assertEnds(
@@ -177,7 +222,12 @@ public class ProcessTest {
 
     RealNode again = start(1, "", Map.of());
 
-    assertEnds(again, STORAGE_FAILED, segment.toString());
+    assertEnds(
+        again,
+        STORAGE_FAILED,
+        segment.toString(),
+        "storage.sys/replace-member",
+        "raft-node voters");
   }
 
   /** A new learner needs old entries, which the leader has to read back. */

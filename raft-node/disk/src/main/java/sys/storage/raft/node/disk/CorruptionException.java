@@ -12,14 +12,12 @@ public final class CorruptionException extends IOException {
   private static final long serialVersionUID = 1;
 
   /**
-   * Creates an exception whose message tells the user how to recover.
+   * Creates an exception whose message locates the damage.
    *
    * @param offset the position of the damage in the file, in bytes
    * @param finding what is wrong at that position
    */
   public CorruptionException(Path file, long offset, String finding) {
-    super(
-        "%s is corrupt at byte %d: %s. This member may have acknowledged the damaged data, so it does not start. Delete its volume claim and its pod: the operator replaces it with a new member, which gets its data from the leader"
-            .formatted(file, offset, finding));
+    super("%s is corrupt at byte %d: %s".formatted(file, offset, finding));
   }
 }

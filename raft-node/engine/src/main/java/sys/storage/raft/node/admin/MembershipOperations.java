@@ -22,6 +22,7 @@ import sys.storage.raft.core.configuration.StaticPeers;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.remedy.Remedy;
 
 /**
  * Changes the cluster's configuration. A call completes when its entry is committed.
@@ -142,8 +143,8 @@ public final class MembershipOperations {
       if (voters.contains(learner)
           && learner.name().matches(Pattern.quote(cluster) + "-read-[0-9]+")) {
         throw ProblemException.badRequest(
-            "%s is a read replica and cannot vote: raise spec.replicas for more voters"
-                .formatted(learner.name()));
+            "%s is a read replica and cannot vote: add another member as a voter. %s"
+                .formatted(learner.name(), Remedy.CHANGE_VOTERS.text()));
       }
     }
   }

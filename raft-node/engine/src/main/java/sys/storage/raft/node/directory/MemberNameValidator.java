@@ -27,7 +27,7 @@ public final class MemberNameValidator {
     }
     if (!LABELS.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "member name '%s' must be a host name: letters, digits, '-' and '.', as in demo-0"
+          "member name '%s' must be a host name: letters, digits, '-' and '.', as in demo-0. For any other host, such as an IPv6 address, use --peer-host=NAME=HOST"
               .formatted(name));
     }
   }

@@ -39,7 +39,7 @@ final class MetadataFile {
     DataDirectoryMetadata metadata = found.orElseThrow();
     if (!metadata.memberName().equals(memberName)) {
       throw new IOException(
-          "%s is the data directory of member '%s', not of '%s': give each member its own directory"
+          "%s is the data directory of member '%s', not of '%s': give each member its own directory. A member with a new address keeps its name: use --peer-host=NAME=HOST"
               .formatted(root, metadata.memberName(), memberName));
     }
     Optional<String> home = place.home(metadata.place());

@@ -7,6 +7,7 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.RaftCore;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
@@ -43,7 +44,8 @@ public record CopiedDataDirectory(String home, String here, UUID clusterId, Core
 
   /** A message that explains why this node is inactive, and what to do. */
   public String text(MemberId self) {
-    return "%1$s has a copy of the data of %1$s of Raft cluster %2$s in '%3$s', but runs in '%4$s', so it stays inactive. To turn it into a separate cluster, annotate its RaftCluster with storage.sys/force-new-cluster=%1$s/%2$s"
-        .formatted(self.name(), clusterId, home, here);
+    return "%1$s has a copy of the data of %1$s of Raft cluster %2$s in '%3$s', but runs in '%4$s', so it stays inactive. The copy can become a separate cluster. %5$s"
+        .formatted(
+            self.name(), clusterId, home, here, Remedy.SEPARATE_COPY.text(self.name(), clusterId));
   }
 }

@@ -3,6 +3,7 @@ package sys.storage.raft.node.member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.member.RetryableRefusal.Why;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.MemoryLimit;
 import sys.storage.raft.node.state.StateMachine;
 
@@ -46,7 +47,7 @@ final class MemoryMonitor {
   }
 
   private String refusal() {
-    return "keys and values take %d of the %d MiB of memory that %s has for them. Delete keys, or give the members more memory (spec.resources.limits.memory; on a laptop RAFT_DIRECT_MEMORY)"
-        .formatted(state.memoryBytes() >> 20, most >> 20, member);
+    return "keys and values take %d of the %d MiB of memory that %s has for them. Delete keys, or give the members more memory. %s"
+        .formatted(state.memoryBytes() >> 20, most >> 20, member, Remedy.MORE_MEMORY.text());
   }
 }

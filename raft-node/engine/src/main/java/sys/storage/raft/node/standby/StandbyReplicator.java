@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -261,9 +262,11 @@ public final class StandbyReplicator implements AutoCloseable {
       nextLoadNanos = cluster.nanos() + RETRY_TOO_LARGE.toNanos();
       return waitAs(
           Copying.REFUSED,
-          ("the primary's data takes %d MiB, but a member of this cluster has room for %d MiB:"
-                  + " raise the memory limit")
-              .formatted(snapshot.memoryBytes() >> 20, cluster.memoryLimitBytes() >> 20));
+          "the primary's data takes %d MiB, but a member of this cluster has room for %d MiB. %s"
+              .formatted(
+                  snapshot.memoryBytes() >> 20,
+                  cluster.memoryLimitBytes() >> 20,
+                  Remedy.MORE_MEMORY.text()));
     }
     return Duration.ZERO;
   }

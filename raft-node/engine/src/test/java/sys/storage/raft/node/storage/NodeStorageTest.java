@@ -221,8 +221,7 @@ final class NodeStorageTest {
     }
     assertThatThrownBy(() -> reopen(disk))
         .isInstanceOf(CorruptionException.class)
-        .hasMessageContaining("contains no log segment")
-        .hasMessageContaining("Delete its volume claim");
+        .hasMessageContaining("contains no log segment");
   }
 
   @Test

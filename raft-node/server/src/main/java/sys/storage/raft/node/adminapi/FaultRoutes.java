@@ -19,6 +19,7 @@ import sys.storage.raft.node.admin.AdminPreconditions;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.remedy.Remedy;
 
 /**
  * The routes that inject, list and remove faults. A member that was started without fault injection
@@ -90,8 +91,8 @@ public final class FaultRoutes {
               () ->
                   ProblemException.forbidden(
                       Problem.FORBIDDEN,
-                      "fault injection is disabled on this member: start it with"
-                          + " RAFT_FAULT_INJECTION=true (in a RaftCluster, under spec.env)")));
+                      "fault injection is disabled on this member. "
+                          + Remedy.SET_VARIABLE.text("RAFT_FAULT_INJECTION=true"))));
     };
   }
 

@@ -18,6 +18,7 @@ import sys.storage.raft.etcd.api.MemberRemoveResponse;
 import sys.storage.raft.etcd.api.MemberUpdateRequest;
 import sys.storage.raft.etcd.api.MemberUpdateResponse;
 import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.PeerAddresses;
 
@@ -78,8 +79,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     out.onError(
         Status.UNIMPLEMENTED
             .withDescription(
-                "etcdserver: members change through joint consensus: run kubectl scale"
-                    + " raftcluster NAME --replicas=N, or raft-node voters without Kubernetes")
+                "etcdserver: members change through joint consensus. "
+                    + Remedy.CHANGE_VOTERS.text())
             .asRuntimeException());
   }
 

@@ -1,5 +1,7 @@
 package sys.storage.raft.node.voters;
 
+import static sys.storage.raft.node.voters.Steps.result;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,14 +17,14 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.Member;
-import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.node.voters.Steps.Failure;
+import sys.storage.raft.node.voters.Steps.NotYet;
 
 /**
  * Makes the named members the voters of a cluster, by the same five steps as the operator. Each
@@ -30,11 +32,8 @@ import sys.storage.raft.client.admin.NodeStatus;
  */
 public final class VoterChange {
 
-  private static final long FIRST_EPOCH = 1;
+  static final long FIRST_EPOCH = 1;
   private static final long WAIT_MILLIS = 2_000;
-  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
-  private static final Set<String> PERMANENT =
-      Set.of(Problem.UNAUTHORIZED, Problem.FORBIDDEN, Problem.BAD_REQUEST, Problem.NOT_FOUND);
 
   /**
    * What the user asks for.
@@ -42,24 +41,6 @@ public final class VoterChange {
    * @param newCluster the ID for a new cluster; empty if the cluster must exist
    */
   public record Goal(SortedSet<String> voters, Optional<UUID> newCluster, boolean allowsRemoval) {}
-
-  /** The change cannot go on. The message names the next step for the user. */
-  public static final class Failure extends Exception {
-    private static final long serialVersionUID = 1;
-
-    Failure(String message) {
-      super(message);
-    }
-  }
-
-  /** An obstacle that may pass, such as an election. */
-  private static final class NotYet extends Exception {
-    private static final long serialVersionUID = 1;
-
-    NotYet(String message) {
-      super(message);
-    }
-  }
 
   private final Goal goal;
   private final Function<String, AdminApi> members;
@@ -79,24 +60,7 @@ public final class VoterChange {
 
   /** Returns once a majority has confirmed a leader whose committed voters are the goal. */
   public void run(Duration timeout) throws Failure, InterruptedException {
-    long started = System.nanoTime();
-    String obstacle = "";
-    do {
-      try {
-        if (step()) {
-          return;
-        }
-      } catch (NotYet e) {
-        if (!obstacle.equals(e.getMessage())) {
-          obstacle = String.valueOf(e.getMessage());
-          progress.accept("waiting: " + obstacle);
-        }
-        Thread.sleep(RETRY_PAUSE);
-      }
-    } while (Duration.ofNanos(System.nanoTime() - started).compareTo(timeout) < 0);
-    throw new Failure(
-        "the change is not complete after %d s: run the same command again to continue"
-            .formatted(timeout.toSeconds()));
+    Steps.repeat(this::step, timeout, progress);
   }
 
   /** Takes one step, and returns true if that was the last one. */
@@ -136,12 +100,16 @@ public final class VoterChange {
     return calls.approach(wanted);
   }
 
-  private static NodeStatus usable(String name, NodeStatus status) throws Failure {
+  static void requireName(String name, NodeStatus status) throws Failure {
     if (!status.member().name().equals(name)) {
       throw new Failure(
           "the member at the address of %s is named %s: check --peer-host"
               .formatted(name, status.member().name()));
     }
+  }
+
+  private static NodeStatus usable(String name, NodeStatus status) throws Failure {
+    requireName(name, status);
     if (!Set.of(NodeStatus.BLANK, NodeStatus.ACTIVE).contains(status.state())) {
       throw new Failure(
           "%s has the state '%s' and cannot vote: restart it with an empty data directory"
@@ -174,13 +142,14 @@ public final class VoterChange {
             .orElseThrow(
                 () ->
                     new NotYet(
-                        "no member knows a leader; a majority of the voters must be running"));
+                        "no member knows a leader; a majority of the voters must be running."
+                            + " If the majority is lost for good, see raft-node recover --help"));
     NodeStatus leader = result(members.apply(witness.leader().orElseThrow().name()).status(true));
     requireOneCluster(List.of(witness, leader));
     return leader;
   }
 
-  private static void requireOneCluster(Collection<NodeStatus> statuses) throws Failure {
+  static void requireOneCluster(Collection<NodeStatus> statuses) throws Failure {
     var namesByCluster = new TreeMap<UUID, String>();
     for (NodeStatus status : statuses) {
       status.clusterId().ifPresent(id -> namesByCluster.putIfAbsent(id, status.member().name()));
@@ -315,17 +284,5 @@ public final class VoterChange {
 
   private static String names(List<Member> some) {
     return some.stream().map(Member::name).sorted().collect(Collectors.joining(", "));
-  }
-
-  private static <T> T result(Answer<T> answer) throws Failure, NotYet {
-    return switch (answer) {
-      case Answer.Ok<T>(T value) -> value;
-      case Answer.Refused<T>(Problem problem) when PERMANENT.contains(problem.type()) ->
-          throw new Failure(
-              problem.detail()
-                  + "; --admin-secrets, --admin-port and --tls-dir must match the members");
-      case Answer.Refused<T>(Problem problem) -> throw new NotYet(problem.detail());
-      case Answer.Unreachable<T>(String reason) -> throw new NotYet(reason);
-    };
   }
 }

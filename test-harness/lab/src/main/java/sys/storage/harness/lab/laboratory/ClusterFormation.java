@@ -12,6 +12,7 @@ import sys.storage.raft.client.Member;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.VoterChange;
 
 /** Forms a new cluster from blank members, with the same steps as the operator. */
@@ -38,7 +39,7 @@ public final class ClusterFormation {
     try {
       new VoterChange(goal, name -> Objects.requireNonNull(byName.get(name)), _ -> {})
           .run(Patience.stretched(limit));
-    } catch (VoterChange.Failure e) {
+    } catch (Steps.Failure e) {
       throw new LaboratoryException("the cluster was not formed: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -37,6 +37,7 @@ import sys.storage.raft.client.kv.KvClientOptions;
 import sys.storage.raft.client.kv.KvReply;
 import sys.storage.raft.client.kv.Outcome;
 import sys.storage.raft.node.Main;
+import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.VoterChange;
 
 /** The commands of docs/standalone.md, with real processes. */
@@ -172,7 +173,7 @@ class VotersCommandTest {
     var output = new StringBuilder();
     await()
         .atMost(LIMIT)
-        .ignoreExceptionsInstanceOf(VoterChange.Failure.class)
+        .ignoreExceptionsInstanceOf(Steps.Failure.class)
         .untilAsserted(
             () ->
                 new VoterChange(

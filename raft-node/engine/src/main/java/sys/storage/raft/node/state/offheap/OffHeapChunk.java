@@ -2,6 +2,7 @@ package sys.storage.raft.node.state.offheap;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import sys.storage.raft.node.remedy.Remedy;
 
 /**
  * A piece of off-heap memory that is freed by {@link #close}, not by garbage collection. Any thread
@@ -21,8 +22,7 @@ record OffHeapChunk(Arena arena, MemorySegment memory) implements AutoCloseable 
     } catch (OutOfMemoryError full) {
       arena.close();
       throw new IllegalStateException(
-          "no memory for keys and values: raise RAFT_DIRECT_MEMORY, or the member's memory limit",
-          full);
+          "no memory for keys and values. " + Remedy.MORE_MEMORY.text(), full);
     }
   }
 

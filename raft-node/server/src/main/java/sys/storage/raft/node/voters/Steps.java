@@ -1,0 +1,74 @@
+package sys.storage.raft.node.voters;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.Problem;
+
+/** Repeats the steps of a change until the change is complete, fails or runs out of time. */
+public final class Steps {
+
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+  private static final Set<String> PERMANENT =
+      Set.of(Problem.UNAUTHORIZED, Problem.FORBIDDEN, Problem.BAD_REQUEST, Problem.NOT_FOUND);
+
+  /** The change cannot go on. The message names the next step for the user. */
+  public static final class Failure extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Failure(String message) {
+      super(message);
+    }
+  }
+
+  /** An obstacle that may pass, such as an election. */
+  static final class NotYet extends Exception {
+    private static final long serialVersionUID = 1;
+
+    NotYet(String message) {
+      super(message);
+    }
+  }
+
+  interface Step {
+    /** Returns true if this step was the last one. */
+    boolean take() throws Failure, NotYet;
+  }
+
+  private Steps() {}
+
+  static void repeat(Step step, Duration timeout, Consumer<String> progress)
+      throws Failure, InterruptedException {
+    long started = System.nanoTime();
+    String obstacle = "";
+    do {
+      try {
+        if (step.take()) {
+          return;
+        }
+      } catch (NotYet e) {
+        if (!obstacle.equals(e.getMessage())) {
+          obstacle = String.valueOf(e.getMessage());
+          progress.accept("waiting: " + obstacle);
+        }
+        Thread.sleep(RETRY_PAUSE);
+      }
+    } while (Duration.ofNanos(System.nanoTime() - started).compareTo(timeout) < 0);
+    throw new Failure(
+        "the change is not complete after %d s: run the same command again to continue"
+            .formatted(timeout.toSeconds()));
+  }
+
+  static <T> T result(Answer<T> answer) throws Failure, NotYet {
+    return switch (answer) {
+      case Answer.Ok<T>(T value) -> value;
+      case Answer.Refused<T>(Problem problem) when PERMANENT.contains(problem.type()) ->
+          throw new Failure(
+              problem.detail()
+                  + "; --admin-secrets, --admin-port and --tls-dir must match the members");
+      case Answer.Refused<T>(Problem problem) -> throw new NotYet(problem.detail());
+      case Answer.Unreachable<T>(String reason) -> throw new NotYet(reason);
+    };
+  }
+}
