@@ -20,6 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.core.InvariantViolation;
 import sys.storage.raft.node.backup.BackupCommands;
 import sys.storage.raft.node.disk.CorruptionException;
@@ -30,7 +31,6 @@ import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.remedy.Remedy;
 import sys.storage.raft.node.state.LongReads;
 import sys.storage.raft.node.telemetry.LogSetup;
-import sys.storage.raft.node.tls.TlsFilesException;
 
 /** The {@code raft-node} command, which runs one member. */
 @Command(
@@ -177,7 +177,7 @@ public final class Main implements Callable<Integer> {
     } catch (JavalinBindException e) {
       log.error("cannot listen on {}: {}", settings.bindAddress, e.getMessage());
       return CANNOT_START;
-    } catch (TlsFilesException e) {
+    } catch (UnusableFileException e) {
       log.error("cannot start with --tls-dir: {}", e.getMessage());
       return CANNOT_START;
     } catch (IOException e) {

@@ -10,9 +10,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.admin.AdminOperations;
 import sys.storage.raft.node.admin.FeatureLevelUpgrader;
@@ -60,12 +62,12 @@ import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.MemoryMetrics;
 import sys.storage.raft.node.telemetry.NodeMetrics;
+import sys.storage.raft.node.telemetry.RefusedFileMetrics;
 import sys.storage.raft.node.telemetry.StandbyMetrics;
 import sys.storage.raft.node.telemetry.Telemetry;
 import sys.storage.raft.node.telemetry.TraceFile;
 import sys.storage.raft.node.telemetry.UnsafeModeWarningLogger;
 import sys.storage.raft.node.tls.NodeTls;
-import sys.storage.raft.node.tls.TlsFilesException;
 import sys.storage.raft.node.transport.CopiedMemberGuard;
 import sys.storage.raft.node.transport.PeerAddresses;
 import sys.storage.raft.node.transport.PeerTransport;
@@ -76,6 +78,7 @@ public final class NodeProcess implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(NodeProcess.class);
 
   private final Optional<NodeTls> tls;
+  private final AdminAuthenticator authenticator;
   private final RaftNode node;
   private final KeyValueState state;
   private final Store store;
@@ -94,6 +97,7 @@ public final class NodeProcess implements AutoCloseable {
 
   private NodeProcess(
       Optional<NodeTls> tls,
+      AdminAuthenticator authenticator,
       RaftNode node,
       KeyValueState state,
       Store store,
@@ -110,6 +114,7 @@ public final class NodeProcess implements AutoCloseable {
       Optional<EtcdPort> etcdPort,
       ShutdownDrain drain) {
     this.tls = tls;
+    this.authenticator = authenticator;
     this.node = node;
     this.state = state;
     this.store = store;
@@ -212,6 +217,8 @@ public final class NodeProcess implements AutoCloseable {
     metrics.watch(violations);
     var calls = new NodeHttpClient(tls);
     var authenticator = new AdminAuthenticator(settings.adminSecrets());
+    RefusedFileMetrics.registerAdminSecrets(metrics.registry(), authenticator::problem);
+    tls.ifPresent(it -> RefusedFileMetrics.registerTls(metrics.registry(), it::problem));
     var reports = new PeerAdminClient(addresses, calls, authenticator);
     var levels =
         new FeatureLevelUpgrader(
@@ -244,7 +251,8 @@ public final class NodeProcess implements AutoCloseable {
             () -> tls.map(NodeProcess::status),
             standby::status,
             archive::status,
-            etcdBinding::problem);
+            etcdBinding::problem,
+            () -> fileProblem(tls, authenticator));
     var feed = new MemberFeed(node, view);
 
     metrics.watchArchive(archive::archivedUntilSeconds);
@@ -299,6 +307,7 @@ public final class NodeProcess implements AutoCloseable {
             view);
     return new NodeProcess(
         tls,
+        authenticator,
         node,
         state,
         store,
@@ -348,9 +357,15 @@ public final class NodeProcess implements AutoCloseable {
         drain);
   }
 
-  private static Optional<NodeTls> openTls(NodeSettings settings) throws TlsFilesException {
+  private static Optional<NodeTls> openTls(NodeSettings settings) throws UnusableFileException {
     Optional<Path> directory = settings.tlsDir();
     return directory.isPresent() ? Optional.of(NodeTls.open(directory.get())) : Optional.empty();
+  }
+
+  private static Optional<String> fileProblem(Optional<NodeTls> tls, AdminAuthenticator secrets) {
+    return Stream.concat(tls.flatMap(NodeTls::problem).stream(), secrets.problem().stream())
+        .map(UnusableFileException::getMessage)
+        .reduce((first, second) -> first + "; " + second);
   }
 
   private static NodeStatus.Tls status(NodeTls tls) {
@@ -431,5 +446,6 @@ public final class NodeProcess implements AutoCloseable {
     node.close();
     state.close();
     tls.ifPresent(NodeTls::close);
+    authenticator.close();
   }
 }

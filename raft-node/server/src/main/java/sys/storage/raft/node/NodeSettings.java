@@ -125,7 +125,8 @@ final class NodeSettings {
               + " files are reloaded without a restart. If the file 'mode' contains 'both',"
               + " plain text is also accepted, so that a cluster can switch to or from TLS. If"
               + " the file 'client-certificates' contains 'required', clients need a certificate"
-              + " signed by ca.crt, except for /health, which the kubelet probes. RAFT_TLS_DIR;"
+              + " signed by a CA in ca.crt or in the optional client-ca.crt. Health checks need no"
+              + " certificate. Nor does the admin port: protect it with --admin-secrets. RAFT_TLS_DIR;"
               + " default: none (plain text).")
   String tlsDir = "";
 

@@ -83,8 +83,8 @@ public class ProcessTest {
     assertEnds(
         start(1, "", Map.of("RAFT_TLS_DIR", root.toString())),
         CANNOT_START,
-        "cannot start with --tls-dir: " + file + " cannot be read (NoSuchFileException)",
-        "needs tls.crt, tls.key and ca.crt");
+        "cannot start with --tls-dir: " + file + " cannot be read: it does not exist",
+        "Create it, or correct the path");
   }
 
   @Test

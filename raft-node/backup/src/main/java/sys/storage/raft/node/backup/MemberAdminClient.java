@@ -198,6 +198,10 @@ final class MemberAdminClient implements BackupSource, AutoCloseable {
   }
 
   private byte[] call(URI member, Call call) throws IOException, InterruptedException {
+    if (tls.isEmpty() && "https".equalsIgnoreCase(member.getScheme())) {
+      throw new IOException(
+          member + " needs TLS: pass the directory with the members' certificates in --tls-dir");
+    }
     URI uri = member.resolve(call.path);
     int next = 0;
     ContentResponse answer;

@@ -35,6 +35,8 @@ import sys.storage.raft.client.Member;
  * @param standby absent if it would be {@link StandbyStatus#ORDINARY}
  * @param archive absent unless a log archiver has read from this member since the member started
  * @param portProblem why the member cannot open a port, and what to do; absent otherwise
+ * @param fileProblem which TLS file or secrets file the member refuses, why, and what to do; absent
+ *     otherwise
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -65,9 +67,10 @@ public record NodeStatus(
     Optional<Copy> copy,
     Optional<StandbyStatus> standby,
     Optional<Archive> archive,
-    Optional<String> portProblem) {
+    Optional<String> portProblem,
+    Optional<String> fileProblem) {
 
-  /** Creates the status of a member that has no problem with its ports. */
+  /** Creates the status of a member that has no problem with its ports or files. */
   public NodeStatus(
       Member member,
       String state,
@@ -118,11 +121,12 @@ public record NodeStatus(
         copy,
         standby,
         archive,
+        Optional.empty(),
         Optional.empty());
   }
 
-  /** Returns this status with the reason why the member cannot open a port. */
-  public NodeStatus withPortProblem(String problem) {
+  /** Returns this status with the member's problems with its ports and files. */
+  public NodeStatus withProblems(Optional<String> portProblem, Optional<String> fileProblem) {
     return new NodeStatus(
         member,
         state,
@@ -148,7 +152,8 @@ public record NodeStatus(
         copy,
         standby,
         archive,
-        Optional.of(problem));
+        portProblem,
+        fileProblem);
   }
 
   /** Creates the status of a member from which no log archiver has read. */
@@ -230,7 +235,8 @@ public record NodeStatus(
         copy,
         standby,
         Optional.of(progress),
-        portProblem);
+        portProblem,
+        fileProblem);
   }
 
   /** Creates the status of a member whose cluster has never been a standby or had one. */
@@ -310,7 +316,8 @@ public record NodeStatus(
         copy,
         Optional.of(status).filter(it -> !it.equals(StandbyStatus.ORDINARY)),
         archive,
-        portProblem);
+        portProblem,
+        fileProblem);
   }
 
   /** Creates the status of a member whose data is not a copy. */

@@ -2,16 +2,20 @@ package sys.storage.raft.client.tls;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
-import java.security.NoSuchAlgorithmException;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.util.Collection;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -60,24 +64,47 @@ public final class Authorities {
   public static TrustManager[] trustManagers(InputStream pem)
       throws IOException, CertificateException {
     try {
-      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(store(CertificateFactory.getInstance("X.509").generateCertificates(pem)));
-      return trust.getTrustManagers();
-    } catch (KeyStoreException | NoSuchAlgorithmException e) {
-      throw new IllegalStateException("the JVM lacks a standard security algorithm", e);
+      String text = new String(pem.readAllBytes(), StandardCharsets.ISO_8859_1);
+      return trustManagers(Certificates.parse("the input", text), Optional.empty());
+    } catch (UnusableFileException | GeneralSecurityException e) {
+      throw new CertificateException(e.getMessage(), e);
     }
   }
 
-  private static KeyStore store(Collection<? extends Certificate> certificates)
-      throws IOException, CertificateException, KeyStoreException, NoSuchAlgorithmException {
-    if (certificates.isEmpty()) {
-      throw new CertificateException("there is none");
+  /**
+   * Returns trust managers for one or more CAs.
+   *
+   * @param time when certificates must be valid; if empty, at the time of each handshake
+   */
+  static TrustManager[] trustManagers(List<X509Certificate> authorities, Optional<Instant> time)
+      throws GeneralSecurityException {
+    var trust = TrustManagerFactory.getInstance("PKIX");
+    if (time.isPresent()) {
+      trust.init(new CertPathTrustManagerParameters(parameters(authorities, time.get())));
+    } else {
+      trust.init(store(authorities)); // This form obeys the JVM's settings for revocation checks.
     }
+    return trust.getTrustManagers();
+  }
+
+  static PKIXBuilderParameters parameters(List<X509Certificate> authorities, Instant time)
+      throws GeneralSecurityException {
+    var parameters = new PKIXBuilderParameters(store(authorities), null);
+    parameters.setRevocationEnabled(false);
+    parameters.setDate(Date.from(time));
+    return parameters;
+  }
+
+  /** Returns a key store in memory that contains the given CAs. */
+  static KeyStore store(List<X509Certificate> authorities) throws GeneralSecurityException {
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-    store.load(null, null);
-    int number = 0;
-    for (Certificate certificate : certificates) {
-      store.setCertificateEntry("authority-" + number++, certificate);
+    try {
+      store.load(null, null);
+    } catch (IOException e) {
+      throw new KeyStoreException("cannot create an empty key store", e);
+    }
+    for (X509Certificate authority : authorities) {
+      store.setCertificateEntry("authority-" + store.size(), authority);
     }
     return store;
   }

@@ -14,6 +14,9 @@ public final class TlsFiles {
   /** The CA certificates against which members and clients are verified. */
   public static final String AUTHORITY = "ca.crt";
 
+  /** Optional: further CA certificates, against which only clients are verified. */
+  public static final String CLIENT_AUTHORITY = "client-ca.crt";
+
   /** Contains a {@link TlsMode}. Without this file, the mode is {@link TlsMode#REQUIRED}. */
   public static final String MODE = "mode";
 

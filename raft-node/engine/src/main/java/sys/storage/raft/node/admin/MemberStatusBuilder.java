@@ -30,6 +30,7 @@ public final class MemberStatusBuilder {
   private final Supplier<StandbyStatus> standby;
   private final Supplier<Optional<NodeStatus.Archive>> archive;
   private final Supplier<Optional<String>> portProblem;
+  private final Supplier<Optional<String>> fileProblem;
 
   /**
    * Creates the builder for a member that uses no TLS and is not part of a standby cluster.
@@ -43,6 +44,7 @@ public final class MemberStatusBuilder {
         violations,
         Optional::empty,
         () -> StandbyStatus.ORDINARY,
+        Optional::empty,
         Optional::empty,
         Optional::empty);
   }
@@ -59,7 +61,8 @@ public final class MemberStatusBuilder {
       Supplier<Optional<NodeStatus.Tls>> tls,
       Supplier<StandbyStatus> standby,
       Supplier<Optional<NodeStatus.Archive>> archive,
-      Supplier<Optional<String>> portProblem) {
+      Supplier<Optional<String>> portProblem,
+      Supplier<Optional<String>> fileProblem) {
     this.node = node;
     this.safetyMode = safetyMode;
     this.violations = violations;
@@ -67,6 +70,7 @@ public final class MemberStatusBuilder {
     this.standby = standby;
     this.archive = archive;
     this.portProblem = portProblem;
+    this.fileProblem = fileProblem;
   }
 
   /** Returns the status, which may be a few milliseconds old. */
@@ -75,12 +79,11 @@ public final class MemberStatusBuilder {
         .map(member -> of(member, member.status()))
         .orElseGet(
             () ->
-                withPortProblem(
-                    node.copy().map(this::copy).orElseGet(() -> blank(node.clusterId()))));
+                withProblems(node.copy().map(this::copy).orElseGet(() -> blank(node.clusterId()))));
   }
 
-  private NodeStatus withPortProblem(NodeStatus status) {
-    return portProblem.get().map(status::withPortProblem).orElse(status);
+  private NodeStatus withProblems(NodeStatus status) {
+    return status.withProblems(portProblem.get(), fileProblem.get());
   }
 
   /**
@@ -144,7 +147,7 @@ public final class MemberStatusBuilder {
                 tls.get(),
                 Optional.empty())
             .with(standby.get());
-    return withPortProblem(archive.get().map(status::with).orElse(status));
+    return withProblems(archive.get().map(status::with).orElse(status));
   }
 
   private NodeStatus blank(Optional<UUID> clusterId) {

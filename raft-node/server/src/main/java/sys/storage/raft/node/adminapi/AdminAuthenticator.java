@@ -1,25 +1,27 @@
 package sys.storage.raft.node.adminapi;
 
 import io.javalin.http.Context;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.client.tls.UnusableFileException;
+import sys.storage.raft.client.tls.UnusableFileException.Reason;
 import sys.storage.raft.node.problem.ProblemException;
+import sys.storage.raft.node.tls.FileWatch;
 
 /**
  * Admits only requests that carry a secret of the admin API. The secrets file is read on every
- * call, so a new secret takes effect at once. While the file is unreadable, the secrets that were
+ * call, so a new secret takes effect at once. While the file is unusable, the secrets that were
  * last read stay valid.
  */
-public final class AdminAuthenticator {
+public final class AdminAuthenticator implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(AdminAuthenticator.class);
 
   private final Optional<Path> file;
+  private final FileWatch watch = new FileWatch("the admin secrets were rejected: ", this::reload);
   private volatile AdminSecrets known = AdminSecrets.NONE;
 
   /**
@@ -40,21 +42,44 @@ public final class AdminAuthenticator {
               + " letters, digits or characters from -._~+/",
           file.get());
     }
+    file.ifPresent(_ -> watch.start());
   }
 
   /** Returns the current secrets, which this member also uses to call other members. */
   AdminSecrets secrets() {
-    if (file.isPresent()) {
-      try {
-        AdminSecrets found = AdminSecrets.of(Files.readString(file.get()));
-        if (!found.values().isEmpty()) {
-          known = found;
-        }
-      } catch (IOException | IllegalArgumentException e) {
-        log.debug("cannot reload the secrets from {}: {}", file.get(), e.toString());
-      }
+    try {
+      reload();
+    } catch (UnusableFileException e) {
+      // The watch reports the problem.
     }
     return known;
+  }
+
+  /** Synchronized, so that a slow reader cannot bring back a secret that was removed. */
+  private synchronized void reload() throws UnusableFileException {
+    if (file.isPresent()) {
+      known = read(file.get());
+    }
+  }
+
+  private static AdminSecrets read(Path file) throws UnusableFileException {
+    AdminSecrets found;
+    try {
+      found = AdminSecrets.of(FileWatch.read(file));
+    } catch (IllegalArgumentException e) {
+      throw new UnusableFileException(
+          file.toString(), Reason.INVALID, "is invalid: " + e.getMessage());
+    }
+    if (found.values().isEmpty()) {
+      throw new UnusableFileException(
+          file.toString(), Reason.INVALID, "is empty: write one secret per line");
+    }
+    return found;
+  }
+
+  /** Returns why the secrets file cannot be used. Does not block. */
+  public Optional<UnusableFileException> problem() {
+    return watch.problem();
   }
 
   /**
@@ -81,5 +106,10 @@ public final class AdminAuthenticator {
           "the admin API requires a secret: send the header '%s: %s SECRET'"
               .formatted(AdminSecrets.HEADER, AdminSecrets.SCHEME));
     }
+  }
+
+  @Override
+  public void close() {
+    watch.close();
   }
 }

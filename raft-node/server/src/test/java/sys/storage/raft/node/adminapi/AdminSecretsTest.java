@@ -6,6 +6,7 @@ import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
 import static sys.storage.raft.node.testing.TestCluster.ok;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -145,6 +146,23 @@ class AdminSecretsTest {
 
       Files.writeString(file, FIRST);
       assertThat(status(node, FIRST).statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aFileThatIsLargerThanTheHeapIsReportedUntilItIsReplaced() throws Exception {
+    try (var cluster = cluster(1);
+        var sparse = new RandomAccessFile(file.toFile(), "rw")) {
+      TestNode node = cluster.node("n0");
+      sparse.setLength(3L << 30);
+      await()
+          .atMost(PATIENCE)
+          .until(() -> status(node, FIRST).body().contains(file + " cannot be read"));
+      assertThat(Http.get(node.api().resolve("/metrics")).body())
+          .contains("raft_file_refused{file=\"admin-secrets\",reason=\"unreadable\"} 1");
+
+      Files.writeString(file, FIRST);
+      await().atMost(PATIENCE).until(() -> ok(node.admin().status(false)).fileProblem().isEmpty());
     }
   }
 }

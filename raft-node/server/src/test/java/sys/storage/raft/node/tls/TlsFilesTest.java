@@ -132,6 +132,22 @@ class TlsFilesTest {
     }
   }
 
+  @Test
+  void refusedFilesAreTriedAgainAlthoughTheyHaveNotChanged() throws Exception {
+    try (tls) {
+      tls.give("n0", "required");
+      tls.cluster.grow(1);
+      int port = tls.cluster.node("n0").process().clientPort();
+      // The authority's certificates are valid for two days, so this one starts in five seconds.
+      Instant end = Instant.now().plus(Duration.ofDays(2)).plusSeconds(5);
+      Issued early = tls.authority.issueUntil(end, TlsFixture.HOST);
+
+      tls.authority.write(directory, early, "required");
+
+      await().atMost(PATIENCE).until(() -> shown(port).equals(early.certificate()));
+    }
+  }
+
   private static void awaitComplaint(LogWatch log, String says) {
     await()
         .atMost(PATIENCE)

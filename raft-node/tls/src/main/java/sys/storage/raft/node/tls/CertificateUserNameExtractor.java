@@ -2,7 +2,8 @@ package sys.storage.raft.node.tls;
 
 import java.security.Principal;
 import java.util.Optional;
-import javax.naming.InvalidNameException;
+import javax.naming.NamingException;
+import javax.naming.directory.Attribute;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
@@ -11,16 +12,20 @@ public final class CertificateUserNameExtractor {
 
   private CertificateUserNameExtractor() {}
 
-  /** Returns the common name of a certificate's subject, or empty if the subject has none. */
+  /**
+   * Returns the last common name of a certificate's subject, as etcd does, or empty if the subject
+   * has none. In Active Directory, an earlier common name is the user's container.
+   */
   public static Optional<String> of(Principal subject) {
     try {
-      for (Rdn part : new LdapName(subject.getName()).getRdns()) {
-        if (part.getType().equalsIgnoreCase("CN") && part.getValue() instanceof String name) {
+      for (Rdn part : new LdapName(subject.getName()).getRdns().reversed()) {
+        Attribute names = part.toAttributes().get("CN");
+        if (names != null && names.get(names.size() - 1) instanceof String name) {
           return Optional.of(name);
         }
       }
       return Optional.empty();
-    } catch (InvalidNameException e) {
+    } catch (NamingException e) {
       return Optional.empty();
     }
   }

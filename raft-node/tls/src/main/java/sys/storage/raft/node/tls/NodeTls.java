@@ -4,88 +4,82 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.tls.TlsMode;
+import sys.storage.raft.client.tls.UnusableFileException;
 
 /**
  * The member's certificate and TLS mode. The files are checked for changes every second. New files
- * apply to new connections. Invalid files are ignored, and the previous configuration stays in use.
- * Thread-safe.
+ * apply to new connections. Unusable files are reported, and the previous configuration stays in
+ * use. Thread-safe.
  */
 public final class NodeTls implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(NodeTls.class);
-  private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
+
+  /** Changed files must stay the same for this long, because a renewal writes them one by one. */
+  private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
+
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-  private final Path directory;
   private final PlaintextPortCache members = new PlaintextPortCache();
-  private final Thread watcher;
+  private final FileWatch watch = new FileWatch("the new TLS files were rejected: ", this::reload);
   private volatile LoadedTlsConfig identity;
 
-  private NodeTls(Path directory, TlsFileAttributes files, LoadedTlsConfig identity) {
-    this.directory = directory;
+  /** Only the watch's thread uses this field. */
+  private boolean expiryLogged;
+
+  private NodeTls(LoadedTlsConfig identity) {
     this.identity = identity;
-    this.watcher = Thread.ofVirtual().name("tls-files").unstarted(() -> watch(files));
   }
 
   /**
    * Loads the files, and starts watching them for changes.
    *
-   * @throws TlsFilesException when the files cannot be used
+   * @throws UnusableFileException when the files cannot be used
    */
-  public static NodeTls open(Path directory) throws TlsFilesException {
-    TlsFileAttributes files = TlsFileAttributes.of(directory);
-    var opened = new NodeTls(directory, files, LoadedTlsConfig.read(directory));
-    opened.watcher.start();
+  public static NodeTls open(Path directory) throws UnusableFileException {
+    var opened = new NodeTls(LoadedTlsConfig.of(TlsDirectory.read(directory)));
+    opened.watch.start();
     log.info("TLS: {}", opened.identity);
     return opened;
   }
 
-  private void watch(TlsFileAttributes first) {
-    TlsFileAttributes taken = first;
-    TlsFileAttributes last = first;
-    boolean toldOfEnd = false;
-    try {
-      while (true) {
-        Thread.sleep(LOOK_INTERVAL);
-        TlsFileAttributes now = TlsFileAttributes.of(directory);
-        if (!now.equals(taken) && now.equals(last)) { // The changed files have settled.
-          taken = now;
-          toldOfEnd = !take() && toldOfEnd;
-        }
-        last = now;
-        if (!toldOfEnd && Instant.now().isAfter(notAfter())) {
-          toldOfEnd = true;
-          log.warn(
-              "the certificate of this member expired at {}, so clients and members refuse it:"
-                  + " renew the files in {}",
-              notAfter(),
-              directory);
-        }
-      }
-    } catch (InterruptedException e) {
-      log.debug("the TLS files are no longer checked for changes");
+  private void reload() throws UnusableFileException, InterruptedException {
+    logExpiry();
+    TlsDirectory before = identity.source();
+    TlsDirectory found = TlsDirectory.read(before.path());
+    while (!found.equals(before)) {
+      Thread.sleep(SETTLE_TIME);
+      before = found;
+      found = TlsDirectory.read(before.path());
+    }
+    if (!found.equals(identity.source())) {
+      identity = LoadedTlsConfig.of(found);
+      log.info("TLS: loaded new files: {}", identity);
     }
   }
 
-  private boolean take() {
-    try {
-      identity = LoadedTlsConfig.read(directory);
-      log.info("TLS: loaded new files: {}", identity);
-      return true;
-    } catch (TlsFilesException e) {
+  private void logExpiry() {
+    boolean expired = Instant.now().isAfter(notAfter());
+    if (expired && !expiryLogged) {
       log.warn(
-          "the new TLS files were rejected: {}. The member keeps its current certificate, which"
-              + " is valid until {}",
-          e.getMessage(),
-          notAfter());
-      return false;
+          "the certificate of this member expired at {}, so clients and members refuse it:"
+              + " renew the files in {}",
+          notAfter(),
+          identity.source().path());
     }
+    expiryLogged = expired;
+  }
+
+  /** Returns why the files in the directory are not the ones in use. */
+  public Optional<UnusableFileException> problem() {
+    return watch.problem();
   }
 
   public TlsMode mode() {
@@ -109,7 +103,7 @@ public final class NodeTls implements AutoCloseable {
 
   /** Returns the context for calls to other members. Each reload creates a new context. */
   public SSLContext context() {
-    return identity.context();
+    return identity.forMembers();
   }
 
   /** Creates a client engine for a call to a member, whose certificate must match the host. */
@@ -126,7 +120,7 @@ public final class NodeTls implements AutoCloseable {
   /** Creates a server engine for an incoming connection. */
   public SSLEngine callOf(CallerKind callers) {
     LoadedTlsConfig present = identity;
-    SSLEngine engine = present.context().createSSLEngine();
+    SSLEngine engine = present.contextFor(callers).createSSLEngine();
     engine.setUseClientMode(false);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setProtocols(PROTOCOLS);
@@ -140,10 +134,12 @@ public final class NodeTls implements AutoCloseable {
    * member allows plain text and the other member is known not to speak TLS. May block for one
    * second.
    *
-   * @param address an address with the scheme {@code http} or {@code ws}
+   * @param address an address with the scheme {@code http} or {@code ws}. An {@code https} address
+   *     is returned unchanged
    */
   public URI toward(URI address) {
-    if (!isRequired() && members.isPlainText(address, this::callTo)) {
+    if ("https".equalsIgnoreCase(address.getScheme())
+        || (!isRequired() && members.isPlainText(address, this::callTo))) {
       return address;
     }
     String text = address.toString();
@@ -162,6 +158,6 @@ public final class NodeTls implements AutoCloseable {
 
   @Override
   public void close() {
-    watcher.interrupt();
+    watch.close();
   }
 }

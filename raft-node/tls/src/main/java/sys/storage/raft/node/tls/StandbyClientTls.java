@@ -1,19 +1,21 @@
 package sys.storage.raft.node.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.tls.Authorities;
+import sys.storage.raft.client.tls.Certificates;
+import sys.storage.raft.client.tls.PrivateKeys;
 import sys.storage.raft.client.tls.TlsFiles;
 
 /**
@@ -44,7 +46,7 @@ public final class StandbyClientTls {
     if (access.authority().isEmpty()) {
       return Optional.empty();
     }
-    var pem = new ByteArrayInputStream(access.authority().get().getBytes(US_ASCII));
+    var pem = new ByteArrayInputStream(access.authority().get().getBytes(UTF_8));
     return Optional.of(Authorities.trustManagers(pem));
   }
 
@@ -53,14 +55,9 @@ public final class StandbyClientTls {
     if (access.certificate().isEmpty()) {
       return Optional.empty();
     }
-    X509Certificate[] chain =
-        LoadedTlsConfig.chain(Path.of(TlsFiles.CERTIFICATE), access.certificate().get());
-    PrivateKey key =
-        PrivateKeys.parse(
-            Path.of(TlsFiles.KEY), access.key().orElseThrow(), chain[0].getPublicKey());
-    if (!PrivateKeys.belongTogether(key, chain[0].getPublicKey())) {
-      throw new IOException("%s does not match %s".formatted(TlsFiles.KEY, TlsFiles.CERTIFICATE));
-    }
-    return Optional.of(LoadedTlsConfig.keyManagers(key, chain));
+    List<X509Certificate> chain =
+        Certificates.chain(Certificates.parse(TlsFiles.CERTIFICATE, access.certificate().get()));
+    PrivateKey key = PrivateKeys.of(chain.getFirst(), access.key().orElseThrow());
+    return Optional.of(PrivateKeys.keyManagers(key, chain));
   }
 }

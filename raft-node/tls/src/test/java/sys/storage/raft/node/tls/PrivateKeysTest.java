@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -13,10 +12,11 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sys.storage.raft.client.tls.PrivateKeys;
+import sys.storage.raft.client.tls.UnusableFileException;
 
 class PrivateKeysTest {
 
-  private static final Path FILE = Path.of("tls.key");
   private static final int SHORT_RSA_BITS = 512;
   private static final String CURVE =
       "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n";
@@ -37,7 +37,7 @@ class PrivateKeysTest {
     String pem = TestAuthority.pem(keys.getPrivate());
     assertThat(pem).startsWith("-----BEGIN " + algorithm + " PRIVATE KEY-----");
     for (String text : new String[] {pem, CURVE + pem}) {
-      assertThat(PrivateKeys.parse(FILE, text, keys.getPublic())).isEqualTo(keys.getPrivate());
+      assertThat(PrivateKeys.parse(text, keys.getPublic())).isEqualTo(keys.getPrivate());
     }
   }
 
@@ -48,7 +48,7 @@ class PrivateKeysTest {
     PemObject pem = new JcaPKCS8Generator(keys.getPrivate(), null).generate();
     assertThat(pem.getType()).isEqualTo("PRIVATE KEY");
 
-    var read = PrivateKeys.parse(FILE, TestAuthority.pem(pem), keys.getPublic());
+    var read = PrivateKeys.parse(TestAuthority.pem(pem), keys.getPublic());
 
     assertThat(PrivateKeys.belongTogether(read, keys.getPublic())).isTrue();
     assertThat(PrivateKeys.belongTogether(read, keys(algorithm).getPublic())).isFalse();
@@ -61,8 +61,8 @@ class PrivateKeysTest {
     String pem = TestAuthority.pem(keys.getPrivate());
     for (String text :
         new String[] {"", "a key", pem.substring(0, pem.length() / 2), pem.replace('M', '!')}) {
-      assertThatThrownBy(() -> PrivateKeys.parse(FILE, text, keys.getPublic()))
-          .isInstanceOf(TlsFilesException.class)
+      assertThatThrownBy(() -> PrivateKeys.parse(text, keys.getPublic()))
+          .isInstanceOf(UnusableFileException.class)
           .hasMessageStartingWith("tls.key contains no ");
     }
   }

@@ -6,15 +6,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import sys.storage.raft.client.tls.Authorities;
 
 /** Configures the connections to a bucket: their timeouts, the trusted CAs and the proxy. */
 final class BucketConnections {
@@ -41,17 +37,7 @@ final class BucketConnections {
 
   private static TrustManager[] trusting(Path authority) throws StoreException {
     try (InputStream pem = Files.newInputStream(authority)) {
-      KeyStore certificates = KeyStore.getInstance(KeyStore.getDefaultType());
-      certificates.load(null, null);
-      for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-        certificates.setCertificateEntry("ca-" + certificates.size(), one);
-      }
-      if (certificates.size() == 0) {
-        throw new CertificateException("the file is empty");
-      }
-      var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      factory.init(certificates);
-      return factory.getTrustManagers();
+      return Authorities.trustManagers(pem);
     } catch (IOException | GeneralSecurityException e) {
       throw new StoreException(
           "%s must hold CA certificates as PEM: %s".formatted(authority, e.getMessage()), e);
