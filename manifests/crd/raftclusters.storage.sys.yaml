@@ -968,7 +968,7 @@ spec:
                 properties:
                   clientCertificates:
                     default: false
-                    description: Require clients to present a certificate signed by the same CA. Health and readiness checks need no certificate
+                    description: Require clients to present a certificate signed by a trusted CA. Health and readiness checks need no certificate
                     type: boolean
                   secretName:
                     description: "Name of a Secret in the same namespace that contains tls.crt, tls.key and ca.crt, as created by cert-manager. The operator validates new files before it passes them to the members"

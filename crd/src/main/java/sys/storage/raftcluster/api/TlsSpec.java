@@ -24,7 +24,7 @@ public record TlsSpec(
         @Default("false")
         boolean selfSigned,
     @JsonPropertyDescription(
-            "Require clients to present a certificate signed by the same CA. Health and readiness"
+            "Require clients to present a certificate signed by a trusted CA. Health and readiness"
                 + " checks need no certificate")
         @Default("false")
         boolean clientCertificates) {

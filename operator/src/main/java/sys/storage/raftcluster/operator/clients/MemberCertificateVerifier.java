@@ -5,19 +5,19 @@ import static java.util.stream.Collectors.toMap;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import sys.storage.raft.client.tls.CertificateNames;
+import sys.storage.raft.client.tls.Certificates;
+import sys.storage.raft.client.tls.PrivateKeys;
 import sys.storage.raftcluster.operator.observe.MemberTlsSettings;
 import sys.storage.raftcluster.operator.tls.MemberKeyMaterial;
 import sys.storage.raftcluster.operator.tls.TrustStores;
@@ -47,12 +47,7 @@ final class MemberCertificateVerifier extends ServerVerifier {
   }
 
   private static KeyManager[] identity(MemberKeyMaterial files) throws GeneralSecurityException {
-    KeyStore store = TrustStores.of(List.of());
-    store.setKeyEntry(
-        "member", files.key(), new char[0], files.chain().toArray(X509Certificate[]::new));
-    var factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    factory.init(store, new char[0]);
-    return factory.getKeyManagers();
+    return PrivateKeys.keyManagers(files.key(), Certificates.chain(files.chain()));
   }
 
   /**

@@ -32,7 +32,10 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
+import sys.storage.raft.client.tls.Certificates;
+import sys.storage.raft.client.tls.PrivateKeys;
 import sys.storage.raft.client.tls.TlsFiles;
+import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /** Signs the certificates of one cluster's members. */
@@ -76,12 +79,15 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
   static Optional<CertificateAuthority> of(Secret secret) {
     try {
       X509Certificate certificate =
-          Pem.certificates(SecretTexts.read(secret, TlsFiles.AUTHORITY).orElse("")).getFirst();
-      PrivateKey key = Pem.key(SecretTexts.read(secret, KEY).orElse(""));
+          Certificates.parse(
+                  TlsFiles.AUTHORITY, SecretTexts.read(secret, TlsFiles.AUTHORITY).orElse(""))
+              .getFirst();
+      PrivateKey key =
+          PrivateKeys.parse(SecretTexts.read(secret, KEY).orElse(""), certificate.getPublicKey());
       return new MemberKeyMaterial(List.of(certificate), key, List.of()).belongTogether()
           ? Optional.of(new CertificateAuthority(certificate, key))
           : Optional.empty();
-    } catch (GeneralSecurityException e) {
+    } catch (UnusableFileException e) {
       return Optional.empty();
     }
   }

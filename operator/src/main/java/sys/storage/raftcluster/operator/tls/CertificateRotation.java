@@ -26,8 +26,17 @@ record CertificateRotation(MemberKeyMaterial files, Optional<Instant> since) {
     return new CertificateRotation(files, Optional.empty());
   }
 
-  /** Returns the next state of the rotation, or this object if the files should not change now. */
+  /**
+   * Returns the next state of the rotation, or an equal state if the files should not change now.
+   */
   CertificateRotation next(CertificateSource source, Instant now) {
+    CertificateRotation next = nextForMembers(source, now);
+    // Members do not verify each other with the clients' authorities, so those change in one step.
+    return new CertificateRotation(
+        next.files.trustingClientsOf(source.clientAuthorities()), next.since);
+  }
+
+  private CertificateRotation nextForMembers(CertificateSource source, Instant now) {
     if (!files.notAfter().isAfter(now)) {
       return begin(source.next()); // No member trusts an expired certificate.
     }

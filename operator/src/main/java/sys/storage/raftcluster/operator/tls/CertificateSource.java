@@ -14,6 +14,9 @@ sealed interface CertificateSource {
   /** Returns the authorities that the members should trust. */
   List<X509Certificate> authorities();
 
+  /** Returns the authorities that may certify only clients. */
+  List<X509Certificate> clientAuthorities();
+
   /** Whether the members' current certificate can be kept. */
   boolean isContentWith(MemberKeyMaterial held);
 
@@ -26,6 +29,11 @@ sealed interface CertificateSource {
     @Override
     public List<X509Certificate> authorities() {
       return files.authorities();
+    }
+
+    @Override
+    public List<X509Certificate> clientAuthorities() {
+      return files.clientAuthorities();
     }
 
     @Override
@@ -48,6 +56,11 @@ sealed interface CertificateSource {
     @Override
     public List<X509Certificate> authorities() {
       return List.of(authority.certificate());
+    }
+
+    @Override
+    public List<X509Certificate> clientAuthorities() {
+      return List.of();
     }
 
     /**

@@ -5,6 +5,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -128,10 +129,15 @@ public final class TlsSecretContents {
     if (present.isEmpty()) {
       return Optional.of("missing");
     }
-    return wanted.get().getData().entrySet().stream()
-            .allMatch(it -> it.getValue().equals(data(present.get()).get(it.getKey())))
+    return hasFiles(data(present.get()), data(wanted.get()))
         ? Drift.between(withoutData(wanted.get()), withoutData(present.get()))
         : Optional.of("its files differ from the desired ones");
+  }
+
+  /** Further keys are ignored, except the one that would make the members trust more clients. */
+  private static boolean hasFiles(Map<String, String> present, Map<String, String> wanted) {
+    return Stream.concat(wanted.keySet().stream(), Stream.of(TlsFiles.CLIENT_AUTHORITY))
+        .allMatch(file -> Objects.equals(present.get(file), wanted.get(file)));
   }
 
   private static Map<String, String> data(Secret secret) {

@@ -1,24 +1,15 @@
 package sys.storage.raftcluster.operator.tls;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.cert.CertificateParsingException;
-import java.security.cert.PKIXBuilderParameters;
-import java.security.cert.X509CertSelector;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.net.ssl.CertPathTrustManagerParameters;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import sys.storage.raft.client.tls.CertificateNames;
+import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.client.tls.TlsFiles;
+import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /**
@@ -34,10 +25,6 @@ final class UserCertificateValidator {
   static final String FOREIGN = "CertificateOfForeignAuthority";
   static final String USAGE = "CertificateUsageMissing";
   static final String NAMES = "CertificateNamesMissing";
-
-  private static final String SERVERS = "1.3.6.1.5.5.7.3.1";
-  private static final String CLIENTS = "1.3.6.1.5.5.7.3.2";
-  private static final String ANYBODY = "2.5.29.37.0";
 
   private final String name;
   private final Instant now;
@@ -68,61 +55,27 @@ final class UserCertificateValidator {
 
   private UserCertificateVerdict inspect(Secret secret, List<String> hosts) {
     List<String> missing =
-        Stream.of(TlsFiles.CERTIFICATE, TlsFiles.KEY, TlsFiles.AUTHORITY)
+        MemberCredentials.REQUIRED_FILES.stream()
             .filter(file -> SecretTexts.read(secret, file).filter(it -> !it.isBlank()).isEmpty())
             .toList();
     if (!missing.isEmpty()) {
       return refused(INCOMPLETE, "lacks %s: add it".formatted(String.join(" and ", missing)));
     }
-    List<X509Certificate> chain;
-    List<X509Certificate> authorities;
-    PrivateKey key;
+    var texts = new HashMap<String, String>();
+    Stream.concat(MemberCredentials.REQUIRED_FILES.stream(), Stream.of(TlsFiles.CLIENT_AUTHORITY))
+        .forEach(file -> SecretTexts.read(secret, file).ifPresent(text -> texts.put(file, text)));
     try {
-      chain = Pem.certificates(SecretTexts.read(secret, TlsFiles.CERTIFICATE).orElseThrow());
-      authorities = Pem.certificates(SecretTexts.read(secret, TlsFiles.AUTHORITY).orElseThrow());
-      key = Pem.key(SecretTexts.read(secret, TlsFiles.KEY).orElseThrow());
-    } catch (GeneralSecurityException e) {
-      return refused(
-          INCOMPLETE,
-          "contains a file that cannot be read: provide the certificates and the key in PEM"
-              + " format, and the key without a password");
+      MemberCredentials checked = CredentialsCache.check(texts, now);
+      return inspect(
+          new MemberKeyMaterial(
+              checked.chain(), checked.key(), checked.authorities(), checked.clientAuthorities()),
+          hosts);
+    } catch (UnusableFileException e) {
+      return refused(reason(e), "cannot be used, because " + e.getMessage());
     }
-    var files = new MemberKeyMaterial(chain, key, authorities);
-    return files.belongTogether()
-        ? inspect(files, hosts)
-        : refused(
-            INCOMPLETE,
-            "contains a key that does not match its certificate: update tls.crt and tls.key"
-                + " together");
   }
 
   private UserCertificateVerdict inspect(MemberKeyMaterial files, List<String> hosts) {
-    for (X509Certificate certificate : files.chain()) {
-      if (!certificate.getNotAfter().toInstant().isAfter(now)) {
-        return refused(
-            EXPIRED,
-            "contains a certificate that expired on %s: renew it"
-                .formatted(day(certificate.getNotAfter())));
-      }
-      if (certificate.getNotBefore().toInstant().isAfter(now)) {
-        return refused(
-            NOT_YET_VALID,
-            "contains a certificate that is not valid before %s: wait until then, or provide one that is valid now"
-                .formatted(certificate.getNotBefore().toInstant()));
-      }
-    }
-    if (!isForBothSides(files.certificate())) {
-      return refused(
-          USAGE,
-          "contains a certificate that is not valid for both servers and clients: members act as"
-              + " both, so issue it with the usages 'server auth' and 'client auth'");
-    }
-    if (!isTrusted(files)) {
-      return refused(
-          FOREIGN,
-          "contains a certificate that is not signed by any CA in its ca.crt: put the CA"
-              + " certificate into ca.crt, and any intermediate certificates into tls.crt");
-    }
     List<String> missing =
         hosts.stream().filter(it -> !CertificateNames.cover(files.certificate(), it)).toList();
     return missing.isEmpty()
@@ -134,38 +87,14 @@ final class UserCertificateValidator {
                 .formatted(String.join(", ", missing)));
   }
 
-  private static boolean isForBothSides(X509Certificate certificate) {
-    try {
-      List<String> usages = certificate.getExtendedKeyUsage();
-      return usages == null
-          || usages.contains(ANYBODY)
-          || usages.containsAll(List.of(SERVERS, CLIENTS));
-    } catch (CertificateParsingException e) {
-      return false;
-    }
-  }
-
-  /** Verifies the certificate as the members do, both as a server and as a client certificate. */
-  private boolean isTrusted(MemberKeyMaterial files) {
-    X509Certificate[] chain = files.chain().toArray(X509Certificate[]::new);
-    try {
-      var parameters =
-          new PKIXBuilderParameters(TrustStores.of(files.authorities()), new X509CertSelector());
-      parameters.setRevocationEnabled(false);
-      parameters.setDate(Date.from(now));
-      var factory = TrustManagerFactory.getInstance("PKIX");
-      factory.init(new CertPathTrustManagerParameters(parameters));
-      var trust = (X509TrustManager) factory.getTrustManagers()[0];
-      trust.checkServerTrusted(chain, "UNKNOWN");
-      trust.checkClientTrusted(chain, "UNKNOWN");
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
-  }
-
-  private static LocalDate day(Date date) {
-    return LocalDate.ofInstant(date.toInstant(), ZoneOffset.UTC);
+  private static String reason(UnusableFileException problem) {
+    return switch (problem.reason()) {
+      case UNREADABLE, INVALID, KEY_MISMATCH -> INCOMPLETE;
+      case EXPIRED -> EXPIRED;
+      case NOT_YET_VALID -> NOT_YET_VALID;
+      case WRONG_USAGE -> USAGE;
+      case UNTRUSTED -> FOREIGN;
+    };
   }
 
   private UserCertificateVerdict refused(String reason, String text) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.tls.CertificateNames;
+import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
@@ -177,5 +178,33 @@ class TlsSecretContentsTest {
     MemberKeyMaterial files = settle(SELF_SIGNED, NOW);
     assertThat(files + " " + objects + " " + new CertificateRotation(files, Optional.empty()))
         .doesNotContain("PrivateKey", "PRIVATE", "tls.key");
+  }
+
+  @Test
+  void aClientAuthorityIsAddedAndRemovedAtOnce() {
+    MemberKeyMaterial files = Pki.files(NOW, Pki.NAMES.toArray(String[]::new));
+    List<X509Certificate> clients = Pki.files(NOW, "client").authorities();
+    for (List<X509Certificate> wanted :
+        List.<List<X509Certificate>>of(List.of(), clients, List.of())) {
+      give(files.trustingClientsOf(wanted));
+      MemberKeyMaterial mounted = settle(GIVEN, NOW);
+      assertThat(mounted.clientAuthorities()).isEqualTo(wanted);
+      assertThat(mounted.authorities()).isEqualTo(files.authorities());
+    }
+  }
+
+  @Test
+  void membersAcceptEachStepWhileTheirFormerAuthorityBecomesThatOfClients() throws Exception {
+    MemberKeyMaterial shared = settle(SELF_SIGNED, NOW);
+    give(Pki.files(NOW, Pki.NAMES.toArray(String[]::new)).trustingClientsOf(shared.authorities()));
+    MemberKeyMaterial mounted = shared;
+    for (int step = 0; step < 3; step++) {
+      Instant now = NOW.plus(CertificateRotation.SPREAD.multipliedBy(step));
+      mounted = settle(GIVEN, now);
+      MemberCredentials loaded = MemberCredentials.check(mounted.texts(), now);
+      assertThat(List.of(loaded.authorities(), loaded.clientAuthorities()))
+          .anyMatch(it -> it.containsAll(shared.authorities()));
+    }
+    assertThat(mounted.clientAuthorities()).isEqualTo(shared.authorities());
   }
 }

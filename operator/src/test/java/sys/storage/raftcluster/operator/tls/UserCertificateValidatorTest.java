@@ -35,6 +35,28 @@ class UserCertificateValidatorTest {
             good -> assertThat(good.files().chain()).isEqualTo(GOOD.chain()));
   }
 
+  /** Members of earlier releases exit if a chain is not in order. */
+  @Test
+  void anUntidyChainReachesTheMembersInOrder() {
+    String expired = Pem.of(Pki.files(NOW.minus(Duration.ofDays(91)), "other").chain());
+    String own = Pem.of(GOOD.chain());
+    String authority = Pem.of(GOOD.authorities());
+    String untidy = "subject=Müller\n" + own + expired + authority + own + authority;
+
+    assertThat(inspect(Optional.of(Pki.secret(with(GOOD, "tls.crt", untidy)))))
+        .isInstanceOfSatisfying(
+            UserCertificateVerdict.Good.class,
+            good -> assertThat(good.files().texts()).containsEntry("tls.crt", own + authority));
+  }
+
+  @Test
+  void filesThatHavePassedAreRefusedOnceTheyExpire() {
+    Optional<Secret> secret = Optional.of(Pki.secret(GOOD.texts()));
+    assertThat(inspect(secret)).isInstanceOf(UserCertificateVerdict.Good.class);
+    assertThat(UserCertificateValidator.inspect("certificate", secret, HOSTS, GOOD.notAfter()))
+        .isInstanceOf(UserCertificateVerdict.Refused.class);
+  }
+
   /** The last column is a part of the sentence that only this cause has. */
   static Stream<Arguments> faults() {
     MemberKeyMaterial other = Pki.files(NOW, Pki.NAMES.toArray(String[]::new));
@@ -46,6 +68,14 @@ class UserCertificateValidatorTest {
         Pki.files(NOW, "demo-0.demo-peers.default.svc", "demo-client.default.svc");
     return Stream.of(
         Arguments.of(
+            UserCertificateValidator.INCOMPLETE,
+            with(GOOD, "client-ca.crt", "nonsense"),
+            "client-ca.crt contains"),
+        Arguments.of(
+            UserCertificateValidator.INCOMPLETE,
+            with(GOOD, "client-ca.crt", Pem.of(GOOD.authorities())),
+            "could act as members"),
+        Arguments.of(
             UserCertificateValidator.INCOMPLETE, with(GOOD, "tls.key", ""), "lacks tls.key"),
         Arguments.of(UserCertificateValidator.INCOMPLETE, with(GOOD, "ca.crt", ""), "lacks ca.crt"),
         Arguments.of(UserCertificateValidator.INCOMPLETE, with(GOOD, "tls.crt", "nonsense"), "PEM"),
@@ -55,7 +85,9 @@ class UserCertificateValidatorTest {
             with(GOOD, "tls.key", other.texts().getOrDefault("tls.key", "")),
             "update tls.crt and tls.key together"),
         Arguments.of(
-            UserCertificateValidator.EXPIRED, old.texts(), "expired on 2026-02-28: renew it"),
+            UserCertificateValidator.EXPIRED,
+            old.texts(),
+            "tls.crt expired at 2026-02-28T10:00:00Z: renew it"),
         Arguments.of(
             UserCertificateValidator.NOT_YET_VALID,
             early.texts(),
@@ -63,7 +95,7 @@ class UserCertificateValidatorTest {
         Arguments.of(
             UserCertificateValidator.FOREIGN,
             with(GOOD, "ca.crt", other.texts().getOrDefault("ca.crt", "")),
-            "not signed by any CA in its ca.crt"),
+            "put its CA into ca.crt"),
         Arguments.of(
             UserCertificateValidator.NAMES,
             narrow.texts(),

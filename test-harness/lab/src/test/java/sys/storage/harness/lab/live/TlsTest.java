@@ -133,11 +133,11 @@ class TlsTest {
     return List.of(
         new Fault(
             "CertificateExpired",
-            "expired on",
+            "tls.crt expired at",
             authority.sign(cluster, Instant.now().minus(Duration.ofDays(100)))),
         new Fault(
             "CertificateOfForeignAuthority",
-            "not signed by any CA in its ca.crt",
+            "put its CA into ca.crt",
             with(good, "ca.crt", foreign.getOrDefault("ca.crt", ""))),
         new Fault(
             "CertificateNamesMissing",
@@ -145,11 +145,11 @@ class TlsTest {
             authority.sign("another", Instant.now())),
         new Fault(
             "CertificateIncomplete",
-            "cannot be read",
+            "tls.crt contains no complete certificate",
             with(good, "tls.crt", certificate.substring(0, certificate.length() / 2))),
         new Fault(
             "CertificateIncomplete",
-            "does not match its certificate",
+            "tls.key does not match the first certificate",
             with(good, "tls.key", foreign.getOrDefault("tls.key", ""))));
   }
 

@@ -1,0 +1,41 @@
+package sys.storage.raftcluster.operator.tls;
+
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import sys.storage.raft.client.tls.MemberCredentials;
+import sys.storage.raft.client.tls.UnusableFileException;
+
+/**
+ * Remembers the files that have passed {@link MemberCredentials#check}. That check includes a TLS
+ * handshake, which is too costly for each pass of the operator. Thread-safe.
+ */
+final class CredentialsCache {
+
+  private static final int MOST = 200;
+
+  private static final Map<Map<String, String>, MemberCredentials> PASSED =
+      new ConcurrentHashMap<>();
+
+  private CredentialsCache() {}
+
+  static MemberCredentials check(Map<String, String> files, Instant now)
+      throws UnusableFileException {
+    MemberCredentials known = PASSED.get(files);
+    if (known != null && known.chain().stream().allMatch(it -> isValid(it, now))) {
+      return known;
+    }
+    MemberCredentials checked = MemberCredentials.check(files, now);
+    if (PASSED.size() >= MOST) {
+      PASSED.clear();
+    }
+    PASSED.put(Map.copyOf(files), checked);
+    return checked;
+  }
+
+  private static boolean isValid(X509Certificate certificate, Instant now) {
+    return !now.isBefore(certificate.getNotBefore().toInstant())
+        && now.isBefore(certificate.getNotAfter().toInstant());
+  }
+}
