@@ -49,7 +49,7 @@ public final class LocalDisk implements Disk {
     }
     if (!Files.isDirectory(absolute)) {
       createDirectories(parent);
-      Files.createDirectory(absolute);
+      PrivateFiles.createDirectories(absolute);
       syncDirectory(parent);
     } else if (Files.isReadable(parent)) {
       // The process that created the directory may have been killed before it synced the parent. If
@@ -72,7 +72,7 @@ public final class LocalDisk implements Disk {
 
   @Override
   public DiskFile create(Path file) throws IOException {
-    return ChannelFile.of(file, FileChannel.open(file, CREATE_NEW, READ, WRITE));
+    return ChannelFile.of(file, PrivateFiles.open(file, CREATE_NEW, READ, WRITE));
   }
 
   @Override
@@ -112,7 +112,7 @@ public final class LocalDisk implements Disk {
   @Override
   @SuppressWarnings("try") // The returned channel holds the lock until it is closed.
   public Closeable lock(Path file) throws IOException {
-    FileChannel channel = FileChannel.open(file, CREATE, WRITE);
+    FileChannel channel = PrivateFiles.open(file, CREATE, WRITE);
     try {
       FileLock lock = channel.tryLock();
       if (lock != null) {

@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus.Diverged;
+import sys.storage.raft.node.disk.PrivateFiles;
+import sys.storage.raft.node.memory.Spool;
 import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.DivergedWrites;
 import sys.storage.raft.node.state.StandbyStorage;
@@ -160,6 +162,6 @@ public final class StandbyFiles implements StandbyStorage {
   @Override
   public Spool newSpool() throws IOException {
     Path file = directory.resolve("arriving-snapshot.tmp");
-    return new FileSpool(FileChannel.open(file, CREATE, READ, WRITE, DELETE_ON_CLOSE));
+    return new FileSpool(PrivateFiles.open(file, CREATE, READ, WRITE, DELETE_ON_CLOSE));
   }
 }

@@ -14,6 +14,7 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.node.admin.AdminErrorMapper;
 import sys.storage.raft.node.disk.DiskTrouble;
+import sys.storage.raft.node.disk.PrivateFiles;
 import sys.storage.raft.node.export.BackupSnapshotTaker;
 import sys.storage.raft.node.export.ExportedSnapshot;
 import sys.storage.raft.node.export.SnapshotOffer;
@@ -111,7 +112,7 @@ public final class BackupRoutes {
     long offset = AdminParameters.number(ctx, "offset");
     byte[] part = RequestBodyReader.read(ctx, PART_BYTES);
     try (FileChannel file =
-        FileChannel.open(
+        PrivateFiles.open(
             node.arrivingBackup(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (offset > file.size()) {
         throw ProblemException.conflict(

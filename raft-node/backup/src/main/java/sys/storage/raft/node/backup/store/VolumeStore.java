@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.disk.DiskTrouble;
+import sys.storage.raft.node.disk.PrivateFiles;
 
 /** Stores backups in a directory, usually on a mounted volume. */
 public final class VolumeStore implements BackupStore {
@@ -69,12 +71,12 @@ public final class VolumeStore implements BackupStore {
     Path path = root.resolve(name);
     return told(
         () -> {
-          Files.createDirectories(path.getParent());
+          PrivateFiles.createDirectories(Objects.requireNonNull(path.getParent()));
           Path partial = path.resolveSibling(path.getFileName() + PARTIAL);
           return new FileUpload(
               path,
               partial,
-              FileChannel.open(
+              PrivateFiles.open(
                   partial,
                   StandardOpenOption.CREATE,
                   StandardOpenOption.WRITE,
