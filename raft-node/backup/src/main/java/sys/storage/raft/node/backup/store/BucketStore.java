@@ -1,5 +1,6 @@
 package sys.storage.raft.node.backup.store;
 
+import com.google.common.base.Throwables;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -65,7 +66,8 @@ public final class BucketStore implements BackupStore {
    * @throws StoreException when there are no credentials
    */
   public static BucketStore open(Options options, Duration silence) throws StoreException {
-    return new BucketStore(options, Credentials.find(), silence);
+    return new BucketStore(
+        options, Credentials.find(options.region(), silence, System.getenv()), silence);
   }
 
   /**
@@ -87,7 +89,7 @@ public final class BucketStore implements BackupStore {
             // Many stores do not support the newer checksum algorithms.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-            .httpClientBuilder(BucketConnections.of(options, silence));
+            .httpClient(BucketConnections.of(options.authority(), silence, System.getenv()));
     options.endpoint().ifPresent(it -> builder.endpointOverride(it).forcePathStyle(true));
     this.s3 = builder.build();
   }
@@ -96,6 +98,11 @@ public final class BucketStore implements BackupStore {
   private <T> T told(Supplier<T> call) throws StoreException {
     try {
       return call.get();
+    } catch (Credentials.UnavailableException e) {
+      throw new StoreException(
+          "the token service (STS) gave no credentials for %s: %s. Check the role, and HTTPS_PROXY if a proxy is needed"
+              .formatted(describe(), Throwables.getRootCause(e)),
+          e);
     } catch (S3Exception e) {
       var details = e.awsErrorDetails();
       String words =

@@ -1,10 +1,19 @@
 package sys.storage.raft.node.backup.store;
 
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sts.StsClient;
+import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 
 /**
  * Finds the credentials for the store: the keys from a Secret, or the pod's workload identity. The
@@ -14,16 +23,19 @@ final class Credentials {
 
   private static final String KEY = "AWS_ACCESS_KEY_ID";
 
+  private static final String TOKEN_FILE = "AWS_WEB_IDENTITY_TOKEN_FILE";
+
   private Credentials() {}
 
-  static AwsCredentialsProvider find() throws StoreException {
-    if (isSet(KEY)) {
+  static AwsCredentialsProvider find(
+      String region, Duration silence, Map<String, String> environment) throws StoreException {
+    if (isSet(environment, KEY)) {
       return EnvironmentVariableCredentialsProvider.create();
     }
-    if (isSet("AWS_WEB_IDENTITY_TOKEN_FILE")) {
-      return WebIdentityTokenFileCredentialsProvider.create();
+    if (isSet(environment, TOKEN_FILE)) {
+      return webIdentity(region, silence, environment);
     }
-    if (isSet("AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
+    if (isSet(environment, "AWS_CONTAINER_CREDENTIALS_FULL_URI")) {
       return ContainerCredentialsProvider.create();
     }
     throw new StoreException(
@@ -32,8 +44,42 @@ final class Credentials {
         new NoSuchElementException(KEY));
   }
 
-  private static boolean isSet(String variable) {
-    String value = System.getenv(variable);
-    return value != null && !value.isEmpty();
+  /** The SDK's default provider would build a client that ignores {@code HTTPS_PROXY}. */
+  private static AwsCredentialsProvider webIdentity(
+      String region, Duration silence, Map<String, String> environment) throws StoreException {
+    StsClient sts =
+        StsClient.builder()
+            .region(
+                Region.of(
+                    isSet(environment, "AWS_REGION") ? environment.get("AWS_REGION") : region))
+            .credentialsProvider(AnonymousCredentialsProvider.create())
+            .httpClient(BucketConnections.of(Optional.empty(), silence, environment))
+            .build();
+    var provider =
+        StsWebIdentityTokenFileCredentialsProvider.builder()
+            .stsClient(sts)
+            .roleArn(environment.get("AWS_ROLE_ARN"))
+            .webIdentityTokenFile(Path.of(environment.getOrDefault(TOKEN_FILE, "")))
+            .build();
+    return () -> {
+      try {
+        return provider.resolveCredentials();
+      } catch (SdkException | UncheckedIOException | IllegalStateException e) {
+        throw new UnavailableException(e);
+      }
+    };
+  }
+
+  private static boolean isSet(Map<String, String> environment, String variable) {
+    return !environment.getOrDefault(variable, "").isEmpty();
+  }
+
+  /** The token service has failed, and the bucket was not asked. */
+  static final class UnavailableException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private UnavailableException(RuntimeException cause) {
+      super(cause);
+    }
   }
 }
