@@ -70,6 +70,7 @@ import sys.storage.raft.node.telemetry.UnsafeModeWarningLogger;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.transport.CopiedMemberGuard;
 import sys.storage.raft.node.transport.PeerAddresses;
+import sys.storage.raft.node.transport.PeerSecretRequirement;
 import sys.storage.raft.node.transport.PeerTransport;
 
 /** Creates, connects and owns all components of a member's process. */
@@ -83,6 +84,7 @@ public final class NodeProcess implements AutoCloseable {
   private final KeyValueState state;
   private final Store store;
   private final PeerTransport transport;
+  private final PeerSecretRequirement peerSecret;
   private final Optional<MemberFaultInjector> faults;
   private final NodeHttpClient calls;
   private final StateDivergenceDetector comparison;
@@ -102,6 +104,7 @@ public final class NodeProcess implements AutoCloseable {
       KeyValueState state,
       Store store,
       PeerTransport transport,
+      PeerSecretRequirement peerSecret,
       Optional<MemberFaultInjector> faults,
       NodeHttpClient calls,
       StateDivergenceDetector comparison,
@@ -119,6 +122,7 @@ public final class NodeProcess implements AutoCloseable {
     this.state = state;
     this.store = store;
     this.transport = transport;
+    this.peerSecret = peerSecret;
     this.faults = faults;
     this.calls = calls;
     this.comparison = comparison;
@@ -184,8 +188,13 @@ public final class NodeProcess implements AutoCloseable {
         new KeyValueState(
             options.state(), standbyFiles, HistoryPins.Limits.of(options.stateBytes()));
     var metrics = new NodeMetrics(node, state, options.safetyMode());
-    MemoryAccount account = MemoryAccount.ofThisProcess();
+    MemoryAccount account = MemoryAccount.ofThisProcess(directory.root());
     MemoryMetrics.register(metrics.registry(), account);
+    var authenticator = new AdminAuthenticator(settings.adminSecrets());
+    var peerSecret =
+        new PeerSecretRequirement(
+            directory, settings.adminSecrets().isPresent(), authenticator::secrets);
+    metrics.watchPeerSecret(peerSecret::isInEffect);
     Consumer<Message> receive = node::receive;
     // The store sends through the transport, and answers the requests that the transport receives.
     var answering = new CompletableFuture<Store>();
@@ -194,6 +203,7 @@ public final class NodeProcess implements AutoCloseable {
             addresses,
             node.self(),
             CopiedMemberGuard.of(node),
+            peerSecret.authenticator(),
             options.core().electionTimeoutNanos(),
             tls,
             account,
@@ -216,9 +226,10 @@ public final class NodeProcess implements AutoCloseable {
     var violations = new SafetyViolations();
     metrics.watch(violations);
     var calls = new NodeHttpClient(tls);
-    var authenticator = new AdminAuthenticator(settings.adminSecrets());
+
     RefusedFileMetrics.registerAdminSecrets(metrics.registry(), authenticator::problem);
     tls.ifPresent(it -> RefusedFileMetrics.registerTls(metrics.registry(), it::problem));
+
     var reports = new PeerAdminClient(addresses, calls, authenticator);
     var levels =
         new FeatureLevelUpgrader(
@@ -305,6 +316,8 @@ public final class NodeProcess implements AutoCloseable {
             member -> addresses.admin(member).toString(),
             transport::reaches,
             view);
+    HttpPort peerPort = transport.listen(bind, settings.peerPort);
+    peerSecret.start(node, transport);
     return new NodeProcess(
         tls,
         authenticator,
@@ -312,13 +325,14 @@ public final class NodeProcess implements AutoCloseable {
         state,
         store,
         transport,
+        peerSecret,
         faults,
         calls,
         comparison,
         levels,
         standby,
         warning,
-        transport.listen(bind, settings.peerPort),
+        peerPort,
         new AdminPort(
             node,
             authenticator,
@@ -430,6 +444,7 @@ public final class NodeProcess implements AutoCloseable {
    */
   @Override
   public void close() throws IOException {
+    peerSecret.close();
     comparison.close();
     levels.close();
     standby.close();

@@ -43,17 +43,22 @@ public final class MemoryAccount {
    * @param patience how long a request waits for memory
    */
   public MemoryAccount(ProcessLimits limits, Path directory, Duration patience) {
+    this(limits, new SpoolFiles(directory, directory, limits), patience);
+  }
+
+  private MemoryAccount(ProcessLimits limits, SpoolFiles files, Duration patience) {
     this.limits = limits;
     for (Share share : Share.values()) {
       pools.put(share, new MemoryPool(share, share.bytesOf(limits), patience));
     }
-    this.files = new SpoolFiles(directory, limits.fileDescriptors());
+    this.files = files;
   }
 
   /** Creates the account for the limits and the temporary directory of this JVM. */
-  public static MemoryAccount ofThisProcess() {
-    Path directory = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
-    return new MemoryAccount(ProcessLimits.ofThisProcess(), directory, PATIENCE);
+  public static MemoryAccount ofThisProcess(Path dataDirectory) {
+    Path temporary = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
+    ProcessLimits limits = ProcessLimits.ofThisProcess();
+    return new MemoryAccount(limits, new SpoolFiles(dataDirectory, temporary, limits), PATIENCE);
   }
 
   public ProcessLimits limits() {

@@ -3,7 +3,6 @@ package sys.storage.raft.node.memory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -12,7 +11,7 @@ import sys.storage.raft.node.memory.MemoryPool.Reservation;
 /**
  * A FIFO buffer for bytes in transit between a member and a client or peer. The first bytes stay in
  * memory, as far as {@link Share#BUFFERS} has room. The rest go to a temporary file, so a slow
- * client costs only disk space, which is plentiful. No method waits for memory.
+ * client costs only disk space. No method waits for memory.
  *
  * <p>Not thread-safe, but the {@linkplain #toPayload payloads} of a spool may be used on any
  * thread.
@@ -44,7 +43,7 @@ public final class Spool implements AutoCloseable {
 
   private byte[] memory = NOTHING;
   private int inMemory;
-  private Optional<FileChannel> file = Optional.empty();
+  private Optional<SpoolFile> file = Optional.empty();
   private long written;
   private long read;
   private boolean closed;

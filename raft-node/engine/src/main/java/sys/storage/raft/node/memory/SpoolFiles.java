@@ -1,10 +1,7 @@
 package sys.storage.raft.node.memory;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -17,46 +14,45 @@ final class SpoolFiles {
 
   private static final long COMPLAINT_NANOS = 60_000_000_000L;
 
-  private final Path directory;
+  private final Path volume;
+  private final Path temporary;
+  private final long spareBytes;
   private final int most;
   private final Semaphore descriptors;
   private final AtomicLong lastComplaint = new AtomicLong(System.nanoTime() - COMPLAINT_NANOS);
 
   /**
-   * @param fileDescriptors the limit of the process. Spools use at most half of it, so that the
-   *     member can still open its log and its sockets
+   * @param volume a directory on the data volume
+   * @param temporary takes the files while the data volume has no room to spare
    */
-  SpoolFiles(Path directory, long fileDescriptors) {
-    this.directory = directory;
-    this.most = Math.clamp(fileDescriptors / 2, 1, Integer.MAX_VALUE);
+  SpoolFiles(Path volume, Path temporary, ProcessLimits limits) {
+    this.volume = volume;
+    this.temporary = temporary;
+    // Slow clients must never take the room of the log or of the next snapshot.
+    this.spareBytes = limits.spoolBytes() + 2 * limits.stateBytes();
+    // The other half of the descriptors is for the log and the sockets.
+    this.most = Math.clamp(limits.fileDescriptors() / 2, 1, Integer.MAX_VALUE);
     this.descriptors = new Semaphore(most);
   }
 
-  /**
-   * Opens a temporary file and unlinks it at once, so that no file is left behind even if the
-   * process crashes.
-   */
-  FileChannel open() throws IOException {
+  SpoolFile open() throws IOException {
     if (!descriptors.tryAcquire()) {
       throw new IOException("%d temporary files are open, which is the limit".formatted(most));
     }
     try {
-      Path path = Files.createTempFile(directory, "raft-node-", ".tmp");
-      try {
-        return FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
-      } finally {
-        Files.delete(path);
-      }
+      return volume.toFile().getUsableSpace() >= spareBytes
+          ? SpoolFile.plain(volume)
+          : SpoolFile.encrypted(temporary);
     } catch (IOException e) {
       descriptors.release();
       throw e;
     }
   }
 
-  void close(FileChannel file) {
+  void close(SpoolFile file) {
     descriptors.release();
     try {
-      file.close();
+      file.channel().close();
     } catch (IOException e) {
       log.debug("a temporary file could not be closed", e);
     }
@@ -69,9 +65,10 @@ final class SpoolFiles {
     if (now - last >= COMPLAINT_NANOS && lastComplaint.compareAndSet(last, now)) {
       log.warn(
           "responses to slow clients stay in memory, which may cause 503 for other clients, because"
-              + " no temporary file can be written in {}: {}. Give the member a writable directory"
+              + " no temporary file can be written in {} or {}: {}. Give the member a writable directory"
               + " with free space there",
-          directory,
+          volume,
+          temporary,
           e.toString());
     }
   }

@@ -46,11 +46,12 @@ public final class AdminAuthenticator implements AutoCloseable {
   }
 
   /** Returns the current secrets, which this member also uses to call other members. */
-  AdminSecrets secrets() {
+  public AdminSecrets secrets() {
     try {
       reload();
     } catch (UnusableFileException e) {
       // The watch reports the problem.
+
     }
     return known;
   }

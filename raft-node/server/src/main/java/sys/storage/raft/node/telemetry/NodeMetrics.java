@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
@@ -123,6 +124,12 @@ public final class NodeMetrics {
   /** Adds an action that registers meters before each scrape. Scrapes may run concurrently. */
   public void beforeScrape(Runnable action) {
     beforeScrape.add(action);
+  }
+
+  public void watchPeerSecret(BooleanSupplier required) {
+    Gauge.builder("raft.peer.secret.required", () -> required.getAsBoolean() ? 1 : 0)
+        .description("1 if the peer port accepts only members that know the admin secret")
+        .register(registry);
   }
 
   private Counter counter(String name, String description) {

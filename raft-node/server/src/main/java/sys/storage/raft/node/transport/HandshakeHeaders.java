@@ -38,5 +38,14 @@ final class HandshakeHeaders {
   /** A response header with the reason why the connection is refused. */
   static final String REFUSED = "X-Raft-Refused";
 
+  /** A request header; see {@link PeerAuthenticator.Handshake}. */
+  static final String NONCE = "X-Raft-Nonce";
+
+  /** Proves the admin secret. The listener sends its proof only in answer to a valid one. */
+  static final String PROOF = "X-Raft-Proof";
+
+  /** A response header that is present if the member refuses peers without a proof. */
+  static final String PROOF_REQUIRED = "X-Raft-Proof-Required";
+
   private HandshakeHeaders() {}
 }

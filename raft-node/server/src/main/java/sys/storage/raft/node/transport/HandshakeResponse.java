@@ -1,6 +1,7 @@
 package sys.storage.raft.node.transport;
 
 import com.google.common.primitives.Ints;
+import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.jetty.client.Request;
 import org.eclipse.jetty.client.Response;
@@ -14,6 +15,8 @@ final class HandshakeResponse implements JettyUpgradeListener {
   private volatile Optional<String> refusal = Optional.empty();
   private volatile int highestLevel;
   private volatile boolean notFound;
+  private volatile String proof = "";
+  private volatile boolean proofRequired;
 
   @Override
   public void onHandshakeResponse(Request request, Response response) {
@@ -23,6 +26,8 @@ final class HandshakeResponse implements JettyUpgradeListener {
         Optional.ofNullable(response.getHeaders().get(HandshakeHeaders.HIGHEST_LEVEL))
             .map(Ints::tryParse)
             .orElse(0);
+    proof = Objects.requireNonNullElse(response.getHeaders().get(HandshakeHeaders.PROOF), "");
+    proofRequired = response.getHeaders().contains(HandshakeHeaders.PROOF_REQUIRED);
     notFound = response.getStatus() == HttpStatus.NOT_FOUND_404;
   }
 
@@ -37,6 +42,13 @@ final class HandshakeResponse implements JettyUpgradeListener {
   /** Returns {@link HandshakeHeaders#HIGHEST_LEVEL}, or 0 if the peer has not sent it. */
   int highestLevel() {
     return highestLevel;
+  }
+
+  PeerProof proof(PeerAuthenticator authenticator, PeerAuthenticator.Handshake handshake) {
+    if (!authenticator.isProven(PeerAuthenticator.Side.LISTENER, handshake, proof)) {
+      return PeerProof.MISSING;
+    }
+    return proofRequired ? PeerProof.REQUIRED : PeerProof.GIVEN;
   }
 
   boolean isNotFound() {

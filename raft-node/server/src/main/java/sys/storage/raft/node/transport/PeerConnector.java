@@ -42,6 +42,7 @@ final class PeerConnector implements AutoCloseable {
   private final InboundPeerAddressCache seen;
   private final MemberId self;
   private final CopiedMemberGuard locationCheck;
+  private final PeerAuthenticator authenticator;
   private final long promisedNanos;
   private final String process = UUID.randomUUID().toString();
   private final Optional<NodeTls> tls;
@@ -59,12 +60,14 @@ final class PeerConnector implements AutoCloseable {
       InboundPeerAddressCache seen,
       MemberId self,
       CopiedMemberGuard locationCheck,
+      PeerAuthenticator authenticator,
       long promisedNanos,
       Optional<NodeTls> tls) {
     this.seen = seen;
     this.addresses = addresses;
     this.self = self;
     this.locationCheck = locationCheck;
+    this.authenticator = authenticator;
     this.promisedNanos = promisedNanos;
     this.tls = tls;
     this.client = client();
@@ -178,6 +181,12 @@ final class PeerConnector implements AutoCloseable {
     request.setHeader(HandshakeHeaders.PLACE, locationCheck.name());
     request.setHeader(HandshakeHeaders.PROCESS, process);
     request.setHeader(HandshakeHeaders.PROMISED, Long.toString(promisedNanos));
+    var handshake =
+        new PeerAuthenticator.Handshake(
+            clusterId.toString(), self.toString(), peer.toString(), UUID.randomUUID().toString());
+    request.setHeader(HandshakeHeaders.NONCE, handshake.nonce());
+    request.setHeader(
+        HandshakeHeaders.PROOF, authenticator.prove(PeerAuthenticator.Side.CALLER, handshake));
     Duration limit = tls.isPresent() ? TIMEOUT_OF_TLS : TIMEOUT;
     request.setTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
     var answer = new HandshakeResponse();
@@ -191,7 +200,18 @@ final class PeerConnector implements AutoCloseable {
         session.disconnect();
         throw new IOException(objection.get());
       }
-      return new Connection(address, session, pongs, answer.highestLevel());
+      var connection =
+          new Connection(
+              address,
+              session,
+              pongs,
+              answer.highestLevel(),
+              answer.proof(authenticator, handshake));
+      if (!connection.isAdmitted()) {
+        session.disconnect();
+        throw new IOException(PeerAuthenticator.REFUSAL);
+      }
+      return connection;
     } catch (ExecutionException e) {
       if (answer.isNotFound()) {
         throw new UnknownPathException(address, e);
@@ -224,16 +244,19 @@ final class PeerConnector implements AutoCloseable {
   }
 
   /** An open connection. Only one thread may send at a time. */
-  static final class Connection {
+  final class Connection {
 
     private final URI address;
     private final Session session;
     private final SessionWire wire;
     private final PongListener pongs;
     private final int highestLevel;
+    private final PeerProof proof;
     private long lastPingNanos = System.nanoTime();
 
-    private Connection(URI address, Session session, PongListener pongs, int highestLevel) {
+    private Connection(
+        URI address, Session session, PongListener pongs, int highestLevel, PeerProof proof) {
+      this.proof = proof;
       this.highestLevel = highestLevel;
       this.address = address;
       this.session = session;
@@ -252,6 +275,10 @@ final class PeerConnector implements AutoCloseable {
      * @param last whether this part ends the frame
      */
     void send(ByteBuffer part, boolean last, Callback written) {
+      if (!isAdmitted()) {
+        written.fail(new IOException(PeerAuthenticator.REFUSAL));
+        return;
+      }
       long now = System.nanoTime();
       if (now - lastPingNanos > PING_INTERVAL_NANOS) {
         long silenceNanos = pongs.pinged(now);
@@ -287,6 +314,14 @@ final class PeerConnector implements AutoCloseable {
     /** See {@link HandshakeResponse#highestLevel}. */
     int highestLevel() {
       return highestLevel;
+    }
+
+    PeerProof proof() {
+      return proof;
+    }
+
+    private boolean isAdmitted() {
+      return authenticator.admits(proof != PeerProof.MISSING);
     }
 
     boolean isOpen() {

@@ -50,8 +50,12 @@ final class PeerListener {
   /** Attribute of a connection: its {@link ForwardedRequestHandler.Connection}. */
   private static final String FORWARDING = "visitor";
 
+  /** Attribute of a connection: whether its caller has proved the admin secret. */
+  private static final String PROVEN = "proven";
+
   private final MemberId self;
   private final CopiedMemberGuard locationCheck;
+  private final PeerAuthenticator authenticator;
   private final DuplicateMemberDetector duplicates = new DuplicateMemberDetector();
   private final AtomicLong nextWarningNanos = new AtomicLong(System.nanoTime());
   private final PeerAddresses addresses;
@@ -64,6 +68,7 @@ final class PeerListener {
   PeerListener(
       MemberId self,
       CopiedMemberGuard locationCheck,
+      PeerAuthenticator authenticator,
       PeerAddresses addresses,
       InboundPeerAddressCache seen,
       Supplier<Optional<UUID>> clusterId,
@@ -72,6 +77,7 @@ final class PeerListener {
       ForwardedRequestHandler forwarded) {
     this.self = self;
     this.locationCheck = locationCheck;
+    this.authenticator = authenticator;
     this.addresses = addresses;
     this.seen = seen;
     this.clusterId = clusterId;
@@ -98,6 +104,9 @@ final class PeerListener {
           ws.onClose(connection -> duplicates.disconnected(caller(connection)));
           ws.onBinaryMessage(
               message -> {
+                if (closeIfUnproven(message)) {
+                  return;
+                }
                 DuplicateMemberDetector.Caller caller = caller(message);
                 caller.heard();
                 if (!receive(message.data(), caller.promisedNanos())) {
@@ -121,6 +130,9 @@ final class PeerListener {
                 .ifPresent(ForwardedRequestHandler.Connection::close));
     ws.onBinaryMessage(
         message -> {
+          if (closeIfUnproven(message)) {
+            return;
+          }
           try {
             Objects.requireNonNull(
                     message.<ForwardedRequestHandler.Connection>attribute(FORWARDING))
@@ -140,6 +152,40 @@ final class PeerListener {
 
   private static DuplicateMemberDetector.Caller caller(WsContext connection) {
     return Objects.requireNonNull(connection.<DuplicateMemberDetector.Caller>attribute(CALLER));
+  }
+
+  /** Ends a connection that was opened before the proof became required. */
+  private boolean closeIfUnproven(WsContext connection) {
+    boolean refused =
+        !authenticator.admits(Objects.requireNonNull(connection.<Boolean>attribute(PROVEN)));
+    if (refused) {
+      connection.session.disconnect();
+    }
+    return refused;
+  }
+
+  private void authenticate(Context ctx) {
+    var handshake =
+        new PeerAuthenticator.Handshake(
+            header(ctx, HandshakeHeaders.CLUSTER),
+            header(ctx, HandshakeHeaders.FROM),
+            header(ctx, HandshakeHeaders.TO),
+            header(ctx, HandshakeHeaders.NONCE));
+    boolean proven =
+        authenticator.isProven(
+            PeerAuthenticator.Side.CALLER, handshake, header(ctx, HandshakeHeaders.PROOF));
+    if (!authenticator.admits(proven)) {
+      warn(handshake.from(), ctx.req().getRemoteAddr(), PeerAuthenticator.REFUSAL);
+      throw refuse(ctx, PeerAuthenticator.REFUSAL);
+    }
+    ctx.attribute(PROVEN, proven);
+    if (proven) {
+      ctx.header(
+          HandshakeHeaders.PROOF, authenticator.prove(PeerAuthenticator.Side.LISTENER, handshake));
+    }
+    if (!authenticator.admits(false)) {
+      ctx.header(HandshakeHeaders.PROOF_REQUIRED, "true");
+    }
   }
 
   private void check(Context ctx) {
@@ -172,6 +218,7 @@ final class PeerListener {
                   why);
               throw refuse(ctx, why);
             });
+    authenticate(ctx);
     String from = header(ctx, HandshakeHeaders.FROM);
     String process = header(ctx, HandshakeHeaders.PROCESS);
     String address = ctx.req().getRemoteAddr();

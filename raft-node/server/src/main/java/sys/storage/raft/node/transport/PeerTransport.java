@@ -49,6 +49,7 @@ public final class PeerTransport implements AutoCloseable {
       PeerAddresses addresses,
       MemberId self,
       CopiedMemberGuard locationCheck,
+      PeerAuthenticator authenticator,
       long promisedNanos,
       Optional<NodeTls> tls,
       MemoryAccount account,
@@ -59,13 +60,22 @@ public final class PeerTransport implements AutoCloseable {
     this.tls = tls;
     this.account = account;
     var seen = new InboundPeerAddressCache();
-    this.connector = new PeerConnector(addresses, seen, self, locationCheck, promisedNanos, tls);
+    this.connector =
+        new PeerConnector(addresses, seen, self, locationCheck, authenticator, promisedNanos, tls);
     this.links = new PeerLinks(self, connector, counters, unreachable);
     var forwarded = new ForwardedRequestHandler(store, account);
     this.leader = new LeaderLink(connector, account);
     this.listener =
         new PeerListener(
-            self, locationCheck, addresses, seen, clusterId, counters, inbound, forwarded);
+            self,
+            locationCheck,
+            authenticator,
+            addresses,
+            seen,
+            clusterId,
+            counters,
+            inbound,
+            forwarded);
   }
 
   /** Opens the peer port. The caller must close the port before it closes this transport. */
@@ -97,6 +107,17 @@ public final class PeerTransport implements AutoCloseable {
   /** Whether there is a connection to the peer now. */
   public boolean reaches(MemberId peer) {
     return links.reaches(peer);
+  }
+
+  /** Opens a connection only for its handshake. Blocks for a few seconds at most. */
+  PeerProof askForProof(UUID clusterId, MemberId peer) throws InterruptedException {
+    try {
+      PeerConnector.Connection connection = connector.connect(clusterId, peer);
+      connection.close();
+      return connection.proof();
+    } catch (IOException _) {
+      return PeerProof.UNREACHABLE;
+    }
   }
 
   /** Returns the link that carries requests to the leader. */

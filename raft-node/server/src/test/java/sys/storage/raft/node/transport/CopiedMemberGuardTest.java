@@ -67,6 +67,7 @@ class CopiedMemberGuardTest {
             id,
             new CopiedMemberGuard(
                 Optional.of(place).filter(known -> !known.isEmpty()), allNameTheirs::get),
+            PeerAuthenticator.OPEN,
             300_000_000,
             Optional.empty(),
             TestAccounts.ordinary(),
@@ -140,6 +141,7 @@ class CopiedMemberGuardTest {
             new InboundPeerAddressCache(),
             a.id(),
             new CopiedMemberGuard(Optional.of("default"), allNameTheirs::get),
+            PeerAuthenticator.OPEN,
             300_000_000,
             Optional.empty());
     connector.start();
@@ -202,6 +204,7 @@ class CopiedMemberGuardTest {
             new InboundPeerAddressCache(),
             B,
             new CopiedMemberGuard(Optional.of("staging"), allNameTheirs::get),
+            PeerAuthenticator.OPEN,
             300_000_000,
             Optional.empty());
     connector.start();

@@ -47,6 +47,7 @@ class PeerLinksTest {
         new PeerPorts(this::port),
         member,
         new CopiedMemberGuard(Optional.empty(), () -> true),
+        PeerAuthenticator.OPEN,
         electionTimeoutNanos,
         Optional.empty(),
         TestAccounts.ordinary(),

@@ -79,6 +79,7 @@ class PeerTlsTest {
             new PeerPorts(this::port),
             id,
             new CopiedMemberGuard(Optional.empty(), () -> true),
+            PeerAuthenticator.OPEN,
             300_000_000,
             Optional.of(tls),
             TestAccounts.ordinary(),

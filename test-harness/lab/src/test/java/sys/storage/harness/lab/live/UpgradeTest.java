@@ -32,6 +32,7 @@ import sys.storage.harness.lab.laboratory.Programs;
 import sys.storage.harness.lab.load.StateReader;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.ReconfigStep;
+import sys.storage.raftcluster.operator.plan.Action;
 
 /** A cluster that an earlier release has made goes on under this one: {@code make test-upgrade}. */
 @Live
@@ -171,7 +172,7 @@ class UpgradeTest {
   }
 
   @Test
-  void leasesAndUsersWorkBetweenMembersOfBothReleases(Laboratory laboratory, Clusters clusters)
+  void leasesUsersAndTheSecretWorkDuringAndAfterAnUpgrade(Laboratory laboratory, Clusters clusters)
       throws IOException, InterruptedException {
     Process formerOperator = formerOperator(laboratory, clusters);
     TestCluster test = create("mixed", laboratory, clusters);
@@ -211,10 +212,47 @@ class UpgradeTest {
       useLeasesAndUsers(http, test.member("mixed-2"), test.member("mixed-0"));
       test.moveLeader("mixed-2");
       useLeasesAndUsers(http, test.member("mixed-0"), test.member("mixed-2"));
+      post(http, test.member("mixed-0"), "auth/user/add", "{'name':'root','password':'second'}");
+      post(http, test.member("mixed-0"), "auth/user/grant", "{'user':'root','role':'root'}");
+      post(http, test.member("mixed-0"), "auth/enable", "{}");
+      checkLogins(http, test);
     } finally {
       applyDefinition(laboratory, Path.of(System.getProperty("project.root", "../..")));
       laboratory.startOperator();
     }
+    upgrade(test, 3);
+    try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      checkLogins(http, test);
+      for (MemberView member : test.members()) {
+        var metrics = HttpRequest.newBuilder(uri(member, "/metrics")).build();
+        await("the secret on the peer port")
+            .atMost(ROLL_OUT)
+            .untilAsserted(
+                () ->
+                    assertThat(http.send(metrics, HttpResponse.BodyHandlers.ofString()).body())
+                        .containsPattern("(?m)^raft_peer_secret_required\\S* 1"));
+      }
+    }
+  }
+
+  /** Checks the passwords that a follower of each release has sent to a leader of the other. */
+  private static void checkLogins(HttpClient http, TestCluster test)
+      throws IOException, InterruptedException {
+    for (MemberView member : test.members()) {
+      for (String user : List.of("root", "mixed-0", "mixed-2")) {
+        assertThat(
+                post(
+                    http,
+                    member,
+                    "auth/authenticate",
+                    "{'name':'%s','password':'second'}".formatted(user)))
+            .contains("'token'");
+      }
+    }
+  }
+
+  private static URI uri(MemberView member, String path) {
+    return URI.create("http://%s:2379%s".formatted(member.pod().getStatus().getPodIP(), path));
   }
 
   private static void useLeasesAndUsers(HttpClient http, MemberView follower, MemberView leader)
@@ -233,16 +271,25 @@ class UpgradeTest {
     assertThat(post(http, leader, "auth/user/get", "{'name':'u'}")).contains("'roles':['reader']");
     post(http, follower, "auth/user/delete", "{'name':'u'}");
     post(http, follower, "auth/role/delete", "{'role':'reader'}");
+    post(
+        http,
+        follower,
+        "auth/user/add",
+        "{'name':'%s','password':'first'}".formatted(follower.name()));
+    post(
+        http,
+        follower,
+        "auth/user/changepw",
+        "{'name':'%s','password':'second'}".formatted(follower.name()));
   }
 
   /** Calls the JSON gateway. Request and response are written with single quotes. */
   private static String post(HttpClient http, MemberView member, String path, String json)
       throws IOException, InterruptedException {
-    URI uri =
-        URI.create("http://%s:2379/v3/%s".formatted(member.pod().getStatus().getPodIP(), path));
+
     HttpResponse<String> response =
         http.send(
-            HttpRequest.newBuilder(uri)
+            HttpRequest.newBuilder(uri(member, "/v3/" + path))
                 .timeout(Duration.ofMinutes(1))
                 .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
                 .build(),
