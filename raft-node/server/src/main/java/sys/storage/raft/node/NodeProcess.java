@@ -42,6 +42,7 @@ import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.jetty.NodeHttpClient;
 import sys.storage.raft.node.lease.StoredLeases;
+import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberDependencies;
 import sys.storage.raft.node.member.MemberListener;
@@ -58,7 +59,6 @@ import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standbylink.StandbyLink;
 import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.MemoryMetrics;
 import sys.storage.raft.node.telemetry.NodeMetrics;
@@ -290,7 +290,7 @@ public final class NodeProcess implements AutoCloseable {
     String bind = settings.bindAddress;
     var clientLog = new ClientLog();
     // The ports share this object, so that the process verifies only one password at a time.
-    var passwords = new Passwords();
+    var passwords = new Passwords(clientLog, metrics.registry());
     var drain = new ShutdownDrain();
     var apiPort =
         new ApiPort(

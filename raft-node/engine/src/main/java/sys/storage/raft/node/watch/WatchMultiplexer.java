@@ -25,6 +25,7 @@ import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangeIndex;
 import sys.storage.raft.node.state.SkippedRevisions;
+import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 
@@ -57,6 +58,9 @@ public final class WatchMultiplexer implements AutoCloseable {
   /** The next revision to deliver to the watches that have caught up. */
   private long next;
 
+  /** The users and roles against which all watches were last checked. */
+  private volatile PermissionChecker checkedRights;
+
   private record Registration(
       Watcher watcher, RangeIndex.Node<Watcher> node, Runnable unsubscribe) {}
 
@@ -75,6 +79,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     this.subscription = state.subscribe(wake);
     this.state = state;
     this.client = client;
+    this.checkedRights = state.rights();
     this.largeRevisions = largeRevisions;
     this.account = account;
     this.memory = account.newReservation(Share.CONNECTIONS);
@@ -147,8 +152,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     // events.
     long start =
         afterSkip(Math.max(1, request.getStartRevision() - EtcdRangeReader.FIRST_REVISION));
-    // As in etcd, permission is checked only when a watch is created. The watch continues even if
-    // its user later loses the permission.
+
     Optional<String> refusal = client.refusal(Watcher.key(request), request.getRangeEnd());
     if (refusal.isPresent()) {
       refuse(refusal.get());
@@ -214,6 +218,35 @@ public final class WatchMultiplexer implements AutoCloseable {
     return removed != null;
   }
 
+  /** Whether users or roles have changed, so that {@link #follow} is due. Thread-safe. */
+  public boolean needsPermissionCheck() {
+    return !checkedRights.equals(state.rights());
+  }
+
+  /**
+   * Cancels the watches whose keys the client may not read. This runs between reading events and
+   * sending them, so no event from after a revocation is sent.
+   */
+  private void cancelForbidden() {
+    if (!needsPermissionCheck()) {
+      return;
+    }
+    checkedRights = state.rights();
+    for (Watcher watcher : all()) {
+      Optional<String> refusal = watcher.refusalBy(client);
+      if (refusal.isPresent()) {
+        client.requireLogin();
+        var unused = remove(watcher.id());
+        client.send(
+            response(watcher.id()).setCanceled(true).setCancelReason(refusal.get()).build());
+      }
+    }
+  }
+
+  private boolean isOpen(Watcher watcher) {
+    return watchers.containsKey(watcher.id());
+  }
+
   private List<Watcher> all() {
     return watchers.values().stream().map(Registration::watcher).toList();
   }
@@ -224,7 +257,7 @@ public final class WatchMultiplexer implements AutoCloseable {
 
   /** Sends a watch the past events that it needs to catch up with the other watches. */
   private void catchUp(Watcher watcher, Pin kept) throws InterruptedException {
-    while (watcher.next() < next && !client.isGone()) {
+    while (watcher.next() < next && isOpen(watcher) && !client.isGone()) {
       client.awaitReady();
       Batch batch = read(watcher.selection(Long.MAX_VALUE), watcher.next(), kept);
       if (batch.kind() == Kind.SMALL) {
@@ -237,7 +270,9 @@ public final class WatchMultiplexer implements AutoCloseable {
   }
 
   private void cancelCompacted(Watcher watcher, long oldest) {
-    var unused = remove(watcher.id());
+    if (!remove(watcher.id())) {
+      return;
+    }
     client.send(
         response(watcher.id())
             .setCanceled(true)
@@ -252,6 +287,7 @@ public final class WatchMultiplexer implements AutoCloseable {
   /** Sends new events to all watches, and then pauses the stream. */
   public void follow() throws InterruptedException {
     resume();
+    cancelForbidden();
     do {
       while (next <= state.revision() && !watchers.isEmpty() && !client.isGone()) {
         client.awaitReady();
@@ -354,7 +390,8 @@ public final class WatchMultiplexer implements AutoCloseable {
         response.addEvents(watcher.selection(change.revision()).event(change));
       }
     }
-    if (response.getEventsCount() > 0) {
+    cancelForbidden();
+    if (response.getEventsCount() > 0 && isOpen(watcher)) {
       client.send(response.build());
     }
     watcher.seenUpTo(batch.next() - 1);
@@ -377,7 +414,8 @@ public final class WatchMultiplexer implements AutoCloseable {
   private void send(Watcher watcher, LargeRevisions.Events events, long revision)
       throws InterruptedException {
     int responses = events.responses(watcher.takesFragments());
-    for (int i = 0; i < responses; i++) {
+    cancelForbidden();
+    for (int i = 0; i < responses && isOpen(watcher); i++) {
       try (Payload part = events.response(i, watcher.takesFragments())) {
         client.send(response(watcher.id(), revision).setFragment(i + 1 < responses).build(), part);
       }

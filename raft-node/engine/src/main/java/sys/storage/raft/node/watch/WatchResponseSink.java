@@ -40,4 +40,7 @@ public interface WatchResponseSink {
 
   /** Returns the reason why the client may not watch these keys, or empty if it may. */
   Optional<String> refusal(ByteString key, ByteString rangeEnd);
+
+  /** Ends the stream with an unchecked exception if the client has to log in again. */
+  default void requireLogin() {}
 }

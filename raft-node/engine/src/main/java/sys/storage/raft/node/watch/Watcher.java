@@ -15,6 +15,9 @@ final class Watcher {
 
   private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
+  /** The etcd API's range end for a range without an upper bound. */
+  private static final ByteString NO_END = ByteString.copyFrom(new byte[1]);
+
   /** The heap for the objects of a watch, besides its keys. */
   private static final int OBJECT_BYTES = 480;
 
@@ -60,6 +63,13 @@ final class Watcher {
 
   KeyRange range() {
     return selection.range();
+  }
+
+  /** Returns why the client may not read this watch's keys, or empty if it may. */
+  Optional<String> refusalBy(WatchResponseSink client) {
+    return client.refusal(
+        ByteString.copyFrom(range().from().orElseThrow().bytes()),
+        range().to().map(end -> ByteString.copyFrom(end.bytes())).orElse(NO_END));
   }
 
   /** Returns the heap that this watch takes. */

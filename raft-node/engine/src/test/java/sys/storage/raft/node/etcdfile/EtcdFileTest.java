@@ -19,7 +19,7 @@ import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.ImportedState;
 import sys.storage.raft.node.state.auth.Accounts;
-import sys.storage.raft.node.state.auth.Passwords;
+import sys.storage.raft.node.state.auth.PasswordHashes;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
@@ -61,10 +61,10 @@ class EtcdFileTest {
       assertThat(accounts.users())
           .hasEntrySatisfying("machine", user -> assertThat(user.passwordHash()).isEmpty());
 
-      var passwords = new Passwords();
-      var alice = passwords.check(accounts, "alice", "secret");
-      assertThatThrownBy(() -> passwords.check(accounts, "alice", "wrong"))
-          .isInstanceOf(EtcdFailure.class);
+      String hash = accounts.passwordHash("alice").orElseThrow();
+      assertThat(PasswordHashes.matches(hash, "secret")).isTrue();
+      assertThat(PasswordHashes.matches(hash, "wrong")).isFalse();
+      var alice = accounts.caller("alice");
       var rights = new PermissionChecker(accounts);
       rights.require(
           PermissionChecker.Use.READ, alice, ByteString.copyFromUtf8("many/1"), ByteString.EMPTY);

@@ -103,15 +103,11 @@ final class WatchRoute {
                     + " revision is %d")
                 .formatted(wanted.getAsLong(), state.firstWatched()));
       }
-      watch(
-          ctx,
-          prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL),
-          pin,
-          wanted.orElse(pin.revision()));
+      watch(ctx, prefix, pin, wanted.orElse(pin.revision()));
     }
   }
 
-  private void watch(Context ctx, KeyRange range, Pin pin, long from) {
+  private void watch(Context ctx, Optional<Key> prefix, Pin pin, long from) {
     InetAddress client = InetAddress.ofLiteral(ctx.req().getRemoteAddr());
     Optional<ClientQuota.Limit> reached = quota.take(client);
     if (reached.isPresent()) {
@@ -121,7 +117,9 @@ final class WatchRoute {
     try (Reservation memory = account.newReservation(Share.RESPONSES)) {
       OutputStream out = ServerSentEvents.begin(ctx);
       if (!HeadAsGetHandler.isHead(ctx)) {
-        new Feed(range, pin, from, out, memory).follow(SpooledResponse.of(ctx));
+        KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
+        Runnable requireRead = () -> RequestAuth.of(ctx).requireRead(ctx, prefix);
+        new Feed(range, requireRead, pin, from, out, memory).follow(SpooledResponse.of(ctx));
       }
     } catch (IOException | MemoryExhaustedException e) {
       // Either the client disconnected, which is how a watch normally ends, or the member has no
@@ -154,6 +152,7 @@ final class WatchRoute {
 
     private final KeyValueState state = router.state();
     private final KeyRange range;
+    private final Runnable requireRead;
     private final OutputStream out;
     private final Reservation memory;
     private final Pin pin;
@@ -162,8 +161,15 @@ final class WatchRoute {
     /** The last event so far. It is held back until it is known whether it ends its revision. */
     private Optional<ChangeEvent> last = Optional.empty();
 
-    private Feed(KeyRange range, Pin pin, long from, OutputStream out, Reservation memory) {
+    private Feed(
+        KeyRange range,
+        Runnable requireRead,
+        Pin pin,
+        long from,
+        OutputStream out,
+        Reservation memory) {
       this.range = range;
+      this.requireRead = requireRead;
       this.pin = pin;
       this.next = ChangePosition.startOf(from);
       this.out = out;
@@ -174,6 +180,9 @@ final class WatchRoute {
       int quietLooks = 0;
       while (!closed) {
         if (!state.awaitRevision(next.revision(), LOOK_INTERVAL)) {
+          if (endIfForbidden()) {
+            return;
+          }
           if (++quietLooks % LOOKS_PER_PROGRESS == 0) {
             long revision = Math.min(next.revision() - 1, state.revision());
             ServerSentEvents.write(
@@ -194,11 +203,32 @@ final class WatchRoute {
       }
     }
 
-    /** Writes the next events, or returns false if they have been compacted. */
+    /** Writes a last event and returns true if the user may not read the keys any more. */
+    private boolean endIfForbidden() throws IOException {
+      try {
+        requireRead.run();
+        return false;
+      } catch (ProblemException refused) {
+        Problem problem = refused.problem();
+        ServerSentEvents.write(
+            out,
+            "refused",
+            Optional.empty(),
+            Map.of("status", problem.status(), "detail", problem.detail()));
+        out.flush();
+        return true;
+      }
+    }
+
+    /** Writes the next events, or returns false if they are compacted or forbidden. */
     private boolean writeBatch() throws IOException {
       ChangesResult read =
           memory.read(
               () -> state.changes(range, next, MAX_CHUNK_BYTES, false, pin), ChangesResult::bytes);
+      // The check follows the read, so no event from after a revocation is sent.
+      if (endIfForbidden()) {
+        return false;
+      }
       switch (read) {
         case ChangesResult.Events(List<ChangeEvent> events, ChangePosition following) -> {
           for (ChangeEvent event : events) {

@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import sys.storage.raft.etcd.api.AuthDisableRequest;
 import sys.storage.raft.etcd.api.AuthDisableResponse;
@@ -44,13 +45,12 @@ import sys.storage.raft.etcd.api.AuthUserRevokeRoleResponse;
 import sys.storage.raft.etcd.api.AuthenticateRequest;
 import sys.storage.raft.etcd.api.AuthenticateResponse;
 import sys.storage.raft.etcd.api.Permission;
+import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Accounts;
-import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.User;
-import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -72,7 +72,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   private final CommandSubmitter commands;
   private final LinearizableQueryExecutor queries;
   private final CallerAuthenticator authenticator;
-  private final Passwords passwords;
+  private final CallPasswords passwords;
   private final SecureRandom random = new SecureRandom();
 
   AuthService(
@@ -85,7 +85,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     this.commands = commands;
     this.queries = queries;
     this.authenticator = authenticator;
-    this.passwords = passwords;
+    this.passwords = new CallPasswords(state, authenticator, passwords);
   }
 
   /** Replicates a change to users or roles through the log. */
@@ -121,39 +121,35 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         AuthDisableResponse.parser());
   }
 
-  /**
-   * Hashes a password and passes the hash to {@code then}. Hashing is slow, so it runs on another
-   * thread.
-   *
-   * @param hashed the hash that the forwarding member computed, if the call was forwarded
-   */
-  private void hash(String password, String hashed, StreamObserver<?> out, Consumer<String> then) {
-    if (CallHeadersInterceptor.isForwarded()) {
-      then.accept(hashed);
-      return;
+  @FunctionalInterface
+  private interface PendingHash {
+    CompletableFuture<String> start() throws EtcdFailure;
+  }
+
+  /** Passes a password's hash to {@code then}, in the context of the call. */
+  private static void withHash(PendingHash pending, StreamObserver<?> out, Consumer<String> then) {
+    try {
+      var _ =
+          pending
+              .start()
+              .thenAcceptAsync(then, BlockingCallRunner.threads())
+              .whenComplete(
+                  (_, failure) -> {
+                    if (failure != null) {
+                      out.onError(EtcdErrors.of(failure));
+                    }
+                  });
+    } catch (EtcdFailure refused) {
+      out.onError(EtcdErrors.of(refused));
     }
-    BlockingCallRunner.threads()
-        .execute(
-            () -> {
-              try {
-                then.accept(passwords.hash(password));
-              } catch (EtcdFailure refused) {
-                out.onError(EtcdErrors.of(refused));
-              }
-            });
   }
 
   @Override
   public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> out) {
-    if (request.getOptions().getNoPassword()) {
-      add(request.toBuilder().clearPassword().clearHashedPassword().build(), out);
-    } else {
-      hash(
-          request.getPassword(),
-          request.getHashedPassword(),
-          out,
-          hash -> add(request.toBuilder().clearPassword().setHashedPassword(hash).build(), out));
-    }
+    withHash(
+        () -> passwords.hashOf(request),
+        out,
+        hash -> add(request.toBuilder().clearPassword().setHashedPassword(hash).build(), out));
   }
 
   private void add(AuthUserAddRequest user, StreamObserver<AuthUserAddResponse> out) {
@@ -163,9 +159,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void userChangePassword(
       AuthUserChangePasswordRequest request, StreamObserver<AuthUserChangePasswordResponse> out) {
-    hash(
-        request.getPassword(),
-        request.getHashedPassword(),
+    withHash(
+        () -> passwords.hashOf(request),
         out,
         hash ->
             change(
@@ -298,18 +293,23 @@ final class AuthService extends AuthGrpc.AuthImplBase {
    */
   @Override
   public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> out) {
-    look(
-        AuthGrpc.getAuthenticateMethod(),
-        request,
-        out,
-        (member, asked, rights) -> {
-          Accounts accounts = rights.accounts();
-          Caller user = passwords.check(accounts, asked.getName(), asked.getPassword());
-          return AuthenticateResponse.newBuilder()
-              .setHeader(ResponseHeaders.of(member))
-              .setToken(authenticator.token(accounts, user))
-              .build();
-        });
+    EtcdRequestRouter.respond(
+        queries.askAsync(
+            AuthGrpc.getAuthenticateMethod(), request, member -> logIn(member, request)),
+        out);
+  }
+
+  private CompletableFuture<AuthenticateResponse> logIn(
+      MemberView member, AuthenticateRequest request) {
+    Accounts accounts = state.rights().accounts();
+    return passwords
+        .check(accounts, request)
+        .thenApply(
+            user ->
+                AuthenticateResponse.newBuilder()
+                    .setHeader(ResponseHeaders.of(member))
+                    .setToken(authenticator.token(accounts, user))
+                    .build());
   }
 
   @Override

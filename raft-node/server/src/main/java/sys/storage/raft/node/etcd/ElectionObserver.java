@@ -8,6 +8,8 @@ import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
  * Streams the leader of an election, each value that the leader proclaims, and each later leader.
@@ -17,6 +19,7 @@ final class ElectionObserver implements BlockingCallRunner.Work {
 
   private final KeyValueState state;
   private final QueueKeys keys;
+  private final CallerAuthenticator authenticator;
   private final ByteString name;
   private final FlowControlledSender<LeaderResponse> out;
   private final CallWaiter waiter;
@@ -30,11 +33,13 @@ final class ElectionObserver implements BlockingCallRunner.Work {
   ElectionObserver(
       KeyValueState state,
       QueueKeys keys,
+      CallerAuthenticator authenticator,
       ByteString name,
       FlowControlledSender<LeaderResponse> out,
       CallWaiter waiter) {
     this.state = state;
     this.keys = keys;
+    this.authenticator = authenticator;
     this.name = name;
     this.out = out;
     this.waiter = waiter;
@@ -79,9 +84,21 @@ final class ElectionObserver implements BlockingCallRunner.Work {
       return false;
     }
     KeyValue entry = EtcdRangeReader.message(written.keyValue());
+    requireRead(entry.getKey());
     header = header.toBuilder().setRevision(entry.getModRevision()).build();
     tell(entry);
     return true;
+  }
+
+  /** The user may have lost the permission since the stream began. */
+  private void requireRead(ByteString key) {
+    try {
+      state
+          .rights()
+          .require(PermissionChecker.Use.READ, authenticator.caller(), key, ByteString.EMPTY);
+    } catch (EtcdFailure refused) {
+      throw EtcdErrors.of(refused);
+    }
   }
 
   private void tell(KeyValue entry) {

@@ -25,11 +25,14 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   private final KeyValueState state;
   private final LockQueue queue;
   private final QueueKeys keys;
+  private final CallerAuthenticator authenticator;
 
-  ElectionService(KeyValueState state, LockQueue queue, QueueKeys keys) {
+  ElectionService(
+      KeyValueState state, LockQueue queue, QueueKeys keys, CallerAuthenticator authenticator) {
     this.state = state;
     this.queue = queue;
     this.keys = keys;
+    this.authenticator = authenticator;
   }
 
   /** The response has the header of the moment when the candidate joined the queue, as in etcd. */
@@ -113,6 +116,6 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
     CoordinationCalls.startLong(
         out,
         new ElectionObserver(
-            state, keys, request.getName(), responses, CallWaiter.ofCurrentCall()));
+            state, keys, authenticator, request.getName(), responses, CallWaiter.ofCurrentCall()));
   }
 }

@@ -162,7 +162,8 @@ public final class EtcdErrors {
           case COMPACTED, FUTURE_REVISION, LEASE_TOO_LONG -> Status.OUT_OF_RANGE;
           case LEASE_NOT_FOUND -> Status.NOT_FOUND;
           case LEASE_EXISTS -> Status.FAILED_PRECONDITION;
-          case TOO_MUCH_AT_ONCE, RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS -> Status.RESOURCE_EXHAUSTED;
+          case TOO_MUCH_AT_ONCE, RESPONSE_TOO_LARGE, TOO_MANY_ACCOUNTS, TOO_MANY_LOGINS ->
+              Status.RESOURCE_EXHAUSTED;
           case MALFORMED,
               KEY_NOT_FOUND,
               EMPTY_KEY,
@@ -178,6 +179,7 @@ public final class EtcdErrors {
               AUTH_FAILED,
               PERMISSION_NOT_GIVEN,
               INVALID_AUTH_MANAGEMENT,
+              INVALID_PASSWORD_HASH,
               PASSWORD_TOO_LONG ->
               Status.INVALID_ARGUMENT;
           case PERMISSION_DENIED -> Status.PERMISSION_DENIED;

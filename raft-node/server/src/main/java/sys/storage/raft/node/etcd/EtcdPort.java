@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
+import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.RequestMetrics;
@@ -99,7 +99,7 @@ public final class EtcdPort implements AutoCloseable {
                 new MaintenanceService(state, self, store, authenticator),
                 new AuthService(state, commands, queries, authenticator, passwords),
                 new LockService(queue, queueKeys),
-                new ElectionService(state, queue, queueKeys),
+                new ElectionService(state, queue, queueKeys, authenticator),
                 new HealthStatusManager().getHealthService(),
                 ProtoReflectionServiceV1.newInstance())
             .map(

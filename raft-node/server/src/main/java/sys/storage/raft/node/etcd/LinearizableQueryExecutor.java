@@ -4,8 +4,10 @@ import io.grpc.Context;
 import io.grpc.MethodDescriptor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import sys.storage.raft.node.member.CommandResult;
+import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.query.QueryRequest;
@@ -65,6 +67,12 @@ final class LinearizableQueryExecutor {
    * therefore wait only for this cluster's latest state, which may be behind that of the primary.
    */
   <Q, A> CompletableFuture<A> ask(MethodDescriptor<Q, A> method, Q request, Query<Q, A> look) {
+    return askAsync(method, request, member -> look.answer(member, request));
+  }
+
+  /** Like {@link #ask}. The function runs on the event loop, so it must not block. */
+  <Q, A> CompletableFuture<A> askAsync(
+      MethodDescriptor<Q, A> method, Q request, Function<MemberView, CompletableFuture<A>> answer) {
     var unused = self.present();
     return router.run(
         Route.Need.READ,
@@ -75,7 +83,7 @@ final class LinearizableQueryExecutor {
                 store.isBehind()
                     ? query(Caller.ANONYMOUS, LeaderQuery.SameUsersAndMembers.as(member, state))
                     : store.current(false),
-                () -> look.answer(member, request)));
+                () -> answer.apply(member)));
   }
 
   private CompletableFuture<CommandResult> query(Caller caller, LeaderQuery query) {

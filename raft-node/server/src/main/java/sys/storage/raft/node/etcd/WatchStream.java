@@ -118,9 +118,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
     }
   }
 
-  /** Wakes the stream if progress notifications are due. */
+  /** Wakes the stream if progress notifications or a permission check are due. */
   void tick() {
-    if (isProgressDue()) {
+    if (isProgressDue() || watches.needsPermissionCheck()) {
       wake();
     }
   }
@@ -267,6 +267,19 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
       return Optional.empty();
     } catch (EtcdFailure refused) {
       return Optional.of(EtcdErrors.text(refused));
+    }
+  }
+
+  /**
+   * A stream cannot replace its token. After {@code UNAVAILABLE}, a client logs in again and
+   * resumes its watches on a new stream.
+   */
+  @Override
+  public void requireLogin() {
+    try {
+      state.rights().requireUser(authenticator.caller());
+    } catch (EtcdFailure refused) {
+      throw EtcdErrors.notHere(refused.reason().text());
     }
   }
 

@@ -4,13 +4,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
-import java.util.Base64;
+import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
@@ -18,19 +16,17 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.kv.KvHeaders;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.http.HttpRoute.Trait;
+import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.query.KeyPermissions;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.auth.Accounts;
-import sys.storage.raft.node.state.auth.Passwords;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
-import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 import sys.storage.raft.node.state.command.Key;
-import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 
 /**
  * Authenticates and authorizes requests on the client port while authentication is enabled. A
@@ -40,17 +36,11 @@ import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 public final class RequestAuth {
 
   private static final String ATTRIBUTE = RequestAuth.class.getName();
-  private static final String BASIC = "Basic ";
-  private static final String BEARER = "Bearer ";
+  private static final String LOGIN_ATTRIBUTE = RequestLogin.class.getName();
 
   private final KeyValueState state;
   private final Passwords passwords;
   private final Tokens tokens;
-
-  @FunctionalInterface
-  private interface PasswordCheck {
-    Caller check(Accounts accounts, String name, String password) throws EtcdFailure;
-  }
 
   public RequestAuth(KeyValueState state, Passwords passwords) {
     this.state = state;
@@ -129,25 +119,27 @@ public final class RequestAuth {
     if (!state.rights().areChecked()) {
       return Caller.ANONYMOUS;
     }
-    return caller(
-        RequestParser.header(ctx, "Authorization"),
-        // A forwarded request carries the forwarding member's certificate, not the user's.
-        () ->
-            RequestParser.header(ctx, KvHeaders.FORWARDED).isPresent()
-                ? Optional.empty()
-                : ClientCertificates.of(ctx.req()));
+    RequestLogin login = ctx.attribute(LOGIN_ATTRIBUTE);
+    if (login == null) {
+      login = login(ServletContextRequest.getServletContextRequest(ctx.req()));
+      ctx.attribute(LOGIN_ATTRIBUTE, login);
+    }
+    return login.caller(state.rights().accounts());
   }
 
-  /**
-   * Returns the caller that the credentials identify.
-   *
-   * @param authorization the value of the header
-   * @throws EtcdFailure if the credentials are invalid
-   */
-  public Caller caller(
-      Optional<String> authorization, Supplier<Optional<X509Certificate>> certificate)
-      throws EtcdFailure {
-    return caller(authorization, certificate, passwords::check);
+  /** Captures a request's credentials, without checking them. */
+  public RequestLogin login(Request request) {
+    HttpFields headers = request.getHeaders();
+    Credentials credentials =
+        Credentials.of(
+            Optional.ofNullable(headers.get(HttpHeader.AUTHORIZATION)),
+            // A forwarded request carries the forwarding member's certificate, not the user's.
+            () ->
+                headers.contains(KvHeaders.FORWARDED)
+                    ? Optional.empty()
+                    : ClientCertificates.of(request));
+    var client = (InetSocketAddress) request.getConnectionMetaData().getRemoteSocketAddress();
+    return new RequestLogin(passwords, tokens, client, credentials);
   }
 
   /**
@@ -158,16 +150,8 @@ public final class RequestAuth {
     if (!state.rights().areChecked()) {
       return Optional.of(Caller.ANONYMOUS);
     }
-    HttpFields headers = request.getHeaders();
     try {
-      Caller caller =
-          caller(
-              Optional.ofNullable(headers.get(HttpHeader.AUTHORIZATION)),
-              () ->
-                  headers.contains(KvHeaders.FORWARDED)
-                      ? Optional.empty()
-                      : ClientCertificates.of(request),
-              (_, _, _) -> Caller.ANONYMOUS);
+      Caller caller = login(request).callerAtOnce(state.rights().accounts());
       state.rights().requireUser(caller);
       request.setAttribute(ClientLog.USER, caller.user());
       return Optional.of(caller);
@@ -188,51 +172,6 @@ public final class RequestAuth {
     }
   }
 
-  private Caller caller(
-      Optional<String> authorization,
-      Supplier<Optional<X509Certificate>> certificate,
-      PasswordCheck ifUnknown)
-      throws EtcdFailure {
-    Accounts accounts = state.rights().accounts();
-    if (!accounts.enabled()) {
-      return Caller.ANONYMOUS;
-    }
-    if (authorization.isEmpty()) {
-      return certificate
-          .get()
-          .flatMap(shown -> CertificateUserNameExtractor.of(shown.getSubjectX500Principal()))
-          .map(accounts::caller)
-          .orElse(Caller.ANONYMOUS);
-    }
-    String shown = authorization.get();
-    if (shown.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-      return tokens
-          .check(accounts, shown.substring(BEARER.length()), false)
-          .orElseThrow(() -> new EtcdFailure(Reason.INVALID_AUTH_TOKEN));
-    }
-    if (!shown.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
-      throw new EtcdFailure(Reason.AUTH_FAILED);
-    }
-    return byPassword(accounts, shown, ifUnknown);
-  }
-
-  private Caller byPassword(Accounts accounts, String shown, PasswordCheck ifUnknown)
-      throws EtcdFailure {
-    try {
-      String login =
-          new String(
-              Base64.getDecoder().decode(shown.substring(BASIC.length()).strip()),
-              StandardCharsets.UTF_8);
-      int colon = login.indexOf(':');
-      String name = login.substring(0, colon);
-      String password = login.substring(colon + 1);
-      Optional<Caller> known = passwords.recall(accounts, name, password);
-      return known.isPresent() ? known.get() : ifUnknown.check(accounts, name, password);
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new EtcdFailure(Reason.AUTH_FAILED);
-    }
-  }
-
   /**
    * Returns the {@code Authorization} header for a request that is forwarded to the leader. The
    * header carries a newly signed token instead of the client's credentials. The client's own token
@@ -246,7 +185,7 @@ public final class RequestAuth {
       Caller caller = caller(ctx);
       return caller.equals(Caller.ANONYMOUS)
           ? shown
-          : Optional.of(BEARER + tokens.sign(accounts, caller));
+          : Optional.of(Credentials.BEARER + tokens.sign(accounts, caller));
     } catch (EtcdFailure unknown) {
       return shown; // This member may lag, so the leader may still accept these credentials.
     }
@@ -259,6 +198,9 @@ public final class RequestAuth {
           ProblemException.forbidden(
               Problem.FORBIDDEN,
               "the user does not have permission for " + ctx.method() + " " + ctx.path());
+      case TOO_MANY_LOGINS ->
+          ProblemException.retryLater(
+              Problem.OVERLOADED, "Overloaded", "too many logins are waiting: retry later");
       case USER_EMPTY ->
           ProblemException.loginRequired("this cluster requires a user name and password");
       default ->

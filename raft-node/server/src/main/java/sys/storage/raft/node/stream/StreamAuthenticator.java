@@ -59,17 +59,25 @@ final class StreamAuthenticator {
     return known.rights().equals(state.rights());
   }
 
-  /** Verifies the login again if users or roles have changed; may block. */
-  void look() {
+  /**
+   * Verifies the login again if users or roles have changed; may block.
+   *
+   * @return false if the login could not be verified, because too many logins are waiting
+   */
+  boolean look() {
     PermissionChecker rights = state.rights();
     if (known.rights().equals(rights)) {
-      return;
+      return true;
     }
     try {
       known = new Verification(rights, login.caller(), Optional.empty());
     } catch (EtcdFailure wrong) {
+      if (wrong.reason() == EtcdFailure.Reason.TOO_MANY_LOGINS) {
+        return false;
+      }
       known = new Verification(rights, Caller.ANONYMOUS, Optional.of(wrong));
     }
+    return true;
   }
 
   /** Returns the user's name, which is empty without a valid login. */

@@ -137,11 +137,15 @@ final class StreamConnection {
 
   /** Accepts requests in order, and may block. Only one thread may call this at a time. */
   void accept(List<StreamRequest> requests) {
-    user.look();
+    boolean verified = user.look();
     try {
       for (StreamRequest request : requests) {
         window.acquire();
         PendingRequest asked = asked(request, memory.newReservation(Share.REQUESTS));
+        if (!verified) {
+          error(asked, Status.OVERLOADED, "too many logins are waiting: retry later");
+          continue;
+        }
         try {
           asked.memory().take(heapBytes(request));
           start(asked, request);

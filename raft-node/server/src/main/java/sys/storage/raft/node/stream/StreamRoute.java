@@ -1,17 +1,16 @@
 package sys.storage.raft.node.stream;
 
 import io.javalin.config.JavalinConfig;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Optional;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.eclipse.jetty.ee10.websocket.server.JettyServerUpgradeRequest;
 import org.eclipse.jetty.ee10.websocket.server.JettyWebSocketServerContainer;
 import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletContainerInitializer;
 import sys.storage.raft.client.stream.StreamCodec;
 import sys.storage.raft.node.clientlog.ClientLog;
-import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestAuth;
+import sys.storage.raft.node.http.RequestLogin;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.problem.ProblemException;
@@ -82,7 +81,9 @@ public final class StreamRoute {
           try {
             user = new StreamAuthenticator(state, login(request));
           } catch (EtcdFailure wrong) {
-            response.sendError(401, wrong.reason().text());
+            response.sendError(
+                wrong.reason() == EtcdFailure.Reason.TOO_MANY_LOGINS ? 503 : 401,
+                wrong.reason().text());
             return null;
           }
           boolean forwards = request.hasSubProtocol(StreamCodec.FORWARDING);
@@ -108,8 +109,9 @@ public final class StreamRoute {
    * to learn the leader's applied index.
    */
   private StreamAuthenticator.Login login(JettyServerUpgradeRequest request) {
-    Optional<String> authorization = Optional.ofNullable(request.getHeader("Authorization"));
-    Optional<X509Certificate> certificate = ClientCertificates.of(request.getHttpServletRequest());
-    return () -> users.caller(authorization, () -> certificate);
+    RequestLogin login =
+        users.login(
+            ServletContextRequest.getServletContextRequest(request.getHttpServletRequest()));
+    return () -> login.caller(state.rights().accounts());
   }
 }

@@ -64,6 +64,11 @@ public record Accounts(
     return new Caller(user, found == null ? 0 : found.since());
   }
 
+  /** Returns a user's password hash, or empty if the user is unknown or has no password. */
+  public Optional<String> passwordHash(String user) {
+    return Optional.ofNullable(users.get(user)).flatMap(User::passwordHash);
+  }
+
   /** Encodes the accounts for a snapshot. Equal accounts produce equal bytes. */
   public byte[] encode() {
     var bytes = new ByteArrayOutputStream();

@@ -77,7 +77,7 @@ public final class Tokens {
    *
    * @param clock the time in milliseconds, on which the members must roughly agree
    */
-  Tokens(Supplier<ByteString> secret, LongSupplier clock) {
+  public Tokens(Supplier<ByteString> secret, LongSupplier clock) {
     this.secret = secret;
     this.clock = clock;
     this.inUse =

@@ -60,7 +60,11 @@ public final class EtcdFailure extends Exception {
     PASSWORD_TOO_LONG(34, "etcdserver: a password has 72 bytes at most"),
     RESPONSE_TOO_LARGE(
         35,
-        "etcdserver: the answer is larger than 500 MiB: ask for fewer keys at once, with a limit");
+        "etcdserver: the answer is larger than 500 MiB: ask for fewer keys at once, with a limit"),
+    INVALID_PASSWORD_HASH(
+        36,
+        "etcdserver: hashedPassword must be the Base64 form of a bcrypt hash with a cost of at most 14"),
+    TOO_MANY_LOGINS(37, "etcdserver: too many requests: too many logins are waiting");
 
     private final int number;
     private final String text;

@@ -1,0 +1,4 @@
+@NullMarked
+package sys.storage.raft.node.login;
+
+import org.jspecify.annotations.NullMarked;
