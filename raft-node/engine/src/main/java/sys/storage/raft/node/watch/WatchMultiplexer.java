@@ -12,6 +12,7 @@ import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.Share;
@@ -172,9 +173,12 @@ public final class WatchMultiplexer implements AutoCloseable {
       return;
     }
     if (!memory.tryCharge(watcher.heapBytes(), MemoryAccount.LONG_LIVED_FILL)) {
-      refuse(
-          "etcdserver: too many requests: "
-              + account.pool(Share.CONNECTIONS).refusal().getMessage());
+      MemoryExhaustedException full = account.pool(Share.CONNECTIONS).refusal();
+      if (watchers.isEmpty()) {
+        // A client resumes its watches after a failed stream, but gives up a refused watch.
+        throw full;
+      }
+      refuse("etcdserver: too many requests: " + full.getMessage());
       return;
     }
 

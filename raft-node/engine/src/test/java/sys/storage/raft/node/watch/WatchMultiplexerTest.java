@@ -1,6 +1,7 @@
 package sys.storage.raft.node.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.memory.MemoryAccount;
+import sys.storage.raft.node.memory.MemoryExhaustedException;
+import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.memory.TestAccounts;
@@ -173,6 +176,25 @@ class WatchMultiplexerTest {
             .setRangeEnd(ByteString.copyFromUtf8("q"));
     execute(
         Entry.Kind.COMMAND, EtcdCommand.encode(EtcdCommand.Kind.DELETE_RANGE, deletion.build()));
+  }
+
+  private MemoryPool.Reservation fillConnections() {
+    MemoryPool.Reservation all = account.newReservation(Share.CONNECTIONS);
+    all.setTo(account.pool(Share.CONNECTIONS).limitBytes());
+    return all;
+  }
+
+  @Test
+  void aFullMemberEndsAStreamOnlyIfTheStreamHasNoWatches() throws InterruptedException {
+    try (var _ = fillConnections()) {
+      assertThatThrownBy(() -> watch(1)).isInstanceOf(MemoryExhaustedException.class);
+    }
+    watch(1);
+    try (var _ = fillConnections()) {
+      watch(2);
+    }
+    assertThat(answers.all.getLast().getCancelReason()).contains("too many requests");
+    assertThat(watches.count()).isEqualTo(1);
   }
 
   @Test

@@ -16,6 +16,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
 import io.netty.handler.codec.http2.Http2Error;
@@ -26,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.gateway.Gateway;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
@@ -54,6 +56,9 @@ final class EtcdServer extends Server {
 
   /** Calls that were sent before a client saw the GOAWAY frame are accepted for this long. */
   private static final long GO_AWAY_MILLIS = 200;
+
+  /** etcd's period. Load balancers drop an idle connection long before Linux's two hours. */
+  private static final int KEEPALIVE_SECONDS = 30;
 
   private final InetSocketAddress address;
   private final EventLoopGroup loop;
@@ -115,6 +120,9 @@ final class EtcdServer extends Server {
             .group(loop)
             .channel(NioServerSocketChannel.class)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEPALIVE_SECONDS)
+            .childOption(
+                NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEPALIVE_SECONDS)
             .childOption(
                 ChannelOption.ALLOCATOR,
                 new PooledByteBufAllocator(

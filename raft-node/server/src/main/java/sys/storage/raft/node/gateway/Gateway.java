@@ -8,10 +8,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerExpectContinueHandler;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -45,7 +47,6 @@ public final class Gateway implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Gateway.class);
 
-  private static final String TIMEOUT = "grpc-timeout";
   private static final int CHUNK_BYTES = 64 << 10;
 
   /** A message counts as this many fields: itself, its key and one more. */
@@ -103,6 +104,19 @@ public final class Gateway implements AutoCloseable {
         new Http2StreamFrameToHttpObjectCodec(true), new HttpRequestAggregator(this, port, client));
   }
 
+  /** Returns the route of a request whose client may wait for responses before it ends its body. */
+  Optional<Route> duplexRoute(HttpRequest head) {
+    return head.method().equals(HttpMethod.POST) && HttpUtil.isTransferEncodingChunked(head)
+        ? routes
+            .find(GatewayHttpExchange.pathOf(head))
+            .filter(route -> !takesOneRequest(route.method()))
+        : Optional.empty();
+  }
+
+  private static boolean takesOneRequest(ApiMethod method) {
+    return method.definition().getMethodDescriptor().getType().clientSendsOneMessage();
+  }
+
   void answer(GatewayHttpExchange exchange, Body body) {
     String path = exchange.path();
     if (exchange.method().equals(HttpMethod.OPTIONS)) {
@@ -143,19 +157,23 @@ public final class Gateway implements AutoCloseable {
   }
 
   private void call(GatewayHttpExchange exchange, Route route, Body body) {
-    List<Message> requests = parse(exchange, route.method(), body);
-    var call = new JsonCall(port, exchange, route, requests);
-    CallRegistry.onLoop(
-        exchange.loop(),
-        () -> {
-          Optional.ofNullable(exchange.headers().get(TIMEOUT)).ifPresent(call::failAfter);
-          call.start(GrpcMetadataConverter.of(exchange.headers()));
-          exchange.listen(call);
-        });
+    try {
+      JsonRequests requests = JsonRequests.of(parse(exchange, route.method(), body));
+      CallRegistry.onLoop(exchange.loop(), new JsonCall(port, exchange, route, requests)::begin);
+    } catch (MemoryExhaustedException refused) {
+      // Only a call appears in the metrics and in the log.
+      var call = new JsonCall(port, exchange, route, JsonRequests.of(List.of()));
+      CallRegistry.onLoop(
+          exchange.loop(),
+          () -> {
+            call.fail(TooManyRequests.because(refused));
+            call.begin();
+          });
+    }
   }
 
   private static List<Message> parse(GatewayHttpExchange exchange, ApiMethod method, Body body) {
-    boolean one = method.definition().getMethodDescriptor().getType().clientSendsOneMessage();
+    boolean one = takesOneRequest(method);
     try (Payload text = body.text()) {
       if (text.size() > Payload.TINY_BYTES) {
         MemoryPool.await(

@@ -32,7 +32,7 @@ import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.rpc.CallRegistry;
 import sys.storage.raft.node.rpc.ResponseSender;
 
-/** A fully received HTTP request, and the means to respond to it. Thread-safe. */
+/** An HTTP request, and the means to respond to it. Thread-safe. */
 final class GatewayHttpExchange {
 
   static final String TEXT = "text/plain; charset=utf-8";
@@ -111,6 +111,10 @@ final class GatewayHttpExchange {
 
   /** Returns the path without the query string. The path is not decoded. */
   String path() {
+    return pathOf(head);
+  }
+
+  static String pathOf(HttpRequest head) {
     String uri = head.uri();
     int query = uri.indexOf('?');
     return query < 0 ? uri : uri.substring(0, query);

@@ -34,7 +34,7 @@ import sys.storage.raft.node.rpc.TooManyRequests;
 /**
  * Assembles the requests of an HTTP/1.1 connection, or the single request of an HTTP/2 stream.
  * Passes the requests to the gateway one at a time. Closes the channel if a request body arrives
- * too slowly. Runs on the connection's event loop.
+ * too slowly, except for the body of a {@link DuplexCall}. Runs on the connection's event loop.
  */
 final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
 
@@ -54,6 +54,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
 
   private Optional<Coming> coming = Optional.empty();
   private Optional<GatewayHttpExchange> answered = Optional.empty();
+  private Optional<DuplexCall> duplex = Optional.empty();
   private Optional<ScheduledFuture<?>> looks = Optional.empty();
   private long idleSinceNanos = System.nanoTime();
   private boolean closes;
@@ -123,7 +124,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (answered.isPresent()) {
+    if (!takesInput()) {
       later.add(message);
       // The client is pipelining requests, so stop reading until the current one is answered.
       // Reading is not stopped earlier, because the handler notices a disconnect only by reading.
@@ -131,6 +132,10 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     } else {
       take(context, message);
     }
+  }
+
+  private boolean takesInput() {
+    return answered.isEmpty() || duplex.filter(DuplexCall::isReceiving).isPresent();
   }
 
   private void take(ChannelHandlerContext context, Object message) {
@@ -141,9 +146,15 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
         return;
       }
       if (message instanceof HttpRequest head) {
-        coming = Optional.of(new Coming(head, port.account().newSpool()));
+        gateway
+            .duplexRoute(head)
+            .ifPresentOrElse(
+                route -> beginDuplex(context, head, route),
+                () -> coming = Optional.of(new Coming(head, port.account().newSpool())));
       }
-      if (message instanceof HttpContent part && coming.isPresent()) {
+      if (message instanceof HttpContent part && duplex.isPresent()) {
+        duplex.get().receive(part);
+      } else if (message instanceof HttpContent part && coming.isPresent()) {
         add(coming.get(), part.content());
         if (part instanceof LastHttpContent) {
           answer(context, coming.get());
@@ -200,11 +211,26 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     }
   }
 
+  private GatewayHttpExchange beginExchange(ChannelHandlerContext context, HttpRequest head) {
+    var exchange = new GatewayHttpExchange(context, port, head, client, () -> answered(context));
+    answered = Optional.of(exchange);
+    return exchange;
+  }
+
+  private void beginDuplex(ChannelHandlerContext context, HttpRequest head, Routes.Route route) {
+    var call = new DuplexCall(port, beginExchange(context, head), route);
+    duplex = Optional.of(call);
+    call.begin();
+  }
+
+  private void endDuplex() {
+    duplex.ifPresent(DuplexCall::close);
+    duplex = Optional.empty();
+  }
+
   private void answer(ChannelHandlerContext context, Coming request) {
     coming = Optional.empty();
-    var exchange =
-        new GatewayHttpExchange(context, port, request.head, client, () -> answered(context));
-    answered = Optional.of(exchange);
+    GatewayHttpExchange exchange = beginExchange(context, request.head);
     try (Spool body = request.body) {
       request.refusal.ifPresentOrElse(
           refusal -> Gateway.refuse(exchange, refusal),
@@ -216,6 +242,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   }
 
   private void answered(ChannelHandlerContext context) {
+    endDuplex();
     answered = Optional.empty();
     idleSinceNanos = System.nanoTime();
 
@@ -223,7 +250,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
       var unused = context.close();
       return;
     }
-    while (answered.isEmpty() && !later.isEmpty()) {
+    while (takesInput() && !later.isEmpty()) {
       take(context, later.remove());
     }
     context.channel().config().setAutoRead(later.isEmpty());
@@ -236,6 +263,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     coming.ifPresent(request -> request.body.close());
     coming = Optional.empty();
     answered.ifPresent(GatewayHttpExchange::gone);
+    endDuplex();
 
     context.fireChannelInactive();
   }

@@ -10,11 +10,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Queue;
 import sys.storage.raft.node.gateway.Routes.Route;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.Payload;
@@ -32,27 +29,34 @@ final class JsonCall extends ApiCall implements GatewayHttpExchange.Listener {
   private static final int SHORT_BYTES = 48 << 10;
 
   private static final int PIECE_BYTES = 1 << 10;
+  private static final String TIMEOUT = "grpc-timeout";
 
   private final GatewayHttpExchange exchange;
   private final Descriptor responseType;
-  private final Queue<Message> requests;
+  private final JsonRequests requests;
   private boolean begun;
   private boolean finished;
 
-  /**
-   * Creates a call whose request has been fully received.
-   *
-   * @param requests all request messages of the client
-   */
-  JsonCall(CallRegistry port, GatewayHttpExchange exchange, Route route, List<Message> requests) {
+  JsonCall(CallRegistry port, GatewayHttpExchange exchange, Route route, JsonRequests requests) {
     super(port, route.method().definition(), exchange.client(), exchange.memory(), exchange.loop());
     this.exchange = exchange;
     this.responseType = route.response();
-    this.requests = new ArrayDeque<>(requests);
+    this.requests = requests;
   }
 
-  /** Ends the call when its client no longer waits. Must run on the event loop. */
-  void failAfter(String timeout) {
+  /** Starts the call with the headers of its HTTP request. Must run on the event loop. */
+  void begin() {
+    Optional.ofNullable(exchange.headers().get(TIMEOUT)).ifPresent(this::failAfter);
+    start(GrpcMetadataConverter.of(exchange.headers()));
+    exchange.listen(this);
+  }
+
+  /** Notes that more of the body has arrived. Must run on the event loop. */
+  void received() {
+    deliver();
+  }
+
+  private void failAfter(String timeout) {
     try {
       expireAfter(
           timeout,
@@ -64,12 +68,12 @@ final class JsonCall extends ApiCall implements GatewayHttpExchange.Listener {
 
   @Override
   protected Optional<Message> nextRequest() {
-    return Optional.ofNullable(requests.poll());
+    return requests.next();
   }
 
   @Override
   protected boolean hasReceivedAll() {
-    return requests.isEmpty();
+    return requests.hasEnded();
   }
 
   @Override

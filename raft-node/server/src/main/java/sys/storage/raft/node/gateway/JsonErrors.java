@@ -2,7 +2,7 @@ package sys.storage.raft.node.gateway;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.grpc.Status;
-import java.util.Objects;
+import sys.storage.raft.node.rpc.TooManyRequests;
 
 /** Writes errors as JSON in etcd's format. */
 final class JsonErrors {
@@ -11,14 +11,15 @@ final class JsonErrors {
 
   /** Returns the error of a failed call. */
   static String single(Status status) {
-    char[] message =
-        JsonStringEncoder.getInstance()
-            .quoteAsString(Objects.requireNonNullElse(status.getDescription(), ""));
-    return "{\"code\":"
-        + status.getCode().value()
-        + ",\"message\":\""
-        + new String(message)
-        + "\"}";
+    return "{\"code\":%d,\"message\":%s%s}"
+        .formatted(
+            status.getCode().value(),
+            quoted(TooManyRequests.withoutReason(status).orElse("")),
+            TooManyRequests.reasonOf(status).map(text -> ",\"reason\":" + quoted(text)).orElse(""));
+  }
+
+  private static String quoted(String text) {
+    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
   }
 
   /** Returns the error that ended a stream, as the stream's last line. */

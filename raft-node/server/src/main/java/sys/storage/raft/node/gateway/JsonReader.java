@@ -29,8 +29,8 @@ import java.util.Set;
 
 /**
  * Parses requests according to the JSON mapping of Protocol Buffers. A field may use its proto name
- * or its JSON name. A number may be a string. Bytes may use standard or URL-safe Base64. Unknown
- * fields are ignored, as in etcd.
+ * or its JSON name. A number may be a string. Bytes may use standard or URL-safe Base64, also in
+ * several lines. Unknown fields are ignored, as in etcd.
  */
 final class JsonReader {
 
@@ -203,7 +203,7 @@ final class JsonReader {
 
   private ByteString bytes(FieldDescriptor field) throws IOException {
     try {
-      String text = text(field);
+      String text = text(field).replace("\n", "").replace("\r", "");
       boolean forUrls = text.indexOf('-') >= 0 || text.indexOf('_') >= 0;
       Base64.Decoder decoder = forUrls ? Base64.getUrlDecoder() : Base64.getDecoder();
       return ByteString.copyFrom(decoder.decode(text));

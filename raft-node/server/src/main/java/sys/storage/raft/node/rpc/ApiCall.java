@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -38,6 +38,9 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   private static final Logger log = LoggerFactory.getLogger(ApiCall.class);
   private static final Context.Key<ApiCall> CURRENT = Context.key("call");
 
+  /** The last fraction of a timeout, in which a cancellation counts as a missed deadline. */
+  private static final double DEADLINE_MARGIN = 0.1;
+
   private final CallRegistry port;
   private final ServerMethodDefinition<Message, Message> method;
   private final Attributes client;
@@ -52,7 +55,8 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   private Context context = Context.ROOT;
   private Optional<CancellableContext> cancellation = Optional.empty();
   private Listener<Message> service = new Listener<>() {};
-  private Optional<Future<?>> deadline = Optional.empty();
+  private Optional<ScheduledFuture<?>> deadline = Optional.empty();
+  private long timeoutNanos;
   private long asked;
   private boolean halfClosed;
 
@@ -120,11 +124,11 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   /** Ends the response. Runs on the event loop. */
   protected abstract void finish(Status status, Metadata trailers);
 
-  /** Hands the call to its service. Must run on the event loop. */
+  /**
+   * Hands the call to its service. A call that has failed already is only counted. Must run on the
+   * event loop, in the same task as such a failure.
+   */
   public final void start(Metadata headers) {
-    if (over.get()) {
-      return;
-    }
     context = memory.addTo(port.root()).withValue(CURRENT, this);
     for (ServerStreamTracer.Factory factory : port.tracers()) {
       ServerStreamTracer tracer =
@@ -132,6 +136,9 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
       context = tracer.filterContext(context);
       tracer.serverCallStarted(new Info());
       tracers.add(tracer);
+    }
+    if (over.get()) {
+      return;
     }
     cancellation = Optional.of(context.withCancellation());
     context = cancellation.get();
@@ -152,7 +159,8 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
    * @throws IllegalArgumentException if the header is malformed
    */
   protected final void expireAfter(CharSequence timeout, Runnable expire) {
-    deadline = Optional.of(loop.schedule(expire, GrpcHeaders.nanos(timeout), TimeUnit.NANOSECONDS));
+    timeoutNanos = GrpcHeaders.nanos(timeout);
+    deadline = Optional.of(loop.schedule(expire, timeoutNanos, TimeUnit.NANOSECONDS));
   }
 
   private void stayOpenIfStream() {
@@ -260,7 +268,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   @Override
   public final void close(Status status, Metadata trailers) {
     if (!over.getAndSet(true)) {
-      end(status, () -> finish(status, trailers));
+      respond(status, trailers);
     }
   }
 
@@ -272,16 +280,36 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   private void fail(Status status, Metadata trailers) {
     if (!over.getAndSet(true)) {
       cancelled = true;
-      end(status, () -> finish(status, trailers));
+      respond(status, trailers);
     }
   }
 
-  /** Ends the call without a response, because the client has gone. */
+  private void respond(Status status, Metadata trailers) {
+    // etcd's Go client reopens a watch stream after UNAVAILABLE, but not after RESOURCE_EXHAUSTED.
+    boolean refusedStream =
+        getMethodDescriptor().getType() == MethodType.BIDI_STREAMING
+            && TooManyRequests.reasonOf(status).isPresent();
+    Status sent =
+        refusedStream ? Status.UNAVAILABLE.withDescription(status.getDescription()) : status;
+    end(sent, () -> finish(sent, trailers));
+  }
+
+  /** Ends the call without a response, because the client has gone. Must run on the event loop. */
   protected final void cancel() {
     if (!over.getAndSet(true)) {
       cancelled = true;
-      end(Status.CANCELLED, () -> {});
+      end(hasMissedDeadline() ? Status.DEADLINE_EXCEEDED : Status.CANCELLED, () -> {});
     }
+  }
+
+  /**
+   * A client's timer starts before the member's, so a client that times out cancels shortly before
+   * the deadline. The deadline of a watch or a lock is no failure of the member.
+   */
+  private boolean hasMissedDeadline() {
+    return !memory.isLongLived()
+        && deadline.isPresent()
+        && deadline.get().getDelay(TimeUnit.NANOSECONDS) <= timeoutNanos * DEADLINE_MARGIN;
   }
 
   private void end(Status status, Runnable respond) {

@@ -64,13 +64,13 @@ final class GrpcCall extends ApiCall {
   /** Cancels the call when its client no longer waits. */
   void cancelAfter(CharSequence timeout) {
     try {
-      expireAfter(timeout, () -> reset(Http2Error.CANCEL));
+      expireAfter(timeout, () -> reset(stream, Http2Error.CANCEL));
     } catch (IllegalArgumentException _) {
       fail(Status.INTERNAL.withDescription("malformed grpc-timeout"));
     }
   }
 
-  private void reset(Http2Error reason) {
+  private static void reset(ChannelHandlerContext stream, Http2Error reason) {
     var unused = stream.writeAndFlush(new DefaultHttp2ResetFrame(reason));
   }
 
@@ -222,14 +222,15 @@ final class GrpcCall extends ApiCall {
     synchronized (sender) {
       sender.addLast(
           new DefaultHttp2HeadersFrame(GrpcHeaders.trailers(status, trailers, !begun), true),
-          this::responded);
+          () -> endStream(stream, clientEnded));
     }
     sender.flush();
   }
 
-  private void responded() {
+  /** Asks a client that has its whole response to stop sending (RFC 9113, section 8.1). */
+  static void endStream(ChannelHandlerContext stream, boolean clientEnded) {
     if (!clientEnded && stream.channel().isActive()) {
-      reset(Http2Error.NO_ERROR); // Asks the client to stop sending (RFC 9113, section 8.1).
+      reset(stream, Http2Error.NO_ERROR);
     }
   }
 

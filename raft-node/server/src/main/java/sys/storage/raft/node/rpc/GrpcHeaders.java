@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -25,6 +26,7 @@ final class GrpcHeaders {
   private static final AsciiString TIMEOUT = AsciiString.cached("grpc-timeout");
   private static final AsciiString ENCODING = AsciiString.cached("grpc-encoding");
   private static final AsciiString ACCEPTED = AsciiString.cached("grpc-accept-encoding");
+  private static final AsciiString REASON = AsciiString.cached("raft-reason");
 
   /** Headers that clients send with each call, and that no service reads. */
   private static final Set<AsciiString> UNREAD =
@@ -132,8 +134,13 @@ final class GrpcHeaders {
       trailers.add(HttpHeaderNames.CONTENT_TYPE, CONTENT);
     }
     trailers.addInt(STATUS, status.getCode().value());
-    Optional.ofNullable(status.getDescription())
+    TooManyRequests.withoutReason(status)
         .ifPresent(text -> trailers.add(MESSAGE, percentEncoded(text)));
+    TooManyRequests.reasonOf(status).ifPresent(text -> trailers.add(REASON, percentEncoded(text)));
+    if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+      // An unknown compression has this code, and its client needs to know an alternative.
+      trailers.add(ACCEPTED, HttpHeaderValues.GZIP);
+    }
     for (String name : more.keys()) {
       if (!name.startsWith("grpc-") && !name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
         Optional.ofNullable(more.get(key(name))).ifPresent(value -> trailers.add(name, value));

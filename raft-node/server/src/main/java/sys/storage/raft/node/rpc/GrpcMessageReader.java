@@ -156,9 +156,13 @@ final class GrpcMessageReader implements AutoCloseable {
   }
 
   private Decompressor decompressor() {
+    if (encoding.isEmpty() || encoding.get().equals(Codec.Identity.NONE.getMessageEncoding())) {
+      throw Status.INTERNAL
+          .withDescription("grpc: a message is compressed, but grpc-encoding names no compression")
+          .asRuntimeException();
+    }
     return encoding
         .map(DecompressorRegistry.getDefaultInstance()::lookupDecompressor)
-        .filter(found -> found != Codec.Identity.NONE)
         .orElseThrow(
             () ->
                 Status.UNIMPLEMENTED

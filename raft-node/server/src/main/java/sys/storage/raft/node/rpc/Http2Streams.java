@@ -3,13 +3,13 @@ package sys.storage.raft.node.rpc;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
@@ -169,15 +169,7 @@ public final class Http2Streams {
       var unused = stream.channel().closeFuture().addListener(_ -> charge.close());
       boolean charged = charge.tryCharge(STREAM_BYTES + GrpcHeaders.bytesOf(head.headers()), 1);
       if (GrpcHeaders.isGrpc(head.headers())) {
-        try {
-          if (!charged) {
-            throw TooManyRequests.because(port.account().pool(Share.CONNECTIONS).refusal())
-                .asRuntimeException();
-          }
-          startCall(stream, head);
-        } catch (StatusRuntimeException refused) {
-          refuse(stream, refused.getStatus());
-        }
+        startCall(stream, head, charged);
       } else if (!charged) {
         var unused2 = stream.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.REFUSED_STREAM));
       } else {
@@ -187,17 +179,33 @@ public final class Http2Streams {
       }
     }
 
-    private void startCall(ChannelHandlerContext stream, Http2HeadersFrame head) {
+    private void startCall(ChannelHandlerContext stream, Http2HeadersFrame head, boolean charged) {
       Http2Headers headers = head.headers();
+      if (!HttpMethod.POST.asciiName().contentEquals(headers.method())) {
+        refuse(
+            stream,
+            head,
+            HttpResponseStatus.METHOD_NOT_ALLOWED,
+            Status.INTERNAL.withDescription("a gRPC call needs the HTTP method POST"));
+        return;
+      }
       CharSequence path = Optional.ofNullable(headers.path()).orElse("");
       ApiMethod method = methods.get(AsciiString.of(path));
       if (method == null) {
-        throw Status.UNIMPLEMENTED.withDescription("unknown method " + path).asRuntimeException();
+        refuse(
+            stream,
+            head,
+            HttpResponseStatus.OK,
+            Status.UNIMPLEMENTED.withDescription("unknown method " + path));
+        return;
       }
 
       stream.channel().config().setOption(Http2StreamChannelOption.AUTO_STREAM_FLOW_CONTROL, false);
       var call = new GrpcCall(port, method, client, stream, GrpcHeaders.encoding(headers));
       stream.channel().attr(CALL).set(call);
+      if (!charged) {
+        call.fail(TooManyRequests.because(port.account().pool(Share.CONNECTIONS).refusal()));
+      }
       GrpcHeaders.timeout(headers).ifPresent(call::cancelAfter);
       call.start(GrpcHeaders.metadata(headers));
       if (head.isEndStream()) {
@@ -205,12 +213,17 @@ public final class Http2Streams {
       }
     }
 
-    private static void refuse(ChannelHandlerContext stream, Status status) {
-      Http2Headers trailers = GrpcHeaders.trailers(status, new Metadata(), true);
+    private static void refuse(
+        ChannelHandlerContext stream,
+        Http2HeadersFrame head,
+        HttpResponseStatus http,
+        Status status) {
+      Http2Headers trailers =
+          GrpcHeaders.trailers(status, new Metadata(), true).status(http.codeAsText());
       var unused =
           stream
               .writeAndFlush(new DefaultHttp2HeadersFrame(trailers, true))
-              .addListener(ChannelFutureListener.CLOSE);
+              .addListener(_ -> GrpcCall.endStream(stream, head.isEndStream()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import static sys.storage.harness.patience.Eventually.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.api.AnnotationsProto;
+import com.google.common.base.Splitter;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor.Marshaller;
@@ -17,6 +18,7 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -42,6 +44,7 @@ import sys.storage.raft.etcd.api.KVGrpc;
 import sys.storage.raft.etcd.api.LockProto;
 import sys.storage.raft.etcd.api.RpcProto;
 import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.rpc.TooManyRequests;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.LogWatch;
@@ -112,10 +115,7 @@ class GatewayTest extends SharedCluster {
       socket.setSoTimeout((int) Patience.stretched(TestCluster.PATIENCE).toMillis());
       socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       InputStream in = new BufferedInputStream(socket.getInputStream());
-      String header = line(in);
-      while (!header.isEmpty()) {
-        header = line(in);
-      }
+      skipHead(in);
       assertThat(chunk(in).at("/result/created").asBoolean()).isTrue();
 
       var random = new Random(1);
@@ -129,6 +129,53 @@ class GatewayTest extends SharedCluster {
         chunk(in).at("/result/events").forEach(event -> seen.add(event.at("/kv/value").asText()));
       }
       assertThat(seen).isEqualTo(written);
+    }
+  }
+
+  @Test
+  void aStreamIsAnsweredWhileItsBodyIsOpen() throws Exception {
+    URI address = uri(follower(), "");
+    try (var socket = new Socket(address.getHost(), address.getPort())) {
+      socket.setSoTimeout((int) Patience.stretched(TestCluster.PATIENCE).toMillis());
+      var out = new PrintStream(socket.getOutputStream(), true, StandardCharsets.US_ASCII);
+      InputStream in = new BufferedInputStream(socket.getInputStream());
+      for (int call = 0; call < 2; call++) {
+        out.print("POST /v3/lease/keepalive HTTP/1.1\r\nHost: member\r\n");
+        out.print("Transfer-Encoding: chunked\r\n\r\n8\r\n{\"ID\":1}\r\n");
+        skipHead(in);
+        assertThat(chunk(in).at("/result/ID").asText()).isEqualTo("1");
+        out.print("8\r\n{\"ID\":2}\r\n0\r\n\r\n");
+        assertThat(chunk(in).at("/result/ID").asText()).isEqualTo("2");
+        assertThat(List.of(line(in), line(in))).containsExactly("0", "");
+      }
+    }
+  }
+
+  @Test
+  void base64MayHaveLineBreaks() throws Exception {
+    for (int bytes = 120; bytes < 123; bytes++) {
+      for (String lineEnd : List.of("\\n", "\\r\\n")) {
+        String value = base64("v".repeat(bytes));
+        String lines = String.join(lineEnd, Splitter.fixedLength(76).split(value)) + lineEnd;
+        HttpResponse<String> put =
+            post("/v3/kv/put", "{\"key\":\"NzY=\",\"value\":\"%s\"}".formatted(lines));
+        assertThat(put.statusCode()).as(put.body()).isEqualTo(200);
+        assertThat(post("/v3/kv/range", "{\"key\":\"NzY=\"}").body()).contains('"' + value + '"');
+      }
+    }
+  }
+
+  @Test
+  void theReasonForTooManyRequestsHasItsOwnField() {
+    assertThat(JsonErrors.single(TooManyRequests.because("no room")))
+        .isEqualTo(
+            "{\"code\":8,\"message\":\"etcdserver: too many requests\",\"reason\":\"no room\"}");
+  }
+
+  private static void skipHead(InputStream in) throws IOException {
+    String header = line(in);
+    while (!header.isEmpty()) {
+      header = line(in);
     }
   }
 
