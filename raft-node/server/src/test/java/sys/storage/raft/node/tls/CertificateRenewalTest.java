@@ -2,6 +2,7 @@ package sys.storage.raft.node.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
+import static sys.storage.raft.node.testing.TestCluster.ok;
 import static sys.storage.raft.node.tls.CertificateDirectories.HOST;
 
 import java.io.IOException;
@@ -22,8 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.patience.FreePorts;
 import sys.storage.harness.seeds.TestSeed;
+import sys.storage.raft.client.Answer;
+import sys.storage.raft.client.admin.AdminClient;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.tls.Authorities;
 import sys.storage.raft.node.testing.RealNode;
+import sys.storage.raft.node.testing.TestCluster;
 import sys.storage.raft.node.testing.TlsFixture;
 import sys.storage.raft.node.tls.CertificateDirectories.Defect;
 import sys.storage.raft.node.tls.CertificateDirectories.Usable;
@@ -32,6 +38,7 @@ import sys.storage.raft.node.tls.CertificateDirectories.Usable;
 @Tag("slow")
 class CertificateRenewalTest {
 
+  private static final Duration START = Duration.ofSeconds(30);
   private static final Duration RELOAD = Duration.ofSeconds(10);
 
   private final CertificateDirectories directories = new CertificateDirectories(TestSeed.VALUE);
@@ -55,6 +62,8 @@ class CertificateRenewalTest {
     directories.write(directory, directories.tidy());
     Usable newest = directories.usable();
     try (RealNode member = start()) {
+      bootstrap();
+      awaitEtcdPort();
       renew(member, newest);
       for (Defect defect : defects) {
         int logged = member.output().length();
@@ -68,6 +77,7 @@ class CertificateRenewalTest {
       member.kill();
     }
     try (RealNode _ = start()) {
+      awaitEtcdPort();
       assertServes(newest);
     }
   }
@@ -75,17 +85,24 @@ class CertificateRenewalTest {
   private RealNode start() throws IOException {
     var variables =
         Map.of("RAFT_TLS_DIR", directory.toString(), "RAFT_ETCD_PORT", Integer.toString(etcdPort));
-    RealNode member = RealNode.start(1, home, ports, "", variables);
-    try {
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .ignoreExceptionsInstanceOf(IOException.class)
-          .until(() -> get(etcdPort, "/version").contains("etcdserver"));
-      return member;
-    } catch (RuntimeException | AssertionError e) {
-      member.close();
-      throw new AssertionError(member.output(), e);
+    return RealNode.start(1, home, ports, "", variables);
+  }
+
+  private void bootstrap() throws IOException {
+    try (HttpClient http = TlsFixture.http(Authorities.trust(root))) {
+      var admin = new AdminClient(http, URI.create("https://" + HOST + ":" + ports.admin()), START);
+      await().atMost(START).until(() -> admin.status(false) instanceof Answer.Ok<NodeStatus>);
+      ok(
+          admin.bootstrap(
+              new AdminRequest.Bootstrap(TestCluster.ID, 1, ok(admin.status(false)).member())));
     }
+  }
+
+  private void awaitEtcdPort() {
+    await()
+        .atMost(START)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> get(etcdPort, "/version").contains("etcdserver"));
   }
 
   private void renew(RealNode member, Usable next) throws IOException {
@@ -93,6 +110,7 @@ class CertificateRenewalTest {
     try {
       await()
           .atMost(RELOAD)
+          .pollInterval(Duration.ofMillis(300))
           .untilAsserted(
               () -> {
                 assertServes(next);
@@ -108,6 +126,7 @@ class CertificateRenewalTest {
     String file = directory.resolve(defect.file) + " ";
     await(defect.name())
         .atMost(RELOAD)
+        .pollInterval(Duration.ofMillis(300))
         .untilAsserted(
             () -> {
               assertThat(member.output().substring(logged)).contains("rejected: " + file);
