@@ -73,7 +73,7 @@ public final class PrivateKeys {
     return new UnusableFileException(
         TlsFiles.KEY,
         Reason.KEY_MISMATCH,
-        "does not match the first certificate in tls.crt, or is not an RSA, ECDSA or EdDSA key:"
+        "does not match the first certificate in tls.crt, or has an unsupported algorithm or curve:"
             + " update tls.crt and tls.key together");
   }
 
