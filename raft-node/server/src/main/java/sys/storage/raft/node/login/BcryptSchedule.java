@@ -43,7 +43,11 @@ final class BcryptSchedule<T> {
     }
   }
 
-  private record AccountAt(InetAddress address, String account) {}
+  /**
+   * @param newConnection first logins are counted apart. A client that fails on its open
+   *     connections then cannot throttle another client that connects from the same address
+   */
+  private record AccountAt(InetAddress address, String account, boolean newConnection) {}
 
   private final LongSupplier nanoClock;
   private final Map<InetAddress, Usage> addresses = recent();
@@ -65,12 +69,13 @@ final class BcryptSchedule<T> {
   /** Adds a task. If the schedule is full, removes and returns the task that would run last. */
   Optional<T> add(InetSocketAddress client, String account, T task) {
     long now = nanoClock.getAsLong();
+    var accountAt = new AccountAt(client.getAddress(), account, !connections.containsKey(client));
     waiting.put(
         task,
         new Ticket<>(
             task,
             addresses.computeIfAbsent(client.getAddress(), _ -> new Usage()),
-            accounts.computeIfAbsent(new AccountAt(client.getAddress(), account), _ -> new Usage()),
+            accounts.computeIfAbsent(accountAt, _ -> new Usage()),
             connections.computeIfAbsent(client, _ -> new Usage()),
             now));
     if (waiting.size() <= CAPACITY) {

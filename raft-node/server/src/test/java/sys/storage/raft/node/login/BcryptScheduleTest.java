@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,11 @@ class BcryptScheduleTest {
   private long nanos;
   private int guesses;
   private final BcryptSchedule<String> schedule = new BcryptSchedule<>(() -> nanos);
+
+  @BeforeEach
+  void connect() {
+    failTimes(1);
+  }
 
   private void queueGuesses(int count) {
     for (int i = 0; i < count; i++) {
@@ -44,7 +50,7 @@ class BcryptScheduleTest {
     assertThat(
             schedule.add(
                 new InetSocketAddress(InetAddress.ofLiteral(address), port), account, "other"))
-        .contains("guess " + BcryptSchedule.CAPACITY);
+        .contains("guess " + (BcryptSchedule.CAPACITY + 1));
     assertThat(schedule.size()).isEqualTo(BcryptSchedule.CAPACITY);
     assertThat(next()).contains("other");
   }
@@ -59,6 +65,17 @@ class BcryptScheduleTest {
     assertThat(next()).isEmpty();
     nanos += BcryptSchedule.PAUSE.toNanos();
     assertThat(next()).isPresent();
+  }
+
+  @Test
+  void newConnectionsAreThrottledOnlyForTheFailuresOfNewConnections() {
+    failTimes(BcryptSchedule.FREE_FAILURES);
+    for (int port = 2; port <= BcryptSchedule.FREE_FAILURES + 1; port++) {
+      var _ = schedule.add(new InetSocketAddress(GUESSER.getAddress(), port), "alice", "" + port);
+      schedule.poll().ifPresent(ticket -> schedule.charge(ticket, true));
+    }
+
+    assertThat(schedule.size()).isOne();
   }
 
   @Test
