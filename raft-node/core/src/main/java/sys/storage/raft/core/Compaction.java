@@ -25,8 +25,13 @@ final class Compaction {
   }
 
   void onSnapshotSaved(SnapshotMetadata snapshot, Optional<Leader> leader) {
-    if (snapshot.index() <= node.snapshot().index()) {
-      return; // a snapshot from the leader has superseded this one
+    if (snapshot.index() == node.snapshot().index()) {
+      node.snapshotSaved(snapshot); // a file that was written again may have another size
+      return;
+    }
+    if (snapshot.index() < node.snapshot().index()
+        || (node.isInstalling() && snapshot.index() > applying.handedOut())) {
+      return; // a snapshot from the leader has superseded the member's own
     }
     if (snapshot.index() > applying.handedOut()
         || !node.log.matches(snapshot.index(), snapshot.term())) {

@@ -47,6 +47,10 @@ final class SnapshotSending {
     while (peer.transfer.isPresent() && peer.transfer.get().canSend(node.now())) {
       SnapshotTransfer transfer = peer.transfer.get();
       SnapshotMetadata snapshot = transfer.snapshot();
+      if (isRewritten(snapshot)) {
+        begin(peer);
+        continue;
+      }
       int length = transfer.length();
       byte[] data =
           length == 0 ? new byte[0] : reader.read(snapshot.index(), transfer.offset(), length);
@@ -65,6 +69,12 @@ final class SnapshotSending {
               last));
       transfer.chunkSent(node.now());
     }
+  }
+
+  /** Whether a file of another size has replaced the file, because the file was damaged. */
+  private boolean isRewritten(SnapshotMetadata sent) {
+    return node.snapshot().index() == sent.index()
+        && node.snapshot().sizeBytes() != sent.sizeBytes();
   }
 
   /** Restarts a transfer whose file was deleted because a newer snapshot exists. */

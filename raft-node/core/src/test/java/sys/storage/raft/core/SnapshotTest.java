@@ -16,6 +16,7 @@ import sys.storage.raft.core.Effects.ToApply;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.driver.CoreDriver;
 import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.core.message.Message;
 import sys.storage.raft.core.message.Message.SnapshotChunk;
 import sys.storage.raft.core.message.Message.SnapshotChunkResponse;
 
@@ -144,5 +145,33 @@ class SnapshotTest {
   void aSnapshotAheadOfTheStateStopsTheNode() {
     assertThatThrownBy(() -> core.step(new Event.SnapshotSaved(SNAPSHOT)))
         .isInstanceOf(InvariantViolation.class);
+  }
+
+  /** The member's own snapshot ended late, and the store reports the received one instead. */
+  @Test
+  void aSaveThatEndsDuringAnInstallationIsIgnored() {
+    core.receive(chunk(0, 1_000));
+
+    core.step(new Event.SnapshotSaved(SNAPSHOT));
+
+    assertThat(core.sync().apply()).containsExactly(new ToApply.Restore(SNAPSHOT));
+  }
+
+  @Test
+  void aTransferStartsOverWhenItsFileIsWrittenAgainWithAnotherSize() {
+    answerTo(chunk(0, 1_000));
+    core.lead(B);
+    Effects begun = core.receive(new Message.AppendResponse(core.from(C), false, 0, 50, 1, 1));
+    assertThat(sent(begun, SnapshotChunk.class))
+        .extracting(SnapshotChunk::snapshot)
+        .containsExactly(SNAPSHOT);
+    var rewritten = new SnapshotMetadata(50, 3, 7_000, 20, 4, VOTERS, 900);
+
+    core.step(new Event.SnapshotSaved(rewritten));
+    Effects refused = core.receive(new SnapshotChunkResponse(core.from(C), 50, 0, false));
+
+    assertThat(sent(refused, SnapshotChunk.class))
+        .extracting(SnapshotChunk::snapshot)
+        .containsExactly(rewritten);
   }
 }
