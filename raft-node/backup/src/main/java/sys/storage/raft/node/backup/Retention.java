@@ -6,7 +6,9 @@ import java.util.List;
 
 /**
  * Decides which backups and which part of the archived log are kept (rule 32 in docs/protocol.md).
- * Only scheduled backups and the archiver's own backups expire. The newest backup never expires.
+ * Only scheduled backups and the archiver's own backups expire. The newest confirmed backup and all
+ * later ones never expire. An unconfirmed backup does not count, because it may lack writes that an
+ * older backup has.
  *
  * @param last how many of the newest backups are kept; 0 disables this rule
  * @param days how many days a backup is kept; 0 disables this rule
@@ -38,7 +40,8 @@ public record Retention(int last, int days, Series series) {
    * @param backups one owner's backups, oldest first
    */
   List<Manifest> expired(List<Manifest> backups, Instant now) {
-    List<Manifest> counted = backups.stream().filter(series::includes).toList();
+    List<Manifest> counted =
+        backups.stream().filter(series::includes).filter(Manifest::confirmed).toList();
     if (isForEver() || counted.isEmpty()) {
       return List.of();
     }
@@ -60,7 +63,8 @@ public record Retention(int last, int days, Series series) {
    * @param backups one owner's backups, oldest first
    */
   long logNeededAfter(List<Manifest> backups) {
-    boolean keepsAll = isForEver() || backups.stream().noneMatch(this::canExpire);
+    boolean keepsAll =
+        isForEver() || backups.stream().filter(Manifest::confirmed).noneMatch(this::canExpire);
     // The oldest backup need not have the lowest index, because volumes may have been rolled back.
     return backups.stream()
         .dropWhile(backup -> !keepsAll && !canExpire(backup))

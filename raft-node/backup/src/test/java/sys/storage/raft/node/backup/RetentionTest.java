@@ -25,6 +25,7 @@ class RetentionTest {
   private final VolumeStore store;
   private final Path directory;
   private final List<Manifest> taken = new ArrayList<>();
+  private boolean majorityLost;
 
   RetentionTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
@@ -52,7 +53,7 @@ class RetentionTest {
             Optional.of(taken.size() + 1L),
             Optional.empty(),
             Optional.of(owner.tag()),
-            Optional.empty());
+            Optional.of(majorityLost));
     made.write(store);
     Files.writeString(directory.resolve(made.name() + Manifest.DATA), "x");
     taken.add(made);
@@ -113,6 +114,19 @@ class RetentionTest {
     }
 
     assertThat(deleted(keep(3, 0))).containsExactly("day-0", "day-1");
+  }
+
+  @Test
+  void unconfirmedBackupsDisplaceNoConfirmedOne() throws IOException {
+    scheduled(1, 2);
+    majorityLost = true;
+    scheduled(3, 5);
+    assertThat(deleted(keep(2, 0))).isEmpty();
+    assertThat(deleted(keep(0, 1))).containsExactly("day-01");
+
+    majorityLost = false;
+    scheduled(6, 6);
+    assertThat(deleted(keep(1, 0))).containsExactly("day-02", "day-03", "day-04", "day-05");
   }
 
   @Test
