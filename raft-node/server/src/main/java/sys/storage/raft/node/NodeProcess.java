@@ -17,6 +17,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.tls.UnusableFileException;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.admin.AdminOperations;
+import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.FeatureLevelUpgrader;
 import sys.storage.raft.node.admin.MemberStatusBuilder;
 import sys.storage.raft.node.admin.StateDivergenceDetector;
@@ -50,6 +51,7 @@ import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
 import sys.storage.raft.node.member.Scheduler;
+import sys.storage.raft.node.member.SnapshotScrubber;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.page.MemberFeed;
@@ -88,6 +90,7 @@ public final class NodeProcess implements AutoCloseable {
   private final Optional<MemberFaultInjector> faults;
   private final NodeHttpClient calls;
   private final StateDivergenceDetector comparison;
+  private final SnapshotScrubber scrubber;
   private final FeatureLevelUpgrader levels;
   private final StandbyLink standby;
   private final UnsafeModeWarningLogger warning;
@@ -108,6 +111,7 @@ public final class NodeProcess implements AutoCloseable {
       Optional<MemberFaultInjector> faults,
       NodeHttpClient calls,
       StateDivergenceDetector comparison,
+      SnapshotScrubber scrubber,
       FeatureLevelUpgrader levels,
       StandbyLink standby,
       UnsafeModeWarningLogger warning,
@@ -126,6 +130,7 @@ public final class NodeProcess implements AutoCloseable {
     this.faults = faults;
     this.calls = calls;
     this.comparison = comparison;
+    this.scrubber = scrubber;
     this.levels = levels;
     this.standby = standby;
     this.warning = warning;
@@ -285,6 +290,8 @@ public final class NodeProcess implements AutoCloseable {
     var comparison =
         new StateDivergenceDetector(node, reports, violations, options.stateComparisonInterval());
     comparison.start();
+    var scrubber = SnapshotScrubber.start(node, options.stateComparisonInterval());
+    var alarms = new ClusterAlarms(node, reports);
     levels.start();
     var warning = UnsafeModeWarningLogger.start(options.safetyMode());
     String bind = settings.bindAddress;
@@ -329,6 +336,7 @@ public final class NodeProcess implements AutoCloseable {
         faults,
         calls,
         comparison,
+        scrubber,
         levels,
         standby,
         warning,
@@ -337,6 +345,7 @@ public final class NodeProcess implements AutoCloseable {
             node,
             authenticator,
             administration,
+            alarms,
             new BackupRoutes(node, store),
             new LogRoutes(node, store, archive),
             new ClusterRoleRoutes(administration, standby, standbyFiles),
@@ -360,6 +369,7 @@ public final class NodeProcess implements AutoCloseable {
                     state,
                     addresses,
                     store,
+                    alarms,
                     new GrpcLeaderForwarder(store, addresses, tls),
                     passwords,
                     clientLog,
@@ -446,6 +456,7 @@ public final class NodeProcess implements AutoCloseable {
   public void close() throws IOException {
     peerSecret.close();
     comparison.close();
+    scrubber.close();
     levels.close();
     standby.close();
     warning.close();

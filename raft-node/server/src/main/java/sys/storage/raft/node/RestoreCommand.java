@@ -1,5 +1,7 @@
 package sys.storage.raft.node;
 
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import sys.storage.raft.client.Json;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.directory.DataDirectory;
 import sys.storage.raft.node.directory.MemberNameValidator;
@@ -76,8 +79,14 @@ final class RestoreCommand implements Callable<Integer> {
       spec.commandLine()
           .getOut()
           .printf(
-              "%s now contains %s. Start the member with: raft-node --name=%s --data-dir=%s%n",
-              dataDir, held, name, dataDir);
+              """
+              %1$s now contains %2$s.
+              Restore on this host only: each restore creates a separate cluster.
+              1. Start this member: raft-node --name=%3$s --data-dir=%1$s
+              2. Start the other members with empty data directories.
+              3. Add them: raft-node voters %3$s OTHER...
+              """,
+              dataDir, held, name);
       return 0;
     } catch (IOException e) {
       return refuse(DiskTrouble.of(e));
@@ -114,9 +123,32 @@ final class RestoreCommand implements Callable<Integer> {
 
   private String restoreOwn(ProgressListener progress) throws IOException {
     long bytes = EtcdctlSnapshotFormat.check(file, progress);
+    if (isMarkedUnconfirmed() || isUnconfirmedByManifest()) {
+      spec.commandLine()
+          .getErr()
+          .printf(
+              "warning: %s. Check the newest writes before clients use the new cluster%n",
+              EtcdctlSnapshotFormat.unconfirmedWarning(file.toString()));
+    }
     try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
       SnapshotMetadata restored = new SnapshotRestoration(directory).restore(file, bytes, progress);
       return "the state at log index " + restored.index();
+    }
+  }
+
+  private boolean isMarkedUnconfirmed() throws IOException {
+    ByteSource bytes = MoreFiles.asByteSource(file);
+    return EtcdctlSnapshotFormat.isUnconfirmed(
+        bytes.size(), (at, length) -> bytes.slice(at, length).read());
+  }
+
+  /** Release 0.2.0 marks a backup only in the manifest beside the file. */
+  private boolean isUnconfirmedByManifest() {
+    Path manifest = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".json");
+    try {
+      return Json.MAPPER.readTree(manifest.toFile()).path("unconfirmed").asBoolean();
+    } catch (IOException _) {
+      return false; // A restore needs no manifest.
     }
   }
 

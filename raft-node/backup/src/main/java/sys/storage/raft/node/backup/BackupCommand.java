@@ -143,15 +143,17 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    Retention retention = keep.retention(Retention.Series.SCHEDULED);
+    if (!scheduled && !retention.isForEver()) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              "Warning: --keep-last and --keep-days apply only to scheduled backups, so nothing is deleted: add --scheduled");
+    }
     try (MemberAdminClient calls = access.open();
         BackupStore store = destination.open()) {
       var cleanup =
-          new BackupCleanup(
-              store,
-              keep.retention(Retention.Series.SCHEDULED),
-              keep.owner(),
-              Set.of(spared),
-              Clock.systemUTC());
+          new BackupCleanup(store, retention, keep.owner(), Set.of(spared), Clock.systemUTC());
       // Clean up before the backup too, because a full volume would otherwise stay full.
       BackupTaker.Preparation cleanUp = scheduled ? cleanup::run : _ -> {};
       var quorum = new BackupTaker.Quorum(BackupTaker.Quorum.USUAL_PATIENCE, allowUnconfirmed);

@@ -123,7 +123,8 @@ public final class BackupTaker {
     MessageDigest whole = EtcdctlSnapshotFormat.newHash();
     var parts = new ArrayList<String>();
     long size = 0;
-    try (var in = new SnapshotDownloadStream(calls, source.member, source.offer, pace);
+    try (var in =
+            new SnapshotDownloadStream(calls, source.member, source.offer, source.confirmed, pace);
         BackupStore.Upload upload = store.create(name + Manifest.DATA)) {
       byte[] buffer = new byte[(int) Math.min(PART_BYTES, in.sizeBytes())];
       for (byte[] part = next(in, buffer); part.length > 0; part = next(in, buffer)) {

@@ -2,6 +2,7 @@ package sys.storage.raft.node.backup;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 
 /**
  * The state that a restore has reached.
@@ -21,9 +22,7 @@ public record RestoreReport(String backup, long revision, String time, Optional<
         backup.takenAt(),
         backup.confirmed()
             ? Optional.empty()
-            : Optional.of(
-                "%s was taken without a majority, and may lack acknowledged writes"
-                    .formatted(backup.name())));
+            : Optional.of(EtcdctlSnapshotFormat.unconfirmedWarning(backup.name())));
   }
 
   String text() {

@@ -16,6 +16,7 @@ import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Member;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 
 /** Restores a backup to a running member that belongs to no cluster yet. */
@@ -105,16 +106,24 @@ final class SendBackupCommand implements Callable<Integer> {
     clusterId = incarnation;
   }
 
-  private ObjectNode result(Optional<RestoreReport> reached) {
+  private ObjectNode result(Optional<RestoreReport> reached, Optional<String> warning) {
     ObjectNode result = Json.MAPPER.createObjectNode().put("clusterId", clusterId.toString());
     if (reached.isPresent()) {
       return result.setAll(Json.MAPPER.<ObjectNode>valueToTree(reached.get()));
     }
-    return moment.isGiven()
-        ? result.put(
-            "warning",
-            "an earlier attempt restored the member, and its report is lost: check the newest writes")
-        : result;
+    warning.ifPresent(text -> result.put("warning", text));
+    return result;
+  }
+
+  /** Returns the warning for a restore that has no report. */
+  private Optional<String> warning(BackupStore store) throws IOException {
+    if (moment.isGiven()) {
+      return Optional.of(
+          "an earlier attempt restored the member, and its report is lost: check the newest writes");
+    }
+    return StoredBackup.find(store, backup).isUnconfirmed()
+        ? Optional.of(EtcdctlSnapshotFormat.unconfirmedWarning(backup))
+        : Optional.empty();
   }
 
   @Override
@@ -128,11 +137,18 @@ final class SendBackupCommand implements Callable<Integer> {
                   member,
                   new AdminRequest.Restore(clusterId, operatorEpoch, new Member(name, incarnation)),
                   new TransferThrottle(TransferThrottle.UNLIMITED));
+      Optional<String> warning = reached.isPresent() ? Optional.empty() : warning(store);
       report.done(
           spec.commandLine().getOut(),
-          result(reached),
+          result(reached, warning),
           "%s has the state of %s%s"
-              .formatted(name, backup, reached.map(it -> ": " + it.text()).orElse("")));
+              .formatted(
+                  name,
+                  backup,
+                  reached
+                      .map(it -> ": " + it.text())
+                      .or(() -> warning.map(it -> ". Warning: " + it))
+                      .orElse("")));
       return 0;
     } catch (IOException e) {
       report.failed(spec.commandLine().getErr(), e);

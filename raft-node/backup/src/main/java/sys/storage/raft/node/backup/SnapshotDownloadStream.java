@@ -1,9 +1,13 @@
 package sys.storage.raft.node.backup;
 
+import com.google.common.primitives.Ints;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
 import sys.storage.raft.node.export.SnapshotOffer;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.TransferThrottle;
@@ -19,6 +23,8 @@ final class SnapshotDownloadStream extends InputStream {
   private final SnapshotOffer offer;
   private final TransferThrottle pace;
   private final MessageDigest hash = EtcdctlSnapshotFormat.newHash();
+  private final CRC32C checksum = new CRC32C();
+  private final ByteArrayOutputStream storedChecksum = new ByteArrayOutputStream();
   private final byte[] filling;
 
   private byte[] part = new byte[0];
@@ -28,12 +34,16 @@ final class SnapshotDownloadStream extends InputStream {
   private boolean ended;
 
   SnapshotDownloadStream(
-      BackupSource calls, String member, SnapshotOffer offer, TransferThrottle pace) {
+      BackupSource calls,
+      String member,
+      SnapshotOffer offer,
+      boolean confirmed,
+      TransferThrottle pace) {
     this.calls = calls;
     this.member = member;
     this.offer = offer;
     this.pace = pace;
-    this.filling = EtcdctlSnapshotFormat.filling(offer.sizeBytes());
+    this.filling = EtcdctlSnapshotFormat.filling(offer.sizeBytes(), confirmed);
   }
 
   /** The length of the whole stream, including the padding and the hash. */
@@ -70,6 +80,7 @@ final class SnapshotDownloadStream extends InputStream {
     used = 0;
     if (fetched < offer.sizeBytes()) {
       part = fetch();
+      verifyPart();
       fetched += part.length;
       hash.update(part);
     } else if (!filled) {
@@ -81,6 +92,19 @@ final class SnapshotDownloadStream extends InputStream {
       part = hash.digest();
     }
     return true;
+  }
+
+  /** The hash must not vouch for a file that was damaged or rewritten between two parts. */
+  private void verifyPart() throws IOException {
+    int covered = Math.clamp(offer.sizeBytes() - Integer.BYTES - fetched, 0, part.length);
+    checksum.update(part, 0, covered);
+    storedChecksum.write(part, covered, part.length - covered);
+    if (storedChecksum.size() >= Integer.BYTES
+        && !Arrays.equals(
+            storedChecksum.toByteArray(), Ints.toByteArray((int) checksum.getValue()))) {
+      throw new IOException(
+          "the snapshot from %s has a wrong checksum: take the backup again".formatted(member));
+    }
   }
 
   private byte[] fetch() throws IOException {

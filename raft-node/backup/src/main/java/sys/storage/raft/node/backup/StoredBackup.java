@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 
 /**
  * A backup in a store. The data is read part by part and checked against the manifest.
@@ -46,6 +47,14 @@ record StoredBackup(BackupStore store, String file, long sizeBytes, Optional<Man
               .formatted(Manifest.file(name)));
     }
     return new StoredBackup(store, file, size.getAsLong(), manifest);
+  }
+
+  /** Whether the backup may lack acknowledged writes. */
+  boolean isUnconfirmed() throws IOException {
+    return manifest.isPresent()
+        ? !manifest.get().confirmed()
+        : EtcdctlSnapshotFormat.isUnconfirmed(
+            sizeBytes, (at, length) -> store.read(file, at, length));
   }
 
   /**

@@ -23,8 +23,11 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.ThreadLanes;
+import sys.storage.raft.node.snapshot.SnapshotInput;
+import sys.storage.raft.node.snapshot.SnapshotStore;
 import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.SnapshotBodyStart;
 import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.storage.WriteResult;
 
@@ -39,11 +42,13 @@ final class TrialMember implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final long LOOK_AGAIN_MILLIS = 50;
 
+  private final DataDirectory data;
   private final RaftNode node;
   private final KeyValueState state;
   private final Failures failures;
 
-  private TrialMember(RaftNode node, KeyValueState state, Failures failures) {
+  private TrialMember(DataDirectory data, RaftNode node, KeyValueState state, Failures failures) {
+    this.data = data;
     this.node = node;
     this.state = state;
     this.failures = failures;
@@ -56,11 +61,10 @@ final class TrialMember implements AutoCloseable {
             Duration.ofHours(1),
             HistoryLimits.DEFAULTS.historyRevisions());
     var failures = new Failures();
+    DataDirectory data = DataDirectory.open(directory, NAME);
     var member =
         new TrialMember(
-            new RaftNode(DataDirectory.open(directory, NAME), options),
-            new KeyValueState(options.state()),
-            failures);
+            data, new RaftNode(data, options), new KeyValueState(options.state()), failures);
     try {
       member.node.start(
           new MemberDependencies(
@@ -120,8 +124,17 @@ final class TrialMember implements AutoCloseable {
             + failures.first.getNow("timed out after %d s".formatted(PATIENCE.toSeconds())));
   }
 
-  long revision() {
-    return state.revision();
+  /**
+   * Returns the revision of the backup that {@link #restore} has adopted. The state cannot tell,
+   * because a new cluster skips revisions.
+   */
+  long restoredRevision() throws IOException {
+    try (SnapshotStore snapshots =
+            SnapshotStore.open(
+                data.disk(), data.snapshotDirectory(), data.clusterId().orElseThrow());
+        SnapshotInput snapshot = snapshots.openNewest()) {
+      return SnapshotBodyStart.revision(snapshot.body().readNBytes(SnapshotBodyStart.BYTES));
+    }
   }
 
   long keys() {

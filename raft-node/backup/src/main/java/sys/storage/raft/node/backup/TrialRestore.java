@@ -4,12 +4,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.state.StateHash;
 
@@ -19,15 +15,13 @@ import sys.storage.raft.node.state.StateHash;
  */
 final class TrialRestore {
 
-  private static final Logger log = LoggerFactory.getLogger(TrialRestore.class);
-
   private final BackupStore store;
   private final Path directory;
 
   /**
    * Prepares a trial restore.
    *
-   * @param directory the member's data directory, which is deleted before and after the trial
+   * @param directory the working directory, in which the trial creates a {@link TrialDirectory}
    */
   TrialRestore(BackupStore store, Path directory) {
     this.store = store;
@@ -40,7 +34,7 @@ final class TrialRestore {
    * @param compared whether the restored state was compared with the hash in the manifest; if not,
    *     only the checksums were verified
    */
-  record Found(long revision, long keys, boolean compared) {}
+  record Found(long revision, long keys, boolean compared, boolean unconfirmed) {}
 
   /**
    * Restores the backup and verifies the restored state.
@@ -50,28 +44,20 @@ final class TrialRestore {
    * @throws IOException when the trial could not be completed
    */
   Found run(String backup) throws IOException, InterruptedException {
-    clear();
-    try {
-      StoredBackup stored = StoredBackup.find(store, backup);
-      try (TrialMember blank = TrialMember.start(directory)) {
+    StoredBackup stored = StoredBackup.find(store, backup);
+    try (TrialDirectory trial = TrialDirectory.createIn(directory)) {
+      long revision;
+      try (TrialMember blank = TrialMember.start(trial.data())) {
         try (OutputStream file = Files.newOutputStream(blank.arrivingBackup())) {
           stored.read((_, part) -> file.write(part));
         }
         blank.restore(UUID.randomUUID());
+        revision = blank.restoredRevision();
       }
-      try (TrialMember member = TrialMember.start(directory)) {
+      try (TrialMember member = TrialMember.start(trial.data())) {
         boolean compared = compare(backup, stored.manifest(), member);
         member.awaitLeadership();
-        return new Found(
-            stored.manifest().map(Manifest::revision).orElseGet(member::revision),
-            member.keys(),
-            compared);
-      }
-    } finally {
-      try {
-        clear();
-      } catch (IOException e) {
-        log.warn("cannot delete {}: {}", directory, e.toString());
+        return new Found(revision, member.keys(), compared, stored.isUnconfirmed());
       }
     }
   }
@@ -90,15 +76,5 @@ final class TrialRestore {
               .formatted(backup));
     }
     return true;
-  }
-
-  private void clear() throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
   }
 }

@@ -10,6 +10,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.node.backup.store.BackupStore;
+import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
+import sys.storage.raft.node.state.EtcdRangeReader;
 
 /** Verifies a backup by restoring it into a temporary member. */
 @Command(
@@ -19,12 +21,14 @@ import sys.storage.raft.node.backup.store.BackupStore;
       "Restores a backup into a temporary member, and compares keys, revisions,"
           + " leases and users with what was recorded when the backup was made.",
       "The command needs as much memory as a member of the cluster. The operator runs it for"
-          + " spec.backup.drill."
+          + " spec.backup.drill.",
+      "It exits with 3 if the backup can be restored but was taken without a majority."
     },
     sortOptions = false)
 final class TryBackupCommand implements Callable<Integer> {
 
   private static final int FAILED = 1;
+  private static final int UNCONFIRMED = 3;
 
   @Spec private CommandSpec spec;
   @Mixin private BackupStoreOptions destination;
@@ -42,7 +46,7 @@ final class TryBackupCommand implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "${sys:java.io.tmpdir}",
       description =
-          "Working directory with free space for twice the size of the backup. The command creates the subdirectory trial-member in it and deletes it afterwards."
+          "Working directory with free space for twice the size of the backup. The command creates a subdirectory in it and deletes it afterwards."
               + " Default: ${DEFAULT-VALUE}")
   private Path directory;
 
@@ -66,16 +70,21 @@ final class TryBackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (BackupStore store = destination.open()) {
-      TrialRestore.Found found =
-          new TrialRestore(store, directory.resolve("trial-member")).run(backup);
+      TrialRestore.Found found = new TrialRestore(store, directory).run(backup);
       String text = text(found) + checkLog(store);
+      if (found.unconfirmed()) {
+        return notGood(
+            UNCONFIRMED,
+            "%s. It can be restored: %s"
+                .formatted(EtcdctlSnapshotFormat.unconfirmedWarning(backup), text));
+      }
       report.done(
           spec.commandLine().getOut(),
           new Result(backup, true, text),
           "%s is good: %s".formatted(backup, text));
       return 0;
     } catch (UnusableBackupException e) {
-      return unusable(String.valueOf(e.getMessage()));
+      return notGood(FAILED, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       report.failed(spec.commandLine().getErr(), e);
       return FAILED;
@@ -101,20 +110,24 @@ final class TryBackupCommand implements Callable<Integer> {
 
   private static String text(TrialRestore.Found found) {
     String contents =
-        "revision %d with %d %s"
-            .formatted(found.revision(), found.keys(), found.keys() == 1 ? "key" : "keys");
+        "revision %d (%d in the etcd API) with %d %s"
+            .formatted(
+                found.revision(),
+                found.revision() + EtcdRangeReader.FIRST_REVISION,
+                found.keys(),
+                found.keys() == 1 ? "key" : "keys");
     return found.compared()
         ? contents + ", matching what was recorded when the backup was taken"
         : contents
             + "; the checksums are correct, and the backup has no other recorded data to compare";
   }
 
-  private int unusable(String text) {
+  private int notGood(int exitCode, String text) {
     try {
       report.done(spec.commandLine().getErr(), new Result(backup, false, text), text);
     } catch (IOException e) {
       report.failed(spec.commandLine().getErr(), e);
     }
-    return FAILED;
+    return exitCode;
   }
 }

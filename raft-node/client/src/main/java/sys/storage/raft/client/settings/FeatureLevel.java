@@ -42,6 +42,9 @@ public enum FeatureLevel {
   ARCHIVE_PROGRESS(10),
   /** Every leader takes lease renewals, activity requests and request ids on its peer port. */
   FORWARDED_RENEWALS(10),
+
+  /** The etcd API hashes only the keys, at any revision that can be read. */
+  HASHES_BY_REVISION(11),
   /** Members that have an admin secret prove it on the peer port. */
   PEER_SECRET(11),
   /** Every leader takes lease grants and queries on its peer port. */

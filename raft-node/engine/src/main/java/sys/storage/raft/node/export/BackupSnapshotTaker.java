@@ -1,18 +1,26 @@
 package sys.storage.raft.node.export;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.member.LocalOperations;
 import sys.storage.raft.node.member.ReadResult;
+import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.store.Store;
 
 /** Takes the snapshot from which a backup is made. */
 public final class BackupSnapshotTaker {
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** How long a backup usually waits for a majority. An election takes less. */
+  public static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  private static final Logger log = LoggerFactory.getLogger(BackupSnapshotTaker.class);
   private static final long LOOK_AGAIN_MILLIS = 50;
 
   private BackupSnapshotTaker() {}
@@ -24,25 +32,45 @@ public final class BackupSnapshotTaker {
    *
    * @param mebibytesPerSecond the rate limit for writing the snapshot, or {@link
    *     TransferThrottle#UNLIMITED}
+   * @param patience how long to wait for a majority
    * @return the open snapshot, which the caller must close
-   * @throws CompletionException when the snapshot could not be written or read
+   * @throws CompletionException when the snapshot can be read neither from the volume nor from
+   *     memory
    */
-  public static ExportedSnapshot take(Store store, int mebibytesPerSecond)
+  public static ExportedSnapshot take(Store store, int mebibytesPerSecond, Duration patience)
       throws InterruptedException {
-    boolean confirmed = awaitNewest(store);
-    store.local().takeSnapshot(mebibytesPerSecond).join();
+    boolean confirmed = awaitNewest(store, patience);
+    if (!confirmed) {
+      log.warn(
+          "no majority confirms that this member is up to date: the backup may lack acknowledged writes");
+    }
     try {
-      return ExportedSnapshot.of(store.local().holdSnapshot(), confirmed);
+      return ExportedSnapshot.of(open(store.local(), mebibytesPerSecond), confirmed);
     } catch (IOException e) {
       throw new CompletionException(e);
     }
   }
 
-  private static boolean awaitNewest(Store store) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+  /** Prefers a file, because a file stays readable however much is written afterwards. */
+  private static OpenSnapshotFile open(LocalOperations member, int mebibytesPerSecond)
+      throws IOException, InterruptedException {
+    try {
+      member.takeSnapshot(mebibytesPerSecond).get();
+      member.repairSnapshot().get();
+      return member.holdSnapshot();
+    } catch (ExecutionException | IOException e) {
+      log.warn(
+          "the backup is read from memory, because the volume cannot supply a snapshot: {}",
+          e.getMessage());
+      return member.holdSnapshotInMemory();
+    }
+  }
+
+  private static boolean awaitNewest(Store store, Duration patience) throws InterruptedException {
+    long deadline = System.nanoTime() + patience.toNanos();
     while (System.nanoTime() - deadline < 0) {
       try {
-        if (store.current(false).get(PATIENCE_NANOS, TimeUnit.NANOSECONDS)
+        if (store.current(false).get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
             instanceof ReadResult.Ready) {
           return true;
         }

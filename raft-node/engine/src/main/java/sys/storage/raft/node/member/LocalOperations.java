@@ -32,6 +32,16 @@ public interface LocalOperations {
   /** Opens the file of the newest snapshot. */
   OpenSnapshotFile holdSnapshot() throws IOException;
 
+  /**
+   * Reads the whole newest snapshot on the calling thread, and requests a new one if it is damaged.
+   *
+   * @return completes when the newest snapshot is intact
+   */
+  CompletableFuture<SnapshotMetadata> repairSnapshot() throws IOException;
+
+  /** Opens a snapshot of the current state that needs no disk: see {@link MemorySnapshots}. */
+  OpenSnapshotFile holdSnapshotInMemory() throws IOException;
+
   /** The log, for reading only. */
   LogReader log();
 }

@@ -33,6 +33,7 @@ final class MemoryMonitor {
   }
 
   void look() {
+    state.reclaimMemory();
     long left = MemoryLimit.fullAt(most) - state.memoryBytes();
     capacity.measured(CapacityCheck.Resource.MEMORY, Math.max(0, left), Why.FULL, this::refusal);
     boolean nowFull = left <= 0;

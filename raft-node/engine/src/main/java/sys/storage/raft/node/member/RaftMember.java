@@ -53,6 +53,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   private final ReadIndexBatcher<Reply> readRounds = new ReadIndexBatcher<>(() -> readIndex(false));
   private final CapacityCheck capacity = new CapacityCheck();
   private final SnapshotScheduler snapshots;
+  private final MemorySnapshots memorySnapshots;
   private final long memoryQuota;
   private final LongAdder proposals = new LongAdder();
   private final LongAdder reads = new LongAdder();
@@ -140,6 +141,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
     snapshots =
         new SnapshotScheduler(
             snapshotLane, lanes, storage, state, volume, memory, mailbox, hashes, options);
+    memorySnapshots = new MemorySnapshots(clusterId, state, hashes);
   }
 
   @Override
@@ -377,6 +379,25 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   @Override
   public OpenSnapshotFile holdSnapshot() throws IOException {
     return storage.holdNewestSnapshot();
+  }
+
+  @Override
+  public CompletableFuture<SnapshotMetadata> repairSnapshot() throws IOException {
+    return snapshots.repair();
+  }
+
+  @Override
+  public OpenSnapshotFile holdSnapshotInMemory() throws IOException {
+    return memorySnapshots.hold();
+  }
+
+  SnapshotMetadata newestSnapshot() {
+    return storage.newestSnapshot();
+  }
+
+  /** What is wrong with the newest snapshot, until the member has replaced it. */
+  public Optional<String> snapshotDamage() {
+    return storage.snapshotDamage();
   }
 
   /** The numbers of proposals and reads since the member started. */

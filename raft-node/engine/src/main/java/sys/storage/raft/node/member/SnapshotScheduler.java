@@ -17,8 +17,8 @@ import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
- * Saves snapshots periodically, or earlier when the log has grown or the volume is low on space.
- * Between snapshots, it monitors the free space.
+ * Saves snapshots periodically, or earlier when the log has grown, the volume is low on space, or
+ * the newest snapshot is damaged. Between snapshots, it monitors the free space.
  */
 final class SnapshotScheduler implements Work {
 
@@ -97,7 +97,8 @@ final class SnapshotScheduler implements Work {
   }
 
   /**
-   * Requests a snapshot of the applied state. None is written if the newest one is up to date.
+   * Requests a snapshot of the applied state. None is written if the newest one is up to date and
+   * intact.
    *
    * @param mebibytesPerSecond the limit on the write rate, or {@link TransferThrottle#UNLIMITED};
    *     lifted once the snapshot {@linkplain #isUrgent is urgent}
@@ -114,6 +115,22 @@ final class SnapshotScheduler implements Work {
     }
     lane.wake();
     return order.result;
+  }
+
+  /** See {@link LocalOperations#repairSnapshot}. */
+  CompletableFuture<SnapshotMetadata> repair() throws IOException {
+    Optional<String> known = storage.snapshotDamage();
+    storage.verifyNewestSnapshot();
+    Optional<String> found = storage.snapshotDamage();
+    if (found.isEmpty()) {
+      return CompletableFuture.completedFuture(storage.newestSnapshot());
+    }
+    if (!found.equals(known)) {
+      log.warn(
+          "{}. The member writes a new snapshot from its memory, and cannot restart until that snapshot is saved. Check the disk",
+          found.get());
+    }
+    return order(TransferThrottle.UNLIMITED);
   }
 
   /** Stops starting new snapshots, and fails the requests that are still queued. */
@@ -148,11 +165,16 @@ final class SnapshotScheduler implements Work {
     boolean quiet = written < LITTLE_BYTES && !failed && !volume.isShortOfRoom();
     intervalNanos = quiet ? IDLE_INTERVAL_NANOS : LOOK_INTERVAL_NANOS;
     lookedBytes = volume.unsavedBytes();
-    if ((isDue() || !served.isEmpty()) && state.appliedIndex() > storage.newestSnapshot().index()) {
+    if ((isDue() || !served.isEmpty()) && improvesOnNewest()) {
       begunNanos = lookedNanos;
       capture = Optional.of(state.capture());
     }
     return capture.isPresent() || !served.isEmpty();
+  }
+
+  private boolean improvesOnNewest() {
+    long ahead = state.appliedIndex() - storage.newestSnapshot().index();
+    return ahead > 0 || (ahead == 0 && storage.snapshotDamage().isPresent());
   }
 
   /**
@@ -164,7 +186,8 @@ final class SnapshotScheduler implements Work {
     boolean time = now - begunNanos > options.snapshotInterval().toNanos();
     boolean size = volume.isLogLong() || volume.unsavedBytes() > options.snapshotLogBytes();
     boolean rested = now - endedNanos > Math.max(SHORTEST_REST_NANOS, endedNanos - begunNanos);
-    return time || (size && !failed) || ((size || volume.isShortOfRoom()) && rested);
+    boolean needed = size || volume.isShortOfRoom() || storage.snapshotDamage().isPresent();
+    return time || (size && !failed) || (needed && rested);
   }
 
   @Override

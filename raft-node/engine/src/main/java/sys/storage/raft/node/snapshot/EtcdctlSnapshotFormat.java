@@ -1,5 +1,7 @@
 package sys.storage.raft.node.snapshot;
 
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -13,6 +15,9 @@ import java.security.NoSuchAlgorithmException;
  * The file that {@code etcdctl snapshot save} stores: a member's snapshot file, zero padding, the
  * length of the snapshot (8), and the SHA-256 of all that (32). The padding gives the file the size
  * that {@code etcdctl} expects: a multiple of 512 bytes, plus the hash.
+ *
+ * <p>The padding of an unconfirmed backup ends with a mark (8). Earlier releases do not read the
+ * padding.
  */
 public final class EtcdctlSnapshotFormat {
 
@@ -22,13 +27,39 @@ public final class EtcdctlSnapshotFormat {
   private static final String SAVE = "etcdctl snapshot save FILE";
   private static final int PART_BYTES = 64 << 10;
 
+  private static final long UNCONFIRMED = 0x4E_4F_51_55_4F_52_55_4DL; // NOQUORUM
+
   private EtcdctlSnapshotFormat() {}
 
-  /** The padding and the length field between the snapshot and the hash. */
-  public static byte[] filling(long snapshotBytes) {
-    int beyond = (int) ((snapshotBytes + Long.BYTES) % BLOCK_BYTES);
-    int zeros = beyond == 0 ? 0 : BLOCK_BYTES - beyond;
-    return ByteBuffer.allocate(zeros + Long.BYTES).putLong(zeros, snapshotBytes).array();
+  /**
+   * The padding and the length field between the snapshot and the hash.
+   *
+   * @param confirmed false if the snapshot may lack acknowledged writes
+   */
+  public static byte[] filling(long snapshotBytes, boolean confirmed) {
+    int fields = confirmed ? Long.BYTES : 2 * Long.BYTES;
+    int zeros = Math.floorMod(-(snapshotBytes + fields), BLOCK_BYTES);
+    ByteBuffer filling = ByteBuffer.allocate(zeros + fields).position(zeros);
+    if (!confirmed) {
+      filling.putLong(UNCONFIRMED);
+    }
+    return filling.putLong(snapshotBytes).array();
+  }
+
+  /** Whether a file has the mark of an unconfirmed backup. */
+  public static boolean isUnconfirmed(long fileBytes, StandaloneSnapshotFiles.Parts file)
+      throws IOException {
+    long markAt = fileBytes - HASH_BYTES - 2 * Long.BYTES;
+    if (markAt < 0) {
+      return false;
+    }
+    var fields = new DataInputStream(new ByteArrayInputStream(file.read(markAt, 2 * Long.BYTES)));
+    return fields.readLong() == UNCONFIRMED && fields.readLong() <= markAt;
+  }
+
+  /** Returns what each command says about an unconfirmed backup. */
+  public static String unconfirmedWarning(String backup) {
+    return backup + " was taken without a majority, and may lack acknowledged writes";
   }
 
   /** Creates a digest for the hash at the end of the file. */

@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import sys.storage.raft.core.log.SnapshotMetadata;
-import sys.storage.raft.node.disk.DiskFile;
+import sys.storage.raft.node.disk.ReadableFile;
 
 /**
  * An open snapshot file, which stays readable even after newer snapshots replace it. Thread-safe.
  *
  * @param bodyAt the offset of the body
  */
-public record OpenSnapshotFile(SnapshotMetadata metadata, DiskFile file, long bodyAt)
+public record OpenSnapshotFile(SnapshotMetadata metadata, ReadableFile file, long bodyAt)
     implements Closeable {
 
   /** Reads bytes of the file; fewer than asked for at its end. */

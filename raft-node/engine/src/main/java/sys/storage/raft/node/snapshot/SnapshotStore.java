@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -50,6 +51,14 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
 
   private volatile SnapshotMetadata newest = SnapshotMetadata.NONE;
   private volatile boolean failed;
+  private volatile Optional<String> damage = Optional.empty();
+
+  /** How many files have become the newest snapshot since the store was opened. */
+  private volatile long published;
+
+  /** Keeps a slow verification from overwriting the result of a later one. */
+  private final Object verifying = new Object();
+
   private Optional<IncomingSnapshot> incoming = Optional.empty();
 
   private SnapshotStore(Disk disk, Path directory, UUID clusterId) {
@@ -137,6 +146,47 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
       case SnapshotFile.Checked.Damaged(String finding) ->
           throw new CorruptionException(path, 0, finding);
     };
+  }
+
+  /**
+   * Reads the whole newest snapshot, and updates {@link #damage}. Any thread.
+   *
+   * @throws FileSystemException when the file exists but cannot be opened, which says nothing about
+   *     its contents
+   */
+  public void verifyNewest() throws FileSystemException {
+    synchronized (verifying) {
+      long before = published;
+      SnapshotMetadata expected = newest;
+      if (expected.index() == 0) {
+        return;
+      }
+      Path path = directory.resolve(name(expected.index()));
+      Optional<String> finding = findDamage(path, expected);
+      synchronized (this) {
+        if (published == before) {
+          damage = finding.map(text -> "%s is damaged: %s".formatted(path, text));
+        }
+      }
+    }
+  }
+
+  private Optional<String> findDamage(Path path, SnapshotMetadata expected)
+      throws FileSystemException {
+    try {
+      return check(path, expected);
+    } catch (NoSuchFileException _) {
+      return Optional.of("it was deleted");
+    } catch (FileSystemException unopened) {
+      throw unopened;
+    } catch (IOException unread) {
+      return Optional.of(DiskTrouble.of(unread));
+    }
+  }
+
+  /** What the last verification has found wrong with the newest snapshot. Any thread. */
+  public Optional<String> damage() {
+    return damage;
   }
 
   /** The newest snapshot, or {@link SnapshotMetadata#NONE}. Any thread. */
@@ -297,6 +347,8 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
     }
     files.put(metadata.index(), path);
     newest = metadata;
+    published++;
+    damage = Optional.empty();
     while (files.size() > KEPT) {
       disk.delete(files.pollFirstEntry().getValue());
     }
@@ -326,7 +378,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
     }
   }
 
-  private static SnapshotMetadata withSize(SnapshotMetadata metadata, long sizeBytes) {
+  static SnapshotMetadata withSize(SnapshotMetadata metadata, long sizeBytes) {
     return new SnapshotMetadata(
         metadata.index(),
         metadata.term(),

@@ -66,7 +66,10 @@ public final class StandaloneSnapshotFiles {
       Path file, UUID clusterId, SnapshotMetadata metadata, SnapshotBodyWriter content)
       throws IOException {
     SnapshotFile.write(new LocalDisk(), file, clusterId, metadata, content);
-    Files.write(file, EtcdctlSnapshotFormat.filling(Files.size(file)), StandardOpenOption.APPEND);
+    Files.write(
+        file,
+        EtcdctlSnapshotFormat.filling(Files.size(file), /* confirmed= */ true),
+        StandardOpenOption.APPEND);
     MessageDigest hash = EtcdctlSnapshotFormat.newHash();
     try (InputStream in = Files.newInputStream(file)) {
       byte[] part = in.readNBytes(PART_BYTES);

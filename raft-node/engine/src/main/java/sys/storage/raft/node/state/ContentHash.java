@@ -34,8 +34,9 @@ final class ContentHash {
     sum -= hash(keyValue);
   }
 
-  long sum() {
-    return sum;
+  /** Returns the hash of the entries together with their revision. */
+  long at(long revision) {
+    return mix(sum ^ mix(revision));
   }
 
   /**

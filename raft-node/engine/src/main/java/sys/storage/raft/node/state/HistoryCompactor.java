@@ -115,8 +115,18 @@ final class HistoryCompactor {
     oldest = Math.max(oldest, revision);
     // Even if members kept different amounts of history, each can read from this revision on.
     oldestForAll = Math.max(oldestForAll, revision);
+    discardUpTo(swept + DISCARDED_BYTES + 2 * newBytes);
+  }
+
+  /** Discards one slice of the surplus that no reader needs. Returns whether more may be left. */
+  boolean discardSlice() {
+    long stop = swept + DISCARDED_BYTES;
+    discardUpTo(stop);
+    return swept >= stop;
+  }
+
+  private void discardUpTo(long stop) {
     long needed = firstNeeded();
-    long stop = swept + DISCARDED_BYTES + 2 * newBytes;
     while (swept < stop && history.forgotten() + 1 < needed) {
       long next = history.forgotten() + 1;
       if (pins.need(next)) {

@@ -58,8 +58,10 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
       long size,
       long puts,
       long hash,
+      long keysHash,
       int featureLevel,
       long memoryBytes,
+      boolean hasSurplus,
       int leaseCount,
       Leases leases,
       PermissionChecker rights,
@@ -143,6 +145,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   private void publish() {
     keyspace = data.keyspace();
     keyspace.compactor().keepFor(pins);
+    long surplusBytes = keyspace.compactor().surplusBytes();
     summary =
         new Summary(
             applied.index(),
@@ -151,8 +154,10 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
             keyspace.size(),
             data.puts(),
             keyspace.hash(),
+            keyspace.keysHash(),
             data.sessions().level(),
-            keyspace.memoryBytes() - keyspace.compactor().surplusBytes(),
+            keyspace.memoryBytes() - surplusBytes,
+            surplusBytes > 0,
             keyspace.leases().count(),
             keyspace.leases(),
             keyspace.rights(),
@@ -193,9 +198,22 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    */
   @Override
   public StateCapture capture() {
+    return captureWith(
+        compactor -> {
+          compactor.pin();
+          return Optional.empty();
+        });
+  }
+
+  @Override
+  public StateCapture captureForClient() {
+    return captureWith(compactor -> Optional.of(pins.add(compactor.firstWatched())));
+  }
+
+  private StateCapture captureWith(
+      Function<HistoryCompactor, Optional<HistoryPins.Pin>> keepHistory) {
     lock.lockWrite();
     try {
-      keyspace.compactor().pin();
       var bytes = new ByteArrayOutputStream();
       data.sessions().write(new DataOutputStream(bytes));
       return new StateCapture(
@@ -206,7 +224,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
           // A standby has its own secret, even while its primary is at a lower level.
           SnapshotBody.version(
               secret().exists() ? FeatureLevel.CLUSTER_SECRET.number() : featureLevel()),
-          executor);
+          executor,
+          keepHistory.apply(keyspace.compactor()));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     } finally {
@@ -214,12 +233,20 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Reads a captured keyspace under the read lock. Fails if the keyspace has been replaced. */
-  <T> T reading(Keyspace captured, Supplier<T> read) throws IOException {
+  /**
+   * Reads a captured keyspace under the read lock. Fails if the keyspace has been replaced, or the
+   * pin has been released.
+   */
+  <T> T reading(Keyspace captured, Optional<HistoryPins.Pin> pin, Supplier<T> read)
+      throws IOException {
     lock.lockRead();
     try {
       if (keyspace != captured) {
         throw new IOException("the state was replaced while its snapshot was being written");
+      }
+      if (pin.filter(HistoryPins.Pin::isReleased).isPresent()) {
+        throw new IOException(
+            "too much was written while the snapshot was being read from memory: read it faster, or from another member");
       }
       return read.get();
     } finally {
@@ -231,6 +258,9 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     lock.lockWrite();
     try {
       captured.compactor().unpin();
+      if (captured == keyspace) {
+        publish();
+      }
     } finally {
       lock.unlockWrite();
     }
@@ -322,13 +352,26 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
   }
 
   /**
-   * The off-heap memory of keys, values and history, as of the last entry. Excludes the history
-   * that is kept only for {@link HistoryPins}, because that history gives way to new data. Never
-   * blocks.
+   * The off-heap memory of keys, values and history. Excludes the history that is kept only for
+   * {@link HistoryPins}, because that history gives way to new data. Never blocks.
    */
   @Override
   public long memoryBytes() {
     return summary.memoryBytes();
+  }
+
+  @Override
+  public void reclaimMemory() {
+    boolean more = summary.hasSurplus();
+    while (more) {
+      lock.lockWrite();
+      try {
+        more = keyspace.compactor().discardSlice();
+        publish();
+      } finally {
+        lock.unlockWrite();
+      }
+    }
   }
 
   @Override
@@ -337,10 +380,22 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return new StateHash(now.hash(), now.appliedIndex());
   }
 
-  /** The hash of the state, with its revision. Never blocks. */
+  /**
+   * The hash of the keys at the newest revision. Never blocks. Below {@link
+   * FeatureLevel#HASHES_BY_REVISION}, the hash covers the whole state, as on members of earlier
+   * releases.
+   */
   public RevisionHash revisionHash() {
     Summary now = summary;
-    return new RevisionHash(now.hash(), now.revision());
+    boolean keysOnly = FeatureLevel.HASHES_BY_REVISION.isActiveAt(now.featureLevel());
+    return new RevisionHash(keysOnly ? now.keysHash() : now.hash(), now.revision());
+  }
+
+  /** Computes the hash of the keys at a revision, by reading all of them. */
+  public RevisionHash revisionHash(long revision) throws EtcdFailure {
+    try (PinnedRevision pinned = EtcdRangeReader.found(pin(OptionalLong.of(revision)))) {
+      return new RevisionHash(pinned.keysHash(), revision);
+    }
   }
 
   /** Reads a key at the newest revision. */

@@ -143,9 +143,13 @@ final class Keyspace implements AutoCloseable {
     return records.memoryBytes() + history.memoryBytes() + leases.memoryBytes();
   }
 
+  /** The hash of the keys and the revision, which changes only with the revision. */
+  long keysHash() {
+    return hash.at(revision);
+  }
+
   long hash() {
-    long content = ContentHash.mix(hash.sum() ^ ContentHash.mix(revision));
-    return content + leases.hash() + rights.hash() + compactor.hash();
+    return keysHash() + leases.hash() + rights.hash() + compactor.hash();
   }
 
   Optional<KeyValue> get(Key key) {

@@ -49,6 +49,18 @@ final class PinnedRevision implements RangeSource, AutoCloseable {
     return reading(true, keyspace -> keyspace.get(key, revision).orElseThrow());
   }
 
+  /** Computes what {@link Keyspace#keysHash} was at this revision. */
+  long keysHash() throws EtcdFailure {
+    var hash = new ContentHash();
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice = read(KeyRange.ALL, after);
+      slice.items().forEach(hash::add);
+      after = slice.resumeAfter();
+    } while (after.isPresent());
+    return hash.at(revision);
+  }
+
   private <T> T reading(boolean isLong, Function<Keyspace, T> read) throws EtcdFailure {
     return state
         .readSlice(

@@ -1,4 +1,4 @@
 package sys.storage.raft.node.state;
 
-/** The hash of the state and its revision, read together so that no write falls between them. */
+/** The hash of the keys and their revision, read together so that no write falls between them. */
 public record RevisionHash(long hash, long revision) {}

@@ -4,7 +4,9 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.snapshot.SnapshotCursor;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -39,6 +41,9 @@ public final class StateCapture implements StateMachine.Capture {
   private final ClusterSecret secret;
   private final Optional<PartialPrimarySnapshot.Parts> arriving;
 
+  /** Present if the history is kept only within the limits for readers. */
+  private final Optional<HistoryPins.Pin> pin;
+
   /** The caller must hold the state's lock. */
   StateCapture(
       KeyValueState state,
@@ -46,7 +51,8 @@ public final class StateCapture implements StateMachine.Capture {
       SnapshotMetadata metadata,
       byte[] sessions,
       int version,
-      EntryExecutor executor) {
+      EntryExecutor executor,
+      Optional<HistoryPins.Pin> pin) {
     this.state = state;
     this.keyspace = keyspace;
     this.metadata = metadata;
@@ -62,6 +68,7 @@ public final class StateCapture implements StateMachine.Capture {
     this.lineage = executor.lineage();
     this.secret = executor.secret();
     this.arriving = executor.arriving();
+    this.pin = pin;
   }
 
   @Override
@@ -80,44 +87,59 @@ public final class StateCapture implements StateMachine.Capture {
    */
   @Override
   public void writeTo(DataOutputStream body) throws IOException {
-    var out = new SnapshotBody.Writer(body, version);
-    out.start(revision, reach, firstChanged, sessions, lineage, secret);
-    out.accounts(accounts);
-    out.leases(leases);
-    writeHistory(out);
-    writeKeys(out);
-    out.end(arriving);
-  }
-
-  private void writeHistory(SnapshotBody.Writer out) throws IOException {
-    History history = keyspace.history();
-    long position = state.reading(keyspace, () -> history.startOf(firstChanged));
-    while (position < historyEnd) {
-      long from = position;
-      History.Slice slice = state.reading(keyspace, () -> history.slice(from, historyEnd));
-      for (HistoryRecord change : slice.changes()) {
-        out.change(change);
-      }
-      position = slice.next();
+    Optional<SnapshotCursor> next = Optional.of(start());
+    while (next.isPresent()) {
+      next = next.get().writeSlice(body);
     }
   }
 
-  private void writeKeys(SnapshotBody.Writer out) throws IOException {
-    Optional<Key> resumeAfter = Optional.empty();
-    do {
-      Optional<Key> after = resumeAfter;
+  @Override
+  public SnapshotCursor start() {
+    return body -> {
+      var out = new SnapshotBody.Writer(body, version);
+      out.start(revision, reach, firstChanged, sessions, lineage, secret);
+      out.accounts(accounts);
+      out.leases(leases);
+      return Optional.of(historyFrom(read(() -> keyspace.history().startOf(firstChanged))));
+    };
+  }
+
+  private SnapshotCursor historyFrom(long position) {
+    if (position >= historyEnd) {
+      return keysAfter(Optional.empty());
+    }
+    return body -> {
+      var out = new SnapshotBody.Writer(body, version);
+      History.Slice slice = read(() -> keyspace.history().slice(position, historyEnd));
+      for (HistoryRecord change : slice.changes()) {
+        out.change(change);
+      }
+      return Optional.of(historyFrom(slice.next()));
+    };
+  }
+
+  private SnapshotCursor keysAfter(Optional<Key> after) {
+    return body -> {
+      var out = new SnapshotBody.Writer(body, version);
       Keyspace.Slice slice =
-          state.reading(
-              keyspace, () -> keyspace.scan(KeyRange.ALL, after, revision, Integer.MAX_VALUE));
+          read(() -> keyspace.scan(KeyRange.ALL, after, revision, Integer.MAX_VALUE));
       for (KeyValue keyValue : slice.items()) {
         out.key(keyValue);
       }
-      resumeAfter = slice.resumeAfter();
-    } while (resumeAfter.isPresent());
+      if (slice.resumeAfter().isPresent()) {
+        return Optional.of(keysAfter(slice.resumeAfter()));
+      }
+      out.end(arriving);
+      return Optional.empty();
+    };
+  }
+
+  private <T> T read(Supplier<T> slice) throws IOException {
+    return state.reading(keyspace, pin, slice);
   }
 
   @Override
   public void close() {
-    state.release(keyspace);
+    pin.ifPresentOrElse(HistoryPins.Pin::close, () -> state.release(keyspace));
   }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
+import sys.storage.raft.node.snapshot.SnapshotCursor;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 
 /**
@@ -44,6 +45,14 @@ public interface StateMachine {
    */
   Capture capture();
 
+  /**
+   * Captures the current state for a reader that may be slow. The capture may be open beside
+   * another one. Reading it fails once later writes need its memory.
+   */
+  default Capture captureForClient() {
+    return capture();
+  }
+
   /** The index of the last applied entry; initially 0. Never blocks. */
   long appliedIndex();
 
@@ -60,6 +69,12 @@ public interface StateMachine {
   long memoryBytes();
 
   /**
+   * Frees memory that a finished snapshot, read or compaction has left behind. Writes do that too,
+   * but a full member accepts none. May block.
+   */
+  default void reclaimMemory() {}
+
+  /**
    * A hash of the state, with its log index. Members have the same hash at the same index, unless
    * their states have diverged. Never blocks.
    */
@@ -74,6 +89,14 @@ public interface StateMachine {
     /** The {@link StateMachine#hash} at the time of the capture; empty if none is maintained. */
     default Optional<StateHash> hash() {
       return Optional.empty();
+    }
+
+    /** The start of the body. By default, the whole body is one slice. */
+    default SnapshotCursor start() {
+      return out -> {
+        writeTo(out);
+        return Optional.empty();
+      };
     }
 
     /** Releases the captured state. Must be called even after a failure. */

@@ -304,6 +304,16 @@ public final class NodeStorage implements Closeable {
     return snapshots.holdNewest();
   }
 
+  /** See {@link SnapshotStore#verifyNewest}. */
+  public void verifyNewestSnapshot() throws IOException {
+    snapshots.verifyNewest();
+  }
+
+  /** See {@link SnapshotStore#damage}. */
+  public Optional<String> snapshotDamage() {
+    return snapshots.damage();
+  }
+
   /** Returns a reader of snapshot chunks, which any thread may use. */
   public SnapshotReader snapshots() {
     return snapshots;

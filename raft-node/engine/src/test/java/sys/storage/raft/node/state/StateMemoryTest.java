@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Random;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
@@ -102,5 +106,28 @@ final class StateMemoryTest {
 
   private static Operation put(Key key, int bytes) {
     return new Operation.Put(key, Value.of(new byte[bytes]));
+  }
+
+  /** The tombstones of long keys take as much memory as the keys did. */
+  @ParameterizedTest
+  @CsvSource({"true, 4000, 0", "false, 4000, 0", "true, 10, 4000", "false, 10, 4000"})
+  void memoryThatAReaderHasKeptIsFreedWithoutAWrite(boolean snapshot, int keyBytes, int valueBytes)
+      throws Exception {
+    try (var driver = new StateDriver(SHORT_HISTORY)) {
+      List<Key> keys =
+          IntStream.range(0, 4_000).mapToObj(i -> Key.of(i + "k".repeat(keyBytes))).toList();
+      keys.forEach(key -> driver.apply(put(key, valueBytes)));
+      long full = driver.state.memoryBytes();
+      try (AutoCloseable _ =
+          snapshot ? driver.state.capture() : driver.state.pinChanges(OptionalLong.empty())) {
+        keys.forEach(key -> driver.apply(new Operation.Delete(key)));
+      }
+      StateHash hash = driver.state.hash();
+
+      driver.state.reclaimMemory();
+
+      assertThat(driver.state.memoryBytes()).isLessThan(full / 2);
+      assertThat(driver.state.hash()).isEqualTo(hash);
+    }
   }
 }

@@ -2,6 +2,7 @@ package sys.storage.raft.node.adminapi;
 
 import java.util.Optional;
 import sys.storage.raft.node.admin.AdminOperations;
+import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.jetty.HttpPort;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.memory.MemoryAccount;
@@ -27,6 +28,7 @@ public final class AdminPort implements AutoCloseable {
       RaftNode node,
       AdminAuthenticator authenticator,
       AdminOperations administration,
+      ClusterAlarms alarms,
       BackupRoutes backups,
       LogRoutes log,
       ClusterRoleRoutes roles,
@@ -45,7 +47,7 @@ public final class AdminPort implements AutoCloseable {
             tls.map(it -> new PortTls(it, CallerKind.ADMINISTRATORS)),
             config -> {
               config.routes.before(authenticator::check);
-              new AdminRoutes(node, administration).addTo(config.routes);
+              new AdminRoutes(node, administration, alarms).addTo(config.routes);
               backups.addTo(config.routes);
               log.addTo(config.routes);
               roles.addTo(config.routes);

@@ -13,6 +13,7 @@ import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.node.admin.AdminErrorMapper;
 import sys.storage.raft.node.admin.AdminOperations;
 import sys.storage.raft.node.admin.AdminResultEnvelope;
+import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.MaintenanceOperations;
 import sys.storage.raft.node.admin.MembershipOperations;
 import sys.storage.raft.node.admin.StateDivergenceDetector;
@@ -37,10 +38,12 @@ final class AdminRoutes {
 
   private final RaftNode node;
   private final AdminOperations administration;
+  private final ClusterAlarms alarms;
 
-  AdminRoutes(RaftNode node, AdminOperations administration) {
+  AdminRoutes(RaftNode node, AdminOperations administration, ClusterAlarms alarms) {
     this.node = node;
     this.administration = administration;
+    this.alarms = alarms;
   }
 
   /** Starts a request, and returns a future for its result. */
@@ -85,7 +88,10 @@ final class AdminRoutes {
     post(routes, "snapshot", AdminRequest.Snapshot.class, SNAPSHOT_TIMEOUT, maintenance::snapshot);
     routes.post("/admin/force-new-cluster", this::forceNewCluster);
     routes.get("/admin/status", this::status);
-    routes.get(StateDivergenceDetector.PATH, this::stateHashes);
+    routes.get(
+        StateDivergenceDetector.PATH,
+        ctx -> AdminJsonCodec.write(ctx, StateDivergenceDetector.Hashes.of(member())));
+    routes.get(ClusterAlarms.PATH, ctx -> AdminJsonCodec.write(ctx, alarms.report(member())));
   }
 
   private static <R extends AdminRequest, T extends AdminResult> void post(
@@ -145,13 +151,11 @@ final class AdminRoutes {
         ctx, AdminErrorMapper.await(administration.maintenance().status(linearizable), TIMEOUT));
   }
 
-  private void stateHashes(Context ctx) {
-    RaftMember member =
-        node.member()
-            .orElseThrow(
-                () ->
-                    ProblemException.conflict(
-                        Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
-    AdminJsonCodec.write(ctx, StateDivergenceDetector.Hashes.of(member));
+  private RaftMember member() {
+    return node.member()
+        .orElseThrow(
+            () ->
+                ProblemException.conflict(
+                    Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
   }
 }

@@ -68,7 +68,8 @@ public final class BackupRoutes {
                         Problem.BLANK_NODE, node.self().name() + " is blank: it has no state"));
     int rate = rate(ctx);
     try {
-      ExportedSnapshot snapshot = BackupSnapshotTaker.take(store, rate);
+      ExportedSnapshot snapshot =
+          BackupSnapshotTaker.take(store, rate, BackupSnapshotTaker.PATIENCE);
       var offer =
           new SnapshotOffer(
               member.clusterId(),
@@ -92,10 +93,10 @@ public final class BackupRoutes {
         : Math.clamp(AdminParameters.number(RATE, text), 0, Integer.MAX_VALUE);
   }
 
-  private void part(Context ctx) throws IOException {
+  private void part(Context ctx) {
     long index = AdminParameters.number(ctx, "index");
     byte[] part =
-        held.read(index, AdminParameters.number(ctx, "offset"), PART_BYTES)
+        read(index, AdminParameters.number(ctx, "offset"))
             .orElseThrow(
                 () ->
                     ProblemException.notFound(
@@ -103,6 +104,14 @@ public final class BackupRoutes {
                                 + " /admin/backup")
                             .formatted(index)));
     ctx.contentType(RequestBodyReader.BYTES).result(part);
+  }
+
+  private Optional<byte[]> read(long index, long offset) {
+    try {
+      return held.read(index, offset, PART_BYTES);
+    } catch (IOException e) {
+      throw AdminErrorMapper.diskFailed("the snapshot could not be read", e);
+    }
   }
 
   private void arrive(Context ctx) throws IOException {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.gateway.MonitoringEndpoints;
 import sys.storage.raft.node.http.ClientQuota;
@@ -59,6 +60,7 @@ public final class EtcdPort implements AutoCloseable {
       KeyValueState state,
       PeerAddresses addresses,
       Store store,
+      ClusterAlarms alarms,
       CallRelay relay,
       Passwords passwords,
       ClientLog clientLog,
@@ -96,7 +98,7 @@ public final class EtcdPort implements AutoCloseable {
                 leases,
                 watches,
                 new ClusterService(self, queries, addresses, tls),
-                new MaintenanceService(state, self, store, authenticator),
+                new MaintenanceService(state, self, store, alarms, authenticator),
                 new AuthService(state, commands, queries, authenticator, passwords),
                 new LockService(queue, queueKeys),
                 new ElectionService(state, queue, queueKeys, authenticator),
@@ -116,7 +118,7 @@ public final class EtcdPort implements AutoCloseable {
     var pages =
         new MonitoringEndpoints(
             MaintenanceService.PROTOCOL_VERSION,
-            new MemberHealth(node, keys, account),
+            new MemberHealth(node, alarms, keys, account),
             metrics::scrape);
     InetSocketAddress address = binding.address();
     var server =

@@ -3,7 +3,9 @@ package sys.storage.raft.node.etcd;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
@@ -24,6 +26,8 @@ import sys.storage.raft.etcd.api.SnapshotRequest;
 import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.etcd.api.StatusRequest;
 import sys.storage.raft.etcd.api.StatusResponse;
+import sys.storage.raft.node.admin.Alarm;
+import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyValueState;
@@ -42,13 +46,19 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private final KeyValueState state;
   private final LocalMember self;
   private final Store store;
+  private final ClusterAlarms alarms;
   private final CallerAuthenticator authenticator;
 
   MaintenanceService(
-      KeyValueState state, LocalMember self, Store store, CallerAuthenticator authenticator) {
+      KeyValueState state,
+      LocalMember self,
+      Store store,
+      ClusterAlarms alarms,
+      CallerAuthenticator authenticator) {
     this.state = state;
     this.self = self;
     this.store = store;
+    this.alarms = alarms;
     this.authenticator = authenticator;
   }
 
@@ -73,34 +83,45 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
       response.addErrors("etcdserver: no leader");
     }
     member.full().ifPresent(response::addErrors);
+    alarms.corruption().ifPresent(response::addErrors);
     out.onNext(response.build());
     out.onCompleted();
   }
 
   /**
-   * Lists alarms. A request to disarm an alarm does nothing, because an alarm stays active while
-   * its cause persists and clears itself afterwards.
+   * Lists the alarms of all members. A request to disarm an alarm does nothing, because an alarm
+   * stays active while its cause persists and clears itself afterwards.
    */
   @Override
   public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> out) {
     MemberView member = self.present();
-    if (request.getAction() != AlarmRequest.AlarmAction.GET) {
-      try {
-        state.rights().requireAdministrator(authenticator.caller());
-      } catch (EtcdFailure refused) {
-        out.onError(EtcdErrors.of(refused));
-        return;
+    if (request.getAction() == AlarmRequest.AlarmAction.GET) {
+      EtcdRequestRouter.respond(
+          alarms.ofAll().thenApply(active -> list(member, active, request.getAlarm())), out);
+      return;
+    }
+    try {
+      state.rights().requireAdministrator(authenticator.caller());
+    } catch (EtcdFailure refused) {
+      out.onError(EtcdErrors.of(refused));
+      return;
+    }
+    out.onNext(AlarmResponse.newBuilder().setHeader(ResponseHeaders.of(member)).build());
+    out.onCompleted();
+  }
+
+  private static AlarmResponse list(MemberView member, List<Alarm> active, AlarmType wanted) {
+    var response = AlarmResponse.newBuilder().setHeader(ResponseHeaders.of(member));
+    for (Alarm alarm : active) {
+      AlarmType type = AlarmType.valueOf(alarm.type().name());
+      if (wanted == AlarmType.NONE || wanted == type) {
+        response.addAlarms(
+            AlarmMember.newBuilder()
+                .setMemberID(ResponseHeaders.id(alarm.member()))
+                .setAlarm(type));
       }
     }
-    var response = AlarmResponse.newBuilder().setHeader(ResponseHeaders.of(member));
-    if (request.getAction() == AlarmRequest.AlarmAction.GET && member.full().isPresent()) {
-      response.addAlarms(
-          AlarmMember.newBuilder()
-              .setMemberID(ResponseHeaders.id(member.self()))
-              .setAlarm(AlarmType.NOSPACE));
-    }
-    out.onNext(response.build());
-    out.onCompleted();
+    return response.build();
   }
 
   /** Does nothing, because a member reclaims memory and disk space automatically. */
@@ -120,29 +141,45 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     out.onCompleted();
   }
 
-  /**
-   * Returns the state's hash, which is equal on members at the same revision. Only the latest
-   * revision has a hash.
-   */
+  /** Returns the hash of the keys at a revision, which is equal on all members. */
   @Override
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> out) {
     MemberView member = self.present();
     RevisionHash newest = state.revisionHash();
-    long revision = newest.revision() + EtcdRangeReader.FIRST_REVISION;
-    if (request.getRevision() != 0 && request.getRevision() != revision) {
+    long wanted = request.getRevision() - EtcdRangeReader.FIRST_REVISION;
+    if (request.getRevision() <= 0 || wanted == newest.revision()) {
+      sendHash(member, newest, newest.revision(), out);
+    } else if (FeatureLevel.HASHES_BY_REVISION.isActiveAt(member.featureLevel())) {
+      BlockingCallRunner.startLong(
+          (ServerCallStreamObserver<HashKVResponse>) out,
+          () -> sendHash(member, hashAt(wanted), state.revision(), out));
+    } else {
       out.onError(
           Status.OUT_OF_RANGE
               .withDescription(
-                  "etcdserver: a member has the hash of its newest revision alone, which is "
-                      + revision)
+                  "etcdserver: until all members are upgraded, only the newest revision has a hash: omit the revision")
               .asRuntimeException());
-      return;
     }
+  }
+
+  private RevisionHash hashAt(long revision) {
+    try {
+      return state.revisionHash(revision);
+    } catch (EtcdFailure unreadable) {
+      throw EtcdErrors.of(unreadable);
+    }
+  }
+
+  private void sendHash(
+      MemberView member,
+      RevisionHash hash,
+      long newestRevision,
+      StreamObserver<HashKVResponse> out) {
     out.onNext(
         HashKVResponse.newBuilder()
-            .setHeader(ResponseHeaders.of(member, revision))
-            .setHash((int) newest.hash())
-            .setHashRevision(revision)
+            .setHeader(ResponseHeaders.of(member, newestRevision + EtcdRangeReader.FIRST_REVISION))
+            .setHash((int) hash.hash())
+            .setHashRevision(hash.revision() + EtcdRangeReader.FIRST_REVISION)
             .setCompactRevision(
                 state.oldestRevision() == 0
                     ? -1

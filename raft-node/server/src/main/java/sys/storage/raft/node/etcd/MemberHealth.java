@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.core.Role;
-import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.node.admin.Alarm;
+import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.gateway.HealthIndicators;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
@@ -29,18 +30,20 @@ final class MemberHealth implements HealthIndicators {
       RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).setCountOnly(true).build();
 
   private final NodeView node;
+  private final ClusterAlarms alarms;
   private final KvService keys;
   private final MemoryAccount account;
 
-  MemberHealth(NodeView node, KvService keys, MemoryAccount account) {
+  MemberHealth(NodeView node, ClusterAlarms alarms, KvService keys, MemoryAccount account) {
     this.account = account;
     this.node = node;
+    this.alarms = alarms;
     this.keys = keys;
   }
 
   @Override
   public Optional<String> alarm() {
-    return node.view().flatMap(MemberView::full).map(_ -> AlarmType.NOSPACE.name());
+    return alarms.ofThisMember().join().map(Alarm.Type::name);
   }
 
   @Override

@@ -1,10 +1,14 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.node.export.BackupSnapshotTaker;
 import sys.storage.raft.node.export.ExportedSnapshot;
@@ -22,6 +26,7 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
   private final Store store;
   private final FlowControlledSender<SnapshotResponse> out;
   private final MessageDigest hash = EtcdctlSnapshotFormat.newHash();
+  private final Duration patience = patience();
   private long left;
 
   SnapshotStreamTask(
@@ -31,9 +36,18 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
     this.out = new FlowControlledSender<>(out);
   }
 
+  /** Leaves at least half of the current call's time for the transfer. */
+  private static Duration patience() {
+    return Optional.ofNullable(Context.current().getDeadline())
+        .map(deadline -> Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS) / 2))
+        .filter(half -> half.compareTo(BackupSnapshotTaker.PATIENCE) < 0)
+        .orElse(BackupSnapshotTaker.PATIENCE);
+  }
+
   @Override
   public void run() throws InterruptedException {
-    try (ExportedSnapshot snapshot = BackupSnapshotTaker.take(store, TransferThrottle.UNLIMITED)) {
+    try (ExportedSnapshot snapshot =
+        BackupSnapshotTaker.take(store, TransferThrottle.UNLIMITED, patience)) {
       send(snapshot);
     } catch (IOException | CompletionException e) {
       throw EtcdErrors.of(e);
@@ -43,7 +57,7 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
 
   private void send(ExportedSnapshot snapshot) throws IOException, InterruptedException {
     long size = snapshot.metadata().sizeBytes();
-    byte[] filling = EtcdctlSnapshotFormat.filling(size);
+    byte[] filling = EtcdctlSnapshotFormat.filling(size, snapshot.isConfirmed());
     left = size + filling.length + hash.getDigestLength();
     for (long at = 0; at < size; ) {
       byte[] chunk = snapshot.read(at, (int) Math.min(CHUNK_BYTES, size - at));

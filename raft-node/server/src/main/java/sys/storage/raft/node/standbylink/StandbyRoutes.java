@@ -131,7 +131,8 @@ public final class StandbyRoutes {
 
   private ExportedSnapshot take() throws InterruptedException {
     try {
-      return BackupSnapshotTaker.take(cluster.store(), TransferThrottle.UNLIMITED);
+      return BackupSnapshotTaker.take(
+          cluster.store(), TransferThrottle.UNLIMITED, BackupSnapshotTaker.PATIENCE);
     } catch (CompletionException e) {
       throw ProblemException.diskFull("the snapshot could not be written: " + e.getCause());
     }

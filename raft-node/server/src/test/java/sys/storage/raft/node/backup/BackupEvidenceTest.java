@@ -75,6 +75,15 @@ class BackupEvidenceTest {
       JsonNode last = backUp(cluster, "last", "--allow-unconfirmed");
       assertThat(last.path("confirmed").asBoolean(true)).isFalse();
       assertThat(last.path("revision").asLong()).isEqualTo(revision);
+      assertThat(
+              program.run(
+                  3,
+                  List.of(
+                      "try-backup",
+                      "--backup=demo-11111111/last.snapshot",
+                      "--work-dir=" + directory)))
+          .as("the file without its manifest")
+          .contains("without a majority");
     }
   }
 
@@ -125,6 +134,16 @@ class BackupEvidenceTest {
               .isEqualTo(-1);
         }
       }
+    }
+  }
+
+  @Test
+  void retentionWithoutAScheduleGetsAWarning() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("data"), 1)) {
+      backUp(cluster, "monday", "--keep-last=1");
+      assertThat(program.output()).contains("add --scheduled");
+      backUp(cluster, "tuesday", "--keep-last=1", "--scheduled");
+      assertThat(program.output()).doesNotContain("Warning");
     }
   }
 

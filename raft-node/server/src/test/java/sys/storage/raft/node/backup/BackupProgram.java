@@ -23,6 +23,7 @@ public final class BackupProgram {
 
   private final Path store;
   private final Path report;
+  private String output = "";
 
   public BackupProgram(Path directory) throws IOException {
     this.store = Files.createDirectories(directory.resolve("store"));
@@ -83,7 +84,13 @@ public final class BackupProgram {
     BackupCommands.addTo(program, arguments);
     program.setErr(new PrintWriter(said, true)).setOut(new PrintWriter(said, true));
     assertThat(program.execute(arguments)).as(said.toString()).isEqualTo(expected);
+    output = said.toString();
     return Files.readString(report);
+  }
+
+  /** What the last command has printed. */
+  String output() {
+    return output;
   }
 
   public String backup(

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Json;
@@ -35,7 +38,7 @@ class TryBackupTest {
     String left =
         program.run(
             expected, List.of("try-backup", "--backup=" + backup, "--work-dir=" + directory));
-    assertThat(directory.resolve("trial-member")).doesNotExist();
+    assertThat(directory).isDirectoryNotContaining("glob:**/trial-member*");
     return Json.MAPPER.readTree(left);
   }
 
@@ -93,5 +96,31 @@ class TryBackupTest {
     Path away = directory.resolve("away");
     assertThat(program.run(1, List.of("try-backup", "--store=" + away, "--backup=demo-1/first")))
         .isEqualTo(away + ": no such directory");
+  }
+
+  @Test
+  void aFileWithoutAManifestIsReportedWithItsOwnRevision() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1)) {
+      assertThat(tried(0, backup(cluster, "first") + ".snapshot").path("text").asText())
+          .startsWith("revision 1 (2 in the etcd API) with 1 key");
+    }
+  }
+
+  @Test
+  void trialsShareAWorkingDirectoryAndDeleteWhatAKilledOneLeft() throws Exception {
+    try (var cluster = TestCluster.of(directory.resolve("old"), 1);
+        var threads = Executors.newCachedThreadPool()) {
+      List<String> words =
+          List.of("try-backup", "--backup=" + backup(cluster, "first"), "--work-dir=" + directory);
+      Files.createDirectories(directory.resolve("trial-member-1/data"));
+      Files.createFile(directory.resolve("trial-member-1/lock"));
+      Callable<String> trial = () -> program.run(0, words);
+
+      for (Future<String> result : threads.invokeAll(List.of(trial, trial, trial))) {
+        result.get();
+      }
+
+      assertThat(directory).isDirectoryNotContaining("glob:**/trial-member*");
+    }
   }
 }

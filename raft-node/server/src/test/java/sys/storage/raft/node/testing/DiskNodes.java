@@ -36,6 +36,12 @@ public final class DiskNodes implements AutoCloseable {
     }
   }
 
+  /** Lets nodes that start from now on serve the etcd API. */
+  public DiskNodes withEtcd() {
+    addresses.serveEtcd();
+    return this;
+  }
+
   public TestNode start(MemoryDisk disk) throws IOException {
     return start(disk, TestNode.options().snapshotInterval());
   }
