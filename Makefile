@@ -252,7 +252,7 @@ lint-clients: ## check style and types of the Python, Go and JavaScript files of
 test-etcd: SEQUENCES = 1000
 test-etcd: build ## send the same commands and random requests to etcd and to a RaftCluster, and compare the responses: ETCD_BIN=FILE with etcdctl in the same directory, SEQUENCES=n, ETCD_SEED=x to repeat
 	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
-	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,AuthComparisonTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
+	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1) || status=$$?; \
 	 grep -a '^etcd: ' target/test-etcd.log || status=1; exit $$status
 
