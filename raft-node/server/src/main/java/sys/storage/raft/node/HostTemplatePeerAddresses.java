@@ -1,19 +1,12 @@
 package sys.storage.raft.node;
 
 import java.net.URI;
-import java.util.Optional;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** Builds the addresses of members from a host name template. All members use the same ports. */
 record HostTemplatePeerAddresses(
-    PeerHosts hosts,
-    int clientPort,
-    int peerPort,
-    int adminPort,
-    int etcdPort,
-    String clientUrlTemplate,
-    String etcdUrlTemplate)
+    PeerHosts hosts, int clientPort, int peerPort, int adminPort, int etcdPort)
     implements PeerAddresses {
 
   @Override
@@ -34,22 +27,6 @@ record HostTemplatePeerAddresses(
   @Override
   public URI admin(MemberId member) {
     return address("http", member, adminPort);
-  }
-
-  @Override
-  public Optional<String> advertisedClient(MemberId member) {
-    return filled(clientUrlTemplate, member);
-  }
-
-  @Override
-  public Optional<String> advertisedEtcd(MemberId member) {
-    return filled(etcdUrlTemplate, member);
-  }
-
-  private static Optional<String> filled(String template, MemberId member) {
-    return template.isEmpty()
-        ? Optional.empty()
-        : Optional.of(template.replace(PeerHosts.NAME, member.name()));
   }
 
   private URI address(String scheme, MemberId member, int port) {

@@ -153,9 +153,7 @@ public final class Main implements Callable<Integer> {
                   settings.clientPort,
                   settings.peerPort,
                   settings.adminPort,
-                  settings.etcdPort,
-                  settings.advertiseClientUrl,
-                  settings.advertiseEtcdUrl),
+                  settings.etcdPort),
               end);
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(process, end), "stop"));
       started.set(process);

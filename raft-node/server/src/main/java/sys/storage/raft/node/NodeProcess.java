@@ -3,6 +3,7 @@ package sys.storage.raft.node;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import sys.storage.raft.node.admin.AdminOperations;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.admin.FeatureLevelUpgrader;
 import sys.storage.raft.node.admin.MemberStatusBuilder;
+import sys.storage.raft.node.admin.PeriodicCheck;
+import sys.storage.raft.node.admin.SplitRestoreDetector;
 import sys.storage.raft.node.admin.StateDivergenceDetector;
 import sys.storage.raft.node.adminapi.AdminAuthenticator;
 import sys.storage.raft.node.adminapi.AdminPort;
@@ -32,6 +35,7 @@ import sys.storage.raft.node.api.ApiPort;
 import sys.storage.raft.node.api.ShutdownDrain;
 import sys.storage.raft.node.clientlog.ClientLog;
 import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.directory.FormerPeersFile;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.earlierrelease.GrpcLeaderForwarder;
@@ -78,6 +82,8 @@ import sys.storage.raft.node.transport.PeerTransport;
 /** Creates, connects and owns all components of a member's process. */
 public final class NodeProcess implements AutoCloseable {
 
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
   private static final Logger log = LoggerFactory.getLogger(NodeProcess.class);
 
   private final Optional<NodeTls> tls;
@@ -89,9 +95,8 @@ public final class NodeProcess implements AutoCloseable {
   private final PeerSecretRequirement peerSecret;
   private final Optional<MemberFaultInjector> faults;
   private final NodeHttpClient calls;
-  private final StateDivergenceDetector comparison;
-  private final SnapshotScrubber scrubber;
   private final FeatureLevelUpgrader levels;
+  private final List<PeriodicCheck> checks;
   private final StandbyLink standby;
   private final UnsafeModeWarningLogger warning;
   private final HttpPort peerPort;
@@ -110,9 +115,8 @@ public final class NodeProcess implements AutoCloseable {
       PeerSecretRequirement peerSecret,
       Optional<MemberFaultInjector> faults,
       NodeHttpClient calls,
-      StateDivergenceDetector comparison,
-      SnapshotScrubber scrubber,
       FeatureLevelUpgrader levels,
+      List<PeriodicCheck> checks,
       StandbyLink standby,
       UnsafeModeWarningLogger warning,
       HttpPort peerPort,
@@ -129,9 +133,8 @@ public final class NodeProcess implements AutoCloseable {
     this.peerSecret = peerSecret;
     this.faults = faults;
     this.calls = calls;
-    this.comparison = comparison;
-    this.scrubber = scrubber;
     this.levels = levels;
+    this.checks = checks;
     this.standby = standby;
     this.warning = warning;
     this.peerPort = peerPort;
@@ -183,11 +186,12 @@ public final class NodeProcess implements AutoCloseable {
       Optional<MemberFaultInjector> faults,
       NodeSettings settings,
       MemberOptions options,
-      PeerAddresses addresses,
+      PeerAddresses hosts,
       FatalErrorHandler fatal)
       throws IOException {
     Optional<NodeTls> tls = openTls(settings);
     var node = new RaftNode(directory, options);
+    var addresses = new AdvertisingPeerAddresses(hosts, node, settings.advertisedUrls());
     var standbyFiles = new StandbyFiles(directory.root());
     var state =
         new KeyValueState(
@@ -236,6 +240,7 @@ public final class NodeProcess implements AutoCloseable {
     tls.ifPresent(it -> RefusedFileMetrics.registerTls(metrics.registry(), it::problem));
 
     var reports = new PeerAdminClient(addresses, calls, authenticator);
+    var split = new SplitRestoreDetector(node, new FormerPeersFile(directory), reports);
     var levels =
         new FeatureLevelUpgrader(
             node, state, options.state(), reports, options.stateComparisonInterval());
@@ -287,12 +292,21 @@ public final class NodeProcess implements AutoCloseable {
             standby.admission()));
     store.start();
     standby.start();
-    var comparison =
-        new StateDivergenceDetector(node, reports, violations, options.stateComparisonInterval());
-    comparison.start();
-    var scrubber = SnapshotScrubber.start(node, options.stateComparisonInterval());
-    var alarms = new ClusterAlarms(node, reports);
+    var alarms = new ClusterAlarms(node, reports, split);
     levels.start();
+    var checks =
+        List.of(
+            PeriodicCheck.start(
+                "state-comparison",
+                options.stateComparisonInterval(),
+                new StateDivergenceDetector(node, reports, violations)::check),
+            PeriodicCheck.start(
+                "snapshot-scrubber",
+                options.stateComparisonInterval(),
+                new SnapshotScrubber(node)::check),
+            PeriodicCheck.start(
+                "advertised-urls", CHECK_INTERVAL, () -> addresses.askPeers(reports)),
+            PeriodicCheck.start("split-restore", CHECK_INTERVAL, split::check));
     var warning = UnsafeModeWarningLogger.start(options.safetyMode());
     String bind = settings.bindAddress;
     var clientLog = new ClientLog();
@@ -335,9 +349,8 @@ public final class NodeProcess implements AutoCloseable {
         peerSecret,
         faults,
         calls,
-        comparison,
-        scrubber,
         levels,
+        checks,
         standby,
         warning,
         peerPort,
@@ -357,6 +370,7 @@ public final class NodeProcess implements AutoCloseable {
                             node.self(),
                             send,
                             () -> directory.disk().syncDirectory(directory.root())))),
+            addresses.own(),
             account,
             tls,
             bind,
@@ -455,9 +469,8 @@ public final class NodeProcess implements AutoCloseable {
   @Override
   public void close() throws IOException {
     peerSecret.close();
-    comparison.close();
-    scrubber.close();
     levels.close();
+    checks.forEach(PeriodicCheck::close);
     standby.close();
     warning.close();
     node.stop();

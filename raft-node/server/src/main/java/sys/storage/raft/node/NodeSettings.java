@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 import sys.storage.raft.client.settings.SettingLimits;
 import sys.storage.raft.core.SafetyMode;
+import sys.storage.raft.node.adminapi.AdvertisedUrls;
 import sys.storage.raft.node.memory.ProcessLimits;
 
 /**
@@ -37,7 +38,8 @@ final class NodeSettings {
    */
   private static final int FEWEST_CONNECTIONS_PER_CLIENT = 1_000;
 
-  private static final long LEAST_DIRECT_MEBIBYTES = 16;
+  /** With less, the reserves of the state leave hardly any room for a write. */
+  private static final long LEAST_DIRECT_MEBIBYTES = 20;
 
   /** The standard client port of etcd. */
   static final int ETCD_PORT = 2_379;
@@ -261,6 +263,12 @@ final class NodeSettings {
 
   Optional<Path> adminSecrets() {
     return adminSecrets.isEmpty() ? Optional.empty() : Optional.of(Path.of(adminSecrets));
+  }
+
+  AdvertisedUrls advertisedUrls() {
+    return new AdvertisedUrls(
+        Optional.of(advertiseClientUrl).filter(url -> !url.isEmpty()),
+        Optional.of(advertiseEtcdUrl).filter(url -> !url.isEmpty()));
   }
 
   Optional<Path> tlsDir() {

@@ -13,8 +13,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.client.Json;
+import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.directory.DataDirectory;
+import sys.storage.raft.node.directory.FormerPeersFile;
 import sys.storage.raft.node.directory.MemberNameValidator;
 import sys.storage.raft.node.disk.DiskTrouble;
 import sys.storage.raft.node.etcdfile.EtcdFile;
@@ -100,7 +102,8 @@ final class RestoreCommand implements Callable<Integer> {
       throw new IOException(
           file
               + " is a directory, not a snapshot file: for an etcd data directory, specify the"
-              + " file member/snap/db in it");
+              + " file member/snap/db in it. A member's own directory needs no restore: start the"
+              + " member on it under its old name, and see --peer-host and raft-node recover");
     }
   }
 
@@ -132,6 +135,8 @@ final class RestoreCommand implements Callable<Integer> {
     }
     try (DataDirectory directory = DataDirectory.open(dataDir, name)) {
       SnapshotMetadata restored = new SnapshotRestoration(directory).restore(file, bytes, progress);
+      new FormerPeersFile(directory)
+          .write(restored.configuration().voters().stream().map(MemberId::name).toList());
       return "the state at log index " + restored.index();
     }
   }
@@ -156,6 +161,7 @@ final class RestoreCommand implements Callable<Integer> {
     try (EtcdFile etcd = EtcdFile.open(file, progress);
         DataDirectory directory = DataDirectory.open(dataDir, name)) {
       new SnapshotRestoration(directory).restore(etcd.state());
+      new FormerPeersFile(directory).write(etcd.memberNames());
       if (etcd.foundCorrupt()) {
         spec.commandLine()
             .getErr()

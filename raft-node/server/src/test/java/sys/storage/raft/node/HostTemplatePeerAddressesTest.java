@@ -22,9 +22,7 @@ class HostTemplatePeerAddressesTest {
   void everyAcceptedTemplateGivesAValidAddress(String template, String address) {
     var member = new MemberId("7", new UUID(1, 2));
 
-    assertThat(
-            new HostTemplatePeerAddresses(PeerHosts.parse(template), 1, 2, 3, 4, "", "")
-                .peer(member))
+    assertThat(new HostTemplatePeerAddresses(PeerHosts.parse(template), 1, 2, 3, 4).peer(member))
         .hasToString(address);
   }
 }

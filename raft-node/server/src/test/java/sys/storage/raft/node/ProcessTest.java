@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.Answer;
@@ -146,7 +147,7 @@ public class ProcessTest {
         start(1, "", Map.of("JAVA_OPTS", "-XX:MaxDirectMemorySize=1m")),
         WRONG_FLAG,
         "1048576 bytes",
-        "16m");
+        "20m");
   }
 
   @Test
@@ -228,6 +229,41 @@ public class ProcessTest {
         segment.toString(),
         "storage.sys/replace-member",
         "raft-node voters");
+  }
+
+  /** A new leader would not know what the member had confirmed, so elections are kept away. */
+  @Test
+  @Tag("slow")
+  void aMemberWhoseDiskWasRevertedAsksToBeReplaced() throws Exception {
+    Map<String, String> patient = Map.of("RAFT_ELECTION_TIMEOUT_MILLIS", "5000");
+    List<RealNode> three =
+        List.of(start(1, "", patient), start(2, "", patient), start(3, "", patient));
+    three.forEach(RealNode::awaitListening);
+    grow(three);
+    RealNode leader = three.getFirst();
+    awaitReplication(leader);
+    Path copy = root.resolve("copy");
+    assertThat(
+            new ProcessBuilder("cp", "-R", root.resolve("3").toString(), copy.toString())
+                .start()
+                .waitFor())
+        .isZero();
+    write(leader, 5);
+    awaitReplication(leader);
+    three.getLast().kill();
+    Files.move(root.resolve("3"), root.resolve("newer"));
+    Files.move(copy, root.resolve("3"));
+
+    RealNode reverted = start(3, "", patient).awaitListening();
+
+    assertEnds(
+        reverted, STORAGE_FAILED, "reverted", "storage.sys/replace-member", "empty data directory");
+  }
+
+  private static void awaitReplication(RealNode leader) {
+    await()
+        .atMost(PATIENCE)
+        .until(() -> status(leader).peers().stream().allMatch(peer -> peer.lag() == 0));
   }
 
   /** A new learner needs old entries, which the leader has to read back. */

@@ -36,6 +36,7 @@ public final class ClusterAlarms {
 
   private final RaftNode node;
   private final PeerReports peers;
+  private final SplitRestoreDetector split;
 
   /** The outcome of the latest finished call to each other member. */
   private final Map<MemberId, Optional<AlarmReport>> reports = new ConcurrentHashMap<>();
@@ -43,9 +44,10 @@ public final class ClusterAlarms {
   private CompletableFuture<Void> round = CompletableFuture.allOf();
   private long roundBegunNanos = System.nanoTime() - ROUND_NANOS;
 
-  public ClusterAlarms(RaftNode node, PeerReports peers) {
+  public ClusterAlarms(RaftNode node, PeerReports peers, SplitRestoreDetector split) {
     this.node = node;
     this.peers = peers;
+    this.split = split;
   }
 
   /** Returns the alarms of this member and of all members that answer. */
@@ -68,7 +70,7 @@ public final class ClusterAlarms {
 
   /** Returns what this member itself knows to be wrong with its data. */
   public Optional<String> corruption() {
-    return node.member().flatMap(RaftMember::snapshotDamage);
+    return node.member().flatMap(RaftMember::snapshotDamage).or(split::problem);
   }
 
   /** Returns the report of this member. */

@@ -2,13 +2,10 @@ package sys.storage.raft.node.admin;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.core.CoreStatus;
@@ -24,7 +21,7 @@ import sys.storage.raft.node.state.StateHash;
  * hashes, and compares them with its own hash at the same index. The leader reports a difference
  * but does not repair it, because a person must decide which state is correct.
  */
-public final class StateDivergenceDetector implements AutoCloseable {
+public final class StateDivergenceDetector {
 
   public static final String PATH = "/admin/state-hashes";
 
@@ -33,8 +30,6 @@ public final class StateDivergenceDetector implements AutoCloseable {
   private final RaftNode node;
   private final PeerReports reports;
   private final SafetyViolations violations;
-  private final Duration interval;
-  private final CountDownLatch closed = new CountDownLatch(1);
 
   /** Answer of {@code GET /admin/state-hashes}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -59,32 +54,15 @@ public final class StateDivergenceDetector implements AutoCloseable {
     }
   }
 
-  /**
-   * Creates the detector without starting it.
-   *
-   * @param interval the time between two comparisons
-   */
-  public StateDivergenceDetector(
-      RaftNode node, PeerReports reports, SafetyViolations violations, Duration interval) {
+  public StateDivergenceDetector(RaftNode node, PeerReports reports, SafetyViolations violations) {
     this.node = node;
     this.reports = reports;
     this.violations = violations;
-    this.interval = interval;
   }
 
-  /** Starts the comparisons; they end with {@link #close}. */
-  public void start() {
-    Thread.ofVirtual().name("state-comparison").start(this::run);
-  }
-
-  private void run() {
-    try {
-      while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
-        node.member().ifPresent(this::compareAll);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  /** Blocks while it asks the other members. */
+  public void check() {
+    node.member().ifPresent(this::compareAll);
   }
 
   private void compareAll(RaftMember member) {
@@ -124,10 +102,5 @@ public final class StateDivergenceDetector implements AutoCloseable {
                 violations.report(
                     "the state of %s differs from that of %s, at index %d or earlier"
                         .formatted(peer.name(), member.self().name(), at.index())));
-  }
-
-  @Override
-  public void close() {
-    closed.countDown();
   }
 }

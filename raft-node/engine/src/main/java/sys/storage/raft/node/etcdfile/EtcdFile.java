@@ -1,11 +1,16 @@
 package sys.storage.raft.node.etcdfile;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.io.CharConversionException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import sys.storage.raft.etcd.api.AlarmMember;
@@ -24,11 +29,14 @@ import sys.storage.raft.node.state.auth.Accounts;
 public final class EtcdFile implements Closeable {
 
   private static final int LEAST_PAGE_BYTES = 512;
+  private static final int MAX_MEMBER_BYTES = 64 << 10;
+  private static final JsonMapper JSON = new JsonMapper();
 
   private final BoltFile file;
   private final LatestKeyVersionIndex keys;
   private final Accounts accounts;
   private final SortedMap<Long, Long> leases = new TreeMap<>();
+  private final List<String> memberNames = new ArrayList<>();
   private long revision;
   private boolean foundCorrupt;
 
@@ -66,6 +74,7 @@ public final class EtcdFile implements Closeable {
         file.forEach("lease", opened::lease);
         file.forEach("meta", opened::setting);
         file.forEach("alarm", opened::alarm);
+        file.forEach("members", opened::member);
         return opened;
       } catch (IOException | RuntimeException failure) {
         opened.keys.close();
@@ -112,6 +121,20 @@ public final class EtcdFile implements Closeable {
     } catch (InvalidProtocolBufferException malformed) {
       throw file.damaged(entry.keyAt(), "an alarm record cannot be decoded");
     }
+  }
+
+  private void member(BoltEntry entry) throws IOException {
+    try {
+      memberNames.add(
+          JSON.readTree(file.value(entry).readNBytes(MAX_MEMBER_BYTES)).path("name").asText());
+    } catch (JsonProcessingException | CharConversionException malformed) {
+      // Members are not migrated, so a damaged record must not prevent a restore.
+    }
+  }
+
+  /** Returns the names of etcd's members. */
+  public List<String> memberNames() {
+    return List.copyOf(memberNames);
   }
 
   /** Returns the newest revision, in etcd's numbering. */

@@ -1,8 +1,6 @@
 package sys.storage.raft.node.member;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,7 +10,7 @@ import sys.storage.raft.node.disk.DiskTrouble;
  * Verifies the newest snapshot in the background. Damage must be found while the member runs,
  * because only a running member can write the snapshot again.
  */
-public final class SnapshotScrubber implements AutoCloseable {
+public final class SnapshotScrubber {
 
   private static final Logger log = LoggerFactory.getLogger(SnapshotScrubber.class);
 
@@ -20,35 +18,15 @@ public final class SnapshotScrubber implements AutoCloseable {
   private static final long BYTES_PER_SECOND = 1 << 20;
 
   private final RaftNode node;
-  private final Duration interval;
-  private final CountDownLatch closed = new CountDownLatch(1);
   private long verifiedNanos = System.nanoTime();
 
-  private SnapshotScrubber(RaftNode node, Duration interval) {
+  public SnapshotScrubber(RaftNode node) {
     this.node = node;
-    this.interval = interval;
   }
 
-  /**
-   * Starts the verifications, which end with {@link #close}.
-   *
-   * @param interval the shortest time between two verifications
-   */
-  public static SnapshotScrubber start(RaftNode node, Duration interval) {
-    var scrubber = new SnapshotScrubber(node, interval);
-    // A virtual thread would occupy its carrier while the disk hangs.
-    Thread.ofPlatform().name("snapshot-scrubber").daemon().start(scrubber::run);
-    return scrubber;
-  }
-
-  private void run() {
-    try {
-      while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
-        node.member().filter(this::isDue).ifPresent(this::verify);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  /** Verifies the snapshot if that is due. Only one thread may call this. */
+  public void check() {
+    node.member().filter(this::isDue).ifPresent(this::verify);
   }
 
   private boolean isDue(RaftMember member) {
@@ -63,10 +41,5 @@ public final class SnapshotScrubber implements AutoCloseable {
       log.warn("cannot verify the newest snapshot: {}", DiskTrouble.of(e));
     }
     verifiedNanos = System.nanoTime();
-  }
-
-  @Override
-  public void close() {
-    closed.countDown();
   }
 }

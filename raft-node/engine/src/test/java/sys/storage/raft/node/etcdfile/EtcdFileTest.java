@@ -46,6 +46,7 @@ class EtcdFileTest {
       assertThat(file.revision()).isEqualTo(Recorded.keys(release).getHeader().getRevision());
       assertThat(file.keys()).isEqualTo(Recorded.keys(release).getCount());
       assertThat(file.leases()).isEqualTo(2);
+      assertThat(file.memberNames()).containsExactly("default");
       assertThat(file.state().leases().values()).containsExactlyInAnyOrder(3600L, 7200L);
     }
   }

@@ -33,6 +33,7 @@ public final class AdminPort implements AutoCloseable {
       LogRoutes log,
       ClusterRoleRoutes roles,
       FaultRoutes faults,
+      AdvertisedUrls advertised,
       MemoryAccount account,
       Optional<NodeTls> tls,
       String bindAddress,
@@ -52,6 +53,7 @@ public final class AdminPort implements AutoCloseable {
               log.addTo(config.routes);
               roles.addTo(config.routes);
               faults.addTo(config.routes);
+              config.routes.get(AdvertisedUrls.PATH, ctx -> AdminJsonCodec.write(ctx, advertised));
             });
   }
 

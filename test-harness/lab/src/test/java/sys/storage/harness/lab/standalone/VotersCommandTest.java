@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.http.HttpClient;
@@ -19,9 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.harness.lab.cluster.Await;
@@ -46,11 +52,13 @@ class VotersCommandTest {
   private static final String PROGRAM =
       Path.of(System.getProperty("project.root"), "bin/raft-node").toString();
   private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final String KEY = "{\"key\":\"aw==\"}";
 
   private final Path directory;
   private final LocalMembers members;
   private final List<LocalMembers.Node> nodes = new ArrayList<>();
   private final List<String> acknowledged = new CopyOnWriteArrayList<>();
+  private IntFunction<String> advertisedUrl = _ -> "https://kv{name}.example:443";
   private volatile boolean writing = true;
 
   VotersCommandTest(@TempDir Path directory) throws IOException {
@@ -134,11 +142,7 @@ class VotersCommandTest {
   void aMemberWithALostDiskIsReplaced() throws IOException {
     start(3);
     voters(0, "--create 1 2 3");
-    nodes.getLast().process().kill();
-    Files.move(directory.resolve("members/data-3"), directory.resolve("lost"));
-    nodes.set(2, launch(3));
-    awaitAll();
-
+    wipe(3);
     assertThat(voters(0, "1 2 3")).contains("AddLearner: 3");
     await()
         .untilAsserted(
@@ -152,17 +156,122 @@ class VotersCommandTest {
   void theMemberListHasTheAdvertisedUrls() {
     start(1);
     voters(0, "--create 1");
-    HttpRequest list =
-        HttpRequest.newBuilder(nodes.getFirst().etcd().resolve("/v3/cluster/member/list"))
-            .POST(HttpRequest.BodyPublishers.ofString("{}"))
+    awaitAnswer(
+        1,
+        "cluster/member/list",
+        it -> assertThat(it).contains("\"clientURLs\":[\"https://kv1.example:443\"]"));
+  }
+
+  @Test
+  void eachMemberMayAdvertiseItsOwnUrl() {
+    advertisedUrl = number -> "https://own" + number + ":443/";
+    start(2);
+    voters(0, "--create 1 2");
+    Consumer<String> listsBoth =
+        it -> assertThat(it).containsSubsequence("\"https://own1:443\"", "\"https://own2:443\"");
+    awaitAnswer(1, "cluster/member/list", listsBoth);
+    awaitAnswer(2, "cluster/member/list", listsBoth);
+    nodes.getLast().process().kill();
+    await().until(() -> status(1).leader().isEmpty());
+    awaitAnswer(1, "cluster/member/list", listsBoth);
+  }
+
+  @Test
+  @Tag("slow")
+  void oneCommandRecoversFromALostMajority() throws Exception {
+    start(3);
+    voters(0, "--create 1 2 3");
+    put(2);
+    assertThat(run(1, "recover --from=2 2")).contains("no recovery is needed");
+    nodes.getFirst().process().kill();
+    wipe(3);
+    await().until(() -> status(2).role().equals("pre-candidate"));
+    assertThat(run(1, "recover 1 2 3")).contains("1 does not answer", "3 has no data", "--from=2");
+    assertThat(run(1, "recover --from=3 1 2 3")).contains("--from=2");
+
+    var recovery = CompletableFuture.supplyAsync(() -> run(0, "recover --from=2 1 2 3"));
+    await().atMost(LIMIT).until(() -> !nodes.get(1).process().alive());
+    nodes.set(1, launch(2));
+
+    assertThat(recovery.get()).contains("the voters are 2, 3", "next: start 1 with an empty");
+    await()
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .untilAsserted(() -> assertThat(etcd(3, "kv/range", KEY)).contains("\"count\":\"1\""));
+  }
+
+  @Test
+  @Tag("slow")
+  void aRestoreOnEachHostRaisesAnAlarmUntilOneClusterRemains() throws Exception {
+    start(2);
+    voters(0, "--create 1 2");
+    put(1);
+    Path snapshot = directory.resolve("snapshot");
+    try (OutputStream out = Files.newOutputStream(snapshot)) {
+      for (String part : etcd(1, "maintenance/snapshot", "{}").lines().toList()) {
+        out.write(new ObjectMapper().readTree(part).at("/result/blob").binaryValue());
+      }
+    }
+    for (int number : List.of(1, 2)) {
+      loseDisk(number);
+      assertThat(
+              Main.commandLine()
+                  .execute(
+                      "restore",
+                      snapshot.toString(),
+                      "--name=" + number,
+                      "--data-dir=" + data(number)))
+          .isZero();
+      nodes.set(number - 1, launch(number));
+    }
+    awaitAnswer(1, "maintenance/alarm", it -> assertThat(it).contains("CORRUPT"));
+    awaitAnswer(2, "maintenance/alarm", it -> assertThat(it).contains("CORRUPT"));
+
+    wipe(2);
+    awaitAnswer(
+        1, "maintenance/alarm", it -> assertThat(it).contains("header").doesNotContain("CORRUPT"));
+    voters(0, "1 2");
+    await().until(() -> Files.notExists(data(1).resolve("former-peers.json")));
+  }
+
+  private Path data(int number) {
+    return directory.resolve("members/data-" + number);
+  }
+
+  private void loseDisk(int number) throws IOException {
+    nodes.get(number - 1).process().kill();
+    Files.move(data(number), Files.createTempDirectory(directory, "lost").resolve("data"));
+  }
+
+  private void wipe(int number) throws IOException {
+    loseDisk(number);
+    nodes.set(number - 1, launch(number));
+    await()
+        .atMost(LIMIT)
+        .until(() -> nodes.get(number - 1).admin().status(false) instanceof Answer.Ok<NodeStatus>);
+  }
+
+  private void put(int number) {
+    await()
+        .atMost(LIMIT)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .until(() -> etcd(number, "kv/put", KEY).contains("revision"));
+  }
+
+  private void awaitAnswer(int number, String call, Consumer<String> check) {
+    await()
+        .atMost(LIMIT)
+        .ignoreExceptionsInstanceOf(IOException.class)
+        .untilAsserted(() -> check.accept(etcd(number, call, "{}")));
+  }
+
+  private String etcd(int number, String call, String body)
+      throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(nodes.get(number - 1).etcd().resolve("/v3/" + call))
+            .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
     try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      await()
-          .ignoreExceptionsInstanceOf(IOException.class)
-          .untilAsserted(
-              () ->
-                  assertThat(http.send(list, HttpResponse.BodyHandlers.ofString()).body())
-                      .contains("\"clientURLs\":[\"https://kv1.example:443\"]"));
+      return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
   }
 
@@ -203,11 +312,15 @@ class VotersCommandTest {
             "RAFT_TRACE_FILE",
             directory.resolve("trace").toString(),
             "RAFT_ADVERTISE_ETCD_URL",
-            "https://kv{name}.example:443"));
+            advertisedUrl.apply(number)));
   }
 
   private String voters(int expectedExitCode, String arguments) {
-    var words = new ArrayList<>(List.of(("voters " + arguments).split(" ")));
+    return run(expectedExitCode, "voters " + arguments);
+  }
+
+  private String run(int expectedExitCode, String arguments) {
+    var words = new ArrayList<>(List.of(arguments.split(" ")));
     words.addAll(members.addressFlags());
     var output = new StringWriter();
     var writer = new PrintWriter(output);
