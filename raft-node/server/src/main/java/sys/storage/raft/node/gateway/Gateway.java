@@ -163,12 +163,7 @@ public final class Gateway implements AutoCloseable {
     } catch (MemoryExhaustedException refused) {
       // Only a call appears in the metrics and in the log.
       var call = new JsonCall(port, exchange, route, JsonRequests.of(List.of()));
-      CallRegistry.onLoop(
-          exchange.loop(),
-          () -> {
-            call.fail(TooManyRequests.because(refused));
-            call.begin();
-          });
+      CallRegistry.onLoop(exchange.loop(), () -> call.refuse(refused));
     }
   }
 

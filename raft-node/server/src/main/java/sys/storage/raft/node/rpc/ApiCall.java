@@ -124,11 +124,7 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   /** Ends the response. Runs on the event loop. */
   protected abstract void finish(Status status, Metadata trailers);
 
-  /**
-   * Hands the call to its service. A call that has failed already is only counted. Must run on the
-   * event loop, in the same task as such a failure.
-   */
-  public final void start(Metadata headers) {
+  private void trace(Metadata headers) {
     context = memory.addTo(port.root()).withValue(CURRENT, this);
     for (ServerStreamTracer.Factory factory : port.tracers()) {
       ServerStreamTracer tracer =
@@ -137,6 +133,22 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
       tracer.serverCallStarted(new Info());
       tracers.add(tracer);
     }
+  }
+
+  /**
+   * Answers and counts a call that got no memory, instead of starting it. The call ends before this
+   * method returns, so that a burst of such calls cannot fill the heap. Must run on the event loop.
+   */
+  public final void refuse(MemoryExhaustedException reason) {
+    over.set(true);
+    trace(new Metadata());
+    Status status = forClient(TooManyRequests.because(reason));
+    endNow(status, () -> finish(status, new Metadata()));
+  }
+
+  /** Hands the call to its service. Must run on the event loop. */
+  public final void start(Metadata headers) {
+    trace(headers);
     if (over.get()) {
       return;
     }
@@ -285,13 +297,16 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   }
 
   private void respond(Status status, Metadata trailers) {
+    Status sent = forClient(status);
+    end(sent, () -> finish(sent, trailers));
+  }
+
+  private Status forClient(Status status) {
     // etcd's Go client reopens a watch stream after UNAVAILABLE, but not after RESOURCE_EXHAUSTED.
     boolean refusedStream =
         getMethodDescriptor().getType() == MethodType.BIDI_STREAMING
             && TooManyRequests.reasonOf(status).isPresent();
-    Status sent =
-        refusedStream ? Status.UNAVAILABLE.withDescription(status.getDescription()) : status;
-    end(sent, () -> finish(sent, trailers));
+    return refusedStream ? Status.UNAVAILABLE.withDescription(status.getDescription()) : status;
   }
 
   /** Ends the call without a response, because the client has gone. Must run on the event loop. */
@@ -313,19 +328,19 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
   }
 
   private void end(Status status, Runnable respond) {
-    CallRegistry.onLoop(
-        loop,
-        () -> {
-          // Count the call first, so that a client with the response also sees it in the metrics.
-          tracers.forEach(tracer -> tracer.streamClosed(status));
-          respond.run();
-          logEntry.write(port.clientLog(), client(), status, memory.isLongLived());
-          deadline.ifPresent(timer -> timer.cancel(false));
-          port.remove(this);
-          cancellation.ifPresent(CancellableContext::close);
-          memory.close();
-          callService(cancelled ? service::onCancel : service::onComplete);
-        });
+    CallRegistry.onLoop(loop, () -> endNow(status, respond));
+  }
+
+  private void endNow(Status status, Runnable respond) {
+    // Count the call first, so that a client with the response also sees it in the metrics.
+    tracers.forEach(tracer -> tracer.streamClosed(status));
+    respond.run();
+    logEntry.write(port.clientLog(), client(), status, memory.isLongLived());
+    deadline.ifPresent(timer -> timer.cancel(false));
+    port.remove(this);
+    cancellation.ifPresent(CancellableContext::close);
+    memory.close();
+    callService(cancelled ? service::onCancel : service::onComplete);
   }
 
   protected final CallMemory memory() {

@@ -204,7 +204,8 @@ public final class Http2Streams {
       var call = new GrpcCall(port, method, client, stream, GrpcHeaders.encoding(headers));
       stream.channel().attr(CALL).set(call);
       if (!charged) {
-        call.fail(TooManyRequests.because(port.account().pool(Share.CONNECTIONS).refusal()));
+        call.refuse(port.account().pool(Share.CONNECTIONS).refusal());
+        return;
       }
       GrpcHeaders.timeout(headers).ifPresent(call::cancelAfter);
       call.start(GrpcHeaders.metadata(headers));
