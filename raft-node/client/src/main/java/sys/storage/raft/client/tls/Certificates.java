@@ -68,11 +68,19 @@ public final class Certificates {
     return extend(certificates.subList(0, 1), certificates);
   }
 
-  /** Like {@link #chain(List)}, but prefers issuers that lead to a trusted CA. */
+  /**
+   * Like {@link #chain(List)}, but prefers issuers that lead to a trusted root, or else to any
+   * trusted CA. Clients often know only the root.
+   */
   static List<X509Certificate> chain(
       List<X509Certificate> certificates, List<X509Certificate> authorities, Instant now) {
+    List<X509Certificate> roots =
+        authorities.stream()
+            .filter(it -> it.getSubjectX500Principal().equals(it.getIssuerX500Principal()))
+            .toList();
     return extend(
-        trustedPath(certificates.getFirst(), certificates, authorities, now)
+        trustedPath(certificates.getFirst(), certificates, roots, now)
+            .or(() -> trustedPath(certificates.getFirst(), certificates, authorities, now))
             .filter(path -> !path.isEmpty())
             .orElse(certificates.subList(0, 1)),
         certificates);

@@ -102,6 +102,7 @@ final class CertificateDirectories {
   private final Issued upper;
   private final Issued lower;
   private final Issued expiredLower;
+  private final Issued crossSigned;
   private final Issued stranger;
   private final Issued clients;
   private final List<Issued> extras;
@@ -117,7 +118,7 @@ final class CertificateDirectories {
     upper = authority("upper", Optional.of(root));
     lower = authority("lower", Optional.of(upper));
     expiredLower = sign("lower", lower.keys(), Optional.of(upper), PAST);
-    Issued crossSigned = sign("lower", lower.keys(), Optional.of(stranger), TODAY);
+    crossSigned = sign("lower", lower.keys(), Optional.of(stranger), TODAY);
     Issued namesake = authority("lower", Optional.of(upper));
     Issued expiredCrossRoot = sign("root", root.keys(), Optional.of(stranger), PAST);
     extras =
@@ -132,6 +133,12 @@ final class CertificateDirectories {
 
   Map<String, String> tidy() throws Exception {
     return files(member(root, TODAY));
+  }
+
+  /** The members trust an intermediate CA, which an unknown root has signed too. */
+  Map<String, String> crossSigned() throws Exception {
+    return put(
+        files(member(lower, TODAY), crossSigned, lower, upper), AUTHORITY, pems(lower, root));
   }
 
   Usable usable() throws Exception {

@@ -55,6 +55,13 @@ class CertificateDirectoriesTest {
   }
 
   @Test
+  void untidyFilesWithACrossSignedIssuerGiveTheChainToTheTrustedRoot() throws Exception {
+    assertThat(MemberCredentials.check(directories.crossSigned(), Instant.now()).chain())
+        .extracting(it -> it.getIssuerX500Principal().getName())
+        .containsExactly("CN=lower", "CN=upper", "CN=root");
+  }
+
+  @Test
   void eachDefectIsReportedWithItsFileAndReason() throws Exception {
     for (Defect defect : Defect.values()) {
       Map<String, String> files = directories.with(defect);
