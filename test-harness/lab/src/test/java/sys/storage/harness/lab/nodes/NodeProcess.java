@@ -2,6 +2,8 @@ package sys.storage.harness.lab.nodes;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Supplier;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LocalMembers;
@@ -37,6 +39,22 @@ public final class NodeProcess {
 
   BackgroundProcess process() {
     return current.process();
+  }
+
+  public Duration cpuTime() {
+    return process().handle().info().totalCpuDuration().orElseThrow();
+  }
+
+  /** Returns the size of the objects that survive a full collection. */
+  public long liveHeapBytes() throws IOException {
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    String pid = Long.toString(process().handle().pid());
+    try (var histogram =
+        new ProcessBuilder(jcmd, pid, "GC.class_histogram").start().inputReader()) {
+      String total =
+          histogram.lines().filter(line -> line.startsWith("Total")).findFirst().orElseThrow();
+      return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+    }
   }
 
   public void pause() throws IOException, InterruptedException {

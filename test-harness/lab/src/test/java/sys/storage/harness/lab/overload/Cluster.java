@@ -5,7 +5,9 @@ import static sys.storage.harness.patience.Eventually.await;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -28,6 +31,8 @@ import sys.storage.harness.lab.nodes.Nodes;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.etcd.api.KVGrpc;
+import sys.storage.raft.etcd.api.LeaseGrpc;
+import sys.storage.raft.etcd.api.LeaseLeasesRequest;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.etcd.GrpcTls;
@@ -50,6 +55,9 @@ final class Cluster implements AutoCloseable {
   private final HttpClient http;
   private final Map<Role, ManagedChannel> channels = new EnumMap<>(Role.class);
   private final long term;
+
+  /** The token of root, once authentication is enabled. */
+  private volatile Optional<String> token = Optional.empty();
 
   /** Measured once, because {@link Patience} cannot measure on a virtual thread. */
   private final Duration deadline = Patience.stretched(LIMIT);
@@ -95,6 +103,21 @@ final class Cluster implements AutoCloseable {
     }
   }
 
+  /** Enables authentication. All later clients and connections act as root. */
+  void enableUsers() {
+    token = Optional.of(Users.enable(channel(Role.LEADER)));
+    for (Role role : Role.values()) {
+      channel(role).shutdownNow();
+      channels.put(role, connect(role));
+      // A login waits until the member knows the users.
+      var _ = Users.logInAsRoot(channel(role));
+    }
+  }
+
+  boolean hasUsers() {
+    return token.isPresent();
+  }
+
   NodeProcess node(Role role) {
     return nodes.all().get(role.node());
   }
@@ -104,14 +127,18 @@ final class Cluster implements AutoCloseable {
   }
 
   Client client(Role role, Client.Manner manner) {
-    return new Client(http, node(role), manner);
+    return new Client(http, node(role), manner, token);
   }
 
   /** A new connection, which the caller shuts down. */
   ManagedChannel connect(Role role) {
     URI etcd = node(role).etcd();
+    var headers = new Metadata();
+    token.ifPresent(
+        it -> headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), it));
     NettyChannelBuilder channel =
         NettyChannelBuilder.forAddress(etcd.getHost(), etcd.getPort())
+            .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
             .maxInboundMessageSize(Integer.MAX_VALUE);
     return (etcd.getScheme().equals("https")
             ? channel.sslContext(GrpcTls.of(nodes.tls()))
@@ -186,10 +213,25 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  @Override
-  public void close() {
+  /** Closes the connections of all clients, and waits until all queues and shares are empty. */
+  void disconnectAndAwaitNoLeftovers() {
+    int leases =
+        LeaseGrpc.newBlockingStub(channel(Role.LEADER))
+            .withDeadlineAfter(deadline)
+            .leaseLeases(LeaseLeasesRequest.getDefaultInstance())
+            .getLeasesCount();
+    disconnect();
+    nodes.all().forEach(member -> Leftovers.awaitNone(member, nodes.tls(), leases));
+  }
+
+  private void disconnect() {
     channels.values().forEach(ManagedChannel::shutdownNow);
     http.shutdownNow();
+  }
+
+  @Override
+  public void close() {
+    disconnect();
     nodes.close();
   }
 }

@@ -118,13 +118,18 @@ final class GrpcConnection implements AutoCloseable {
    * @param messages one, unless the method takes a stream
    * @throws IOException if the connection breaks; it cannot be used again
    */
-  List<Reply> call(String method, List<? extends Message> messages, int streams, Pace pace)
+  List<Reply> call(
+      String method,
+      Map<String, String> metadata,
+      List<? extends Message> messages,
+      int streams,
+      Pace pace)
       throws IOException, InterruptedException {
     byte[] body = body(messages);
     replies.clear();
     try {
       for (int i = 0; i < streams; i++) {
-        open(method);
+        open(method, metadata);
       }
       long received = 0;
       while (!calls.isEmpty()) {
@@ -151,7 +156,8 @@ final class GrpcConnection implements AutoCloseable {
     return body.array();
   }
 
-  private void open(String method) throws IOException, Http2Exception {
+  private void open(String method, Map<String, String> metadata)
+      throws IOException, Http2Exception {
     Http2Headers headers =
         new DefaultHttp2Headers()
             .method("POST")
@@ -160,6 +166,7 @@ final class GrpcConnection implements AutoCloseable {
             .path("/" + method)
             .add("content-type", "application/grpc")
             .add("te", "trailers");
+    metadata.forEach(headers::add);
     ByteBuf block = Unpooled.buffer();
     encoder.encodeHeaders(nextStream, headers, block);
     head(block.readableBytes(), HEADERS, END_HEADERS, nextStream);

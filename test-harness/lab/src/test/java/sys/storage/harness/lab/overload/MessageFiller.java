@@ -19,7 +19,7 @@ import sys.storage.raft.etcd.api.TxnRequest;
  * that make a member work hard.
  *
  * <p>No request can change the cluster or lock the clients out: the IDs are those of no member, and
- * authentication cannot be enabled, because no user is named {@code root}.
+ * no request names one of the {@link Users}.
  */
 final class MessageFiller {
 

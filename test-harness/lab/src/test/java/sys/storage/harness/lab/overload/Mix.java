@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * Everything that a seed decides. The seed repeats the requests, but not the order in which they
  * meet in a member.
  *
+ * @param users whether authentication is enabled, which it is for even seeds
  * @param crowds the clients that send requests for the whole length
  * @param singles one request of every type, so that each seed tries them all
  * @param wipe whether one request deletes all data near the end
@@ -21,6 +22,7 @@ record Mix(
     long seed,
     DataSet data,
     boolean tls,
+    boolean users,
     Duration length,
     List<Crowd> crowds,
     List<Single> singles,
@@ -49,8 +51,10 @@ record Mix(
           type.name().startsWith("gRPC")
               ? " (streams: %d, window: %s)".formatted(manner.streams(), manner.window())
               : "";
-      return "%d %s clients%s of %s at the %s"
-          .formatted(clients, manner.pace(), streams, type.name(), target);
+      String deadline =
+          manner.deadline().map(it -> " with a deadline of " + it.toMillis() + " ms").orElse("");
+      return "%d %s clients%s of %s at the %s%s"
+          .formatted(clients, manner.pace(), streams, type.name(), target, deadline);
     }
   }
 
@@ -73,8 +77,9 @@ record Mix(
             Duration.ofSeconds(random.nextInt(2, 7)));
     boolean pauses = random.nextBoolean();
     boolean wipe = random.nextBoolean();
-    List<Crowd> crowds =
-        Stream.generate(() -> crowd(types, random)).limit(random.nextInt(2, 5)).toList();
+    var crowds =
+        new ArrayList<>(
+            Stream.generate(() -> crowd(types, random)).limit(random.nextInt(2, 5)).toList());
     List<Single> singles =
         types.stream()
             .map(
@@ -85,10 +90,22 @@ record Mix(
                         Duration.ofMillis(random.nextLong(length.toMillis() / 2)),
                         random.nextLong()))
             .toList();
+    List<RequestType> heavyCalls =
+        types.stream()
+            .filter(type -> type.name().startsWith("gRPC") && type.weight() >= RequestType.HEAVY)
+            .toList();
+    crowds.add(impatient(any(heavyCalls, random), 1, random));
+    boolean users = seed % 2 == 0;
+    if (users) {
+      crowds.add(impatient(Users.OLD_PASSWORD, 100, random));
+      crowds.add(impatient(Users.GUESS, 100, random));
+      crowds.add(new Crowd(Users.UNKNOWN_USER, Role.FOLLOWER, 2, Client.Manner.PLAIN, seed));
+    }
     return new Mix(
         seed,
         data,
         tls,
+        users,
         length,
         crowds,
         singles,
@@ -110,6 +127,12 @@ record Mix(
     return new Crowd(type, target, clients, manner, random.nextLong());
   }
 
+  private static Crowd impatient(RequestType type, int streams, Random random) {
+    var deadline = Optional.of(Duration.ofMillis(random.nextInt(20, 200)));
+    var manner = new Client.Manner(Pace.Reader.FAST, GrpcConnection.Window.HUGE, streams, deadline);
+    return new Crowd(type, any(List.of(Role.values()), random), 2, manner, random.nextLong());
+  }
+
   private static <T> T any(List<T> choices, Random random) {
     return choices.get(random.nextInt(choices.size()));
   }
@@ -118,7 +141,11 @@ record Mix(
   public String toString() {
     var parts =
         new ArrayList<>(
-            List.of(data.toString(), tls ? "TLS" : "no TLS", length.toSeconds() + " s"));
+            List.of(
+                data.toString(),
+                tls ? "TLS" : "no TLS",
+                users ? "users" : "no users",
+                length.toSeconds() + " s"));
     crowds.forEach(crowd -> parts.add(crowd.toString()));
     parts.add("%d types once each".formatted(singles.size()));
     pause.ifPresent(

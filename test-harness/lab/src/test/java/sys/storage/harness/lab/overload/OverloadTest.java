@@ -94,6 +94,9 @@ final class OverloadTest {
                       .setTTL(MessageFiller.LEASE_SECONDS)
                       .build());
     }
+    if (mix.users()) {
+      cluster.enableUsers();
+    }
     var probes = new Probes(cluster);
     try (probes;
         var load = new Load(cluster, mix)) {
@@ -108,6 +111,7 @@ final class OverloadTest {
     cluster.assertNoElection();
     probes.assertNoneIsLost();
     probes.assertAllSucceeded();
+    cluster.disconnectAndAwaitNoLeftovers();
   }
 
   private static void pause(Cluster cluster, Probes probes, Mix.Pause pause)

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.etcd.api.PutRequest;
 
-/** Small puts beside the load, at every member, by gRPC and by HTTP. None is retried. */
+/** Small puts by gRPC and by HTTP, and logins, at every member beside the load. None is retried. */
 final class Probes implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofMillis(200);
@@ -34,7 +34,7 @@ final class Probes implements AutoCloseable {
   /** No other request writes or deletes below this prefix. */
   private static final DataSet KEYS = new DataSet("probe/", 0, 1);
 
-  private interface Put {
+  private interface Probe {
     void send(Role role, String key) throws Exception;
   }
 
@@ -43,7 +43,7 @@ final class Probes implements AutoCloseable {
 
   private final Cluster cluster;
   private final ScheduledExecutorService timer =
-      Executors.newScheduledThreadPool(2 * Role.values().length);
+      Executors.newScheduledThreadPool(3 * Role.values().length);
 
   /** Not virtual threads, because those of the load can occupy all carrier threads. */
   private final ExecutorService requests = Executors.newCachedThreadPool();
@@ -62,16 +62,20 @@ final class Probes implements AutoCloseable {
     for (Role role : Role.values()) {
       repeat(role, "gRPC", this::byGrpc);
       repeat(role, "HTTP", this::byHttp);
+      if (cluster.hasUsers()) {
+        repeat(role, "a login", (member, _) -> Users.logInAsRoot(cluster.channel(member)));
+      }
     }
   }
 
-  private void repeat(Role role, String protocol, Put put) {
+  private void repeat(Role role, String protocol, Probe request) {
     var _ =
         timer.scheduleWithFixedDelay(
-            () -> probe(role, protocol, put), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            () -> probe(role, protocol, request), 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void byGrpc(Role role, String key) {
+
     var _ =
         cluster
             .kv(role)
@@ -80,6 +84,7 @@ final class Probes implements AutoCloseable {
                     .setKey(ByteString.copyFromUtf8(key))
                     .setValue(DataSet.value(1))
                     .build());
+    acknowledged.add(key);
   }
 
   private void byHttp(Role role, String key) throws IOException, InterruptedException {
@@ -88,17 +93,18 @@ final class Probes implements AutoCloseable {
       if (!reply.isSuccess()) {
         throw new IOException(reply.status() + " " + reply.detail());
       }
+      acknowledged.add(key);
     }
   }
 
-  private void probe(Role role, String protocol, Put put) {
+  private void probe(Role role, String protocol, Probe request) {
     String key = KEYS.key(numbers.incrementAndGet());
     long begun = System.nanoTime();
     Future<Boolean> answer =
         requests.submit(
             () -> {
-              put.send(role, key);
-              return acknowledged.add(key);
+              request.send(role, key);
+              return true;
             });
     Optional<Throwable> failure = Optional.empty();
     try {
@@ -131,7 +137,7 @@ final class Probes implements AutoCloseable {
   }
 
   void assertAllSucceeded() {
-    assertThat(failures).as("the small puts that failed").isEmpty();
+    assertThat(failures).as("the small puts and logins that failed").isEmpty();
     assertThat(acknowledged).as("the small puts that succeeded").isNotEmpty();
   }
 

@@ -7,6 +7,7 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,13 +33,17 @@ final class StreamExchange implements WebSocket.Listener {
   private StreamExchange() {}
 
   /** Returns the status of the first request that failed, or {@link Reply#OK}. */
-  static Reply run(HttpClient http, URI address, List<StreamRequest> requests, Pace pace)
+  static Reply run(
+      HttpClient http,
+      URI address,
+      Map<String, String> headers,
+      List<StreamRequest> requests,
+      Pace pace)
       throws IOException, InterruptedException {
     var exchange = new StreamExchange();
-    CompletableFuture<WebSocket> opening =
-        http.newWebSocketBuilder()
-            .subprotocols(StreamCodec.FORWARDING)
-            .buildAsync(address, exchange);
+    WebSocket.Builder builder = http.newWebSocketBuilder().subprotocols(StreamCodec.FORWARDING);
+    headers.forEach(builder::header);
+    CompletableFuture<WebSocket> opening = builder.buildAsync(address, exchange);
     try {
       WebSocket socket = opening.get();
       // The replies to the first requests may arrive before the last ones are sent. If sending
