@@ -21,6 +21,10 @@ public final class AdminAuthenticator implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(AdminAuthenticator.class);
 
   private final Optional<Path> file;
+
+  /** The contents of a pipe, such as {@code <(command)}, which can be read only once. */
+  private final Optional<String> piped;
+
   private final FileWatch watch = new FileWatch("the admin secrets were rejected: ", this::reload);
   private volatile AdminSecrets known = AdminSecrets.NONE;
 
@@ -32,6 +36,7 @@ public final class AdminAuthenticator implements AutoCloseable {
    */
   public AdminAuthenticator(Optional<Path> file) {
     this.file = file;
+    this.piped = file.flatMap(FileWatch::readPipe);
     if (file.isEmpty()) {
       log.warn(
           "the admin API is open: anyone who can reach its port can reconfigure or destroy the"
@@ -63,10 +68,10 @@ public final class AdminAuthenticator implements AutoCloseable {
     }
   }
 
-  private static AdminSecrets read(Path file) throws UnusableFileException {
+  private AdminSecrets read(Path file) throws UnusableFileException {
     AdminSecrets found;
     try {
-      found = AdminSecrets.of(FileWatch.read(file));
+      found = AdminSecrets.of(piped.isPresent() ? piped.get() : FileWatch.read(file));
     } catch (IllegalArgumentException e) {
       throw new UnusableFileException(
           file.toString(), Reason.INVALID, "is invalid: " + e.getMessage());

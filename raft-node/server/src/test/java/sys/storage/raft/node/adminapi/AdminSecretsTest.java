@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,18 @@ class AdminSecretsTest {
       }
       Files.delete(file);
       assertThat(status(node, SECOND).statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aPipeIsReadOnceAtTheStart() throws Exception {
+    Path pipe = directory.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    Process writer = new ProcessBuilder("cp", file.toString(), pipe.toString()).start();
+    try (var authenticator = new AdminAuthenticator(Optional.of(pipe))) {
+      assertThat(authenticator.secrets().values()).containsExactly(FIRST);
+    } finally {
+      writer.destroy();
     }
   }
 

@@ -80,6 +80,17 @@ public final class FileWatch implements AutoCloseable {
     throw new UnusableFileException(file.toString(), Reason.UNREADABLE, "cannot be read: " + cause);
   }
 
+  /** Waits for the contents of a pipe. Returns empty for a file that {@link #read} must handle. */
+  public static Optional<String> readPipe(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return Files.isRegularFile(file)
+          ? Optional.empty()
+          : Optional.of(new String(in.readNBytes(MAX_BYTES), ISO_8859_1));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
   public void start() {
     thread.start();
   }
