@@ -30,7 +30,10 @@ record ArchiveStart(BackupSource calls, String member, BackupStore store) {
     for (Manifest earlier : backups.subList(0, backups.size() - 1).reversed()) {
       Optional<LogMark> archived = endOfLog(earlier).filter(it -> it.index() > earlier.index());
       if (archived.isPresent()) {
-        return canContinue(archived.get()) ? archived : end;
+        // A log that passes the newest backup without continuing it is of an earlier history.
+        return canContinue(archived.get()) && archived.get().index() <= end.get().index()
+            ? archived
+            : end;
       }
     }
     return end;

@@ -207,6 +207,10 @@ record ArchivedLog(
       return new Draft(history, last);
     }
 
+    long history() {
+      return history;
+    }
+
     boolean isEmpty() {
       return last.equals(previous);
     }

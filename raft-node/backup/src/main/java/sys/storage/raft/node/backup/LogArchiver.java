@@ -21,6 +21,8 @@ import sys.storage.raft.node.export.LogPage;
  * <p>The archiver takes a backup whenever it cannot continue the stored log: if there is none, if
  * the members have compacted the next entries, or if their volumes were rolled back. {@link
  * ArchiveUpkeep} merges and deletes the files. Not thread-safe, except for {@link #folder}.
+ *
+ * <p>Two archivers may work at once, because a replaced pod can keep running. Their files overlap.
  */
 public final class LogArchiver {
 
@@ -32,11 +34,15 @@ public final class LogArchiver {
   /** Writing the checkpoint also proves that the store of an idle cluster still accepts files. */
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(15);
 
+  /** How often the archiver looks for {@link LaterHistories}. */
+  private static final Duration HISTORY_INTERVAL = Duration.ofSeconds(15);
+
   private final BackupSource calls;
   private final BackupStore store;
   private final InstantSource clock;
   private final ArchiveOptions options;
   private final ArchiveSourceSelector sources;
+  private final LaterHistories histories;
 
   /** The cluster whose log is being archived. */
   private volatile Optional<UUID> clusterId = Optional.empty();
@@ -54,6 +60,7 @@ public final class LogArchiver {
 
   private Instant draftBegun = Instant.EPOCH;
   private Instant checkpointWritten = Instant.EPOCH;
+  private Instant historyChecked = Instant.EPOCH;
 
   public LogArchiver(
       BackupSource calls, BackupStore store, InstantSource clock, ArchiveOptions options) {
@@ -61,6 +68,7 @@ public final class LogArchiver {
     this.store = store;
     this.clock = clock;
     this.options = options;
+    this.histories = new LaterHistories(store, options.owner());
     this.sources = new ArchiveSourceSelector(calls, options.members());
   }
 
@@ -82,6 +90,7 @@ public final class LogArchiver {
    */
   public boolean work() throws IOException, InterruptedException {
     writeIfDue(); // Write before reading, so the draft stops growing while the store fails.
+    joinLaterHistory();
     boolean more;
     try {
       more = read();
@@ -91,6 +100,19 @@ public final class LogArchiver {
     }
     writeIfDue();
     return more;
+  }
+
+  private void joinLaterHistory() throws IOException {
+    if (draft.isEmpty() || !hasPassed(HISTORY_INTERVAL, historyChecked)) {
+      return;
+    }
+    historyChecked = clock.instant();
+    Optional<ArchivedLog.Draft> joined = histories.join(folder().orElseThrow(), draft.get());
+    if (joined.isPresent()) {
+      leaveLog();
+      draft = joined;
+      log.info("another archiver has begun a history: continuing it from entry {}", position() + 1);
+    }
   }
 
   private void writeIfDue() throws IOException {
@@ -159,7 +181,9 @@ public final class LogArchiver {
 
   private ArchivedLog.Draft start(ArchiveSourceSelector.Source source)
       throws IOException, InterruptedException {
+    historyChecked = clock.instant();
     BackupFolder backups = BackupFolder.read(store, folder().orElseThrow());
+    histories.ignore(backups);
     Optional<LogMark> end =
         new ArchiveStart(calls, source.member(), store)
             .find(backups.startingPoints(options.owner()));

@@ -92,8 +92,7 @@ class BackupEvidenceTest {
     try (var cluster = TestCluster.of(directory.resolve("data"), 1)) {
       String monday = backUp(cluster, "monday", "--scheduled").path("name").asText();
       backUp(cluster, "tuesday", "--scheduled");
-      Files.createDirectories(
-          program.store().resolve("demo-11111111/wednesday.snapshot.partial/full"));
+      Files.createDirectories(program.store().resolve("demo-11111111/wednesday.snapshot/full"));
 
       program.backup(1, cluster, "wednesday", "3", "--scheduled", "--keep-last=1");
 

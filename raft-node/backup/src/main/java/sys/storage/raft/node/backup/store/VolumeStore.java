@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +29,8 @@ public final class VolumeStore implements BackupStore {
   private static final Logger log = LoggerFactory.getLogger(VolumeStore.class);
 
   /**
-   * The suffix of a file that is being written. If a killed process left such a file behind, the
-   * next upload of the same name overwrites it.
+   * The suffix of a file that is being written. Each upload has its own file, because two archivers
+   * may write the same name at once.
    */
   private static final String PARTIAL = ".partial";
 
@@ -38,6 +39,8 @@ public final class VolumeStore implements BackupStore {
    * backup would delay the log writes of a member on the same disk.
    */
   private static final int SYNC_BYTES = 256 << 10;
+
+  private static final int LARGE_BYTES = 4 << 20;
 
   private final Path root;
 
@@ -72,7 +75,8 @@ public final class VolumeStore implements BackupStore {
     return told(
         () -> {
           PrivateFiles.createDirectories(Objects.requireNonNull(path.getParent()));
-          Path partial = path.resolveSibling(path.getFileName() + PARTIAL);
+          Path partial =
+              path.resolveSibling(path.getFileName() + "." + UUID.randomUUID() + PARTIAL);
           return new FileUpload(
               path,
               partial,
@@ -113,7 +117,7 @@ public final class VolumeStore implements BackupStore {
   @Override
   public SortedMap<String, Long> sizes(String directory) throws StoreException {
     var sizes = new TreeMap<String, Long>();
-    for (Path file : files(directory)) {
+    for (Path file : files(root.resolve(directory))) {
       String name = directory + "/" + file.getFileName();
       if (!name.endsWith(PARTIAL)) {
         size(name).ifPresent(bytes -> sizes.put(name, bytes));
@@ -122,10 +126,10 @@ public final class VolumeStore implements BackupStore {
     return sizes;
   }
 
-  private List<Path> files(String directory) throws StoreException {
+  private static List<Path> files(Path directory) throws StoreException {
     return told(
         () -> {
-          try (Stream<Path> files = Files.list(root.resolve(directory))) {
+          try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
           } catch (NoSuchFileException _) {
             return List.of();
@@ -136,7 +140,7 @@ public final class VolumeStore implements BackupStore {
   @Override
   public void deleteAbandoned(String directory) throws StoreException {
     long before = Instant.now().minus(Duration.ofDays(1)).toEpochMilli();
-    for (Path file : files(directory)) {
+    for (Path file : files(root.resolve(directory))) {
       long modified = file.toString().endsWith(PARTIAL) ? file.toFile().lastModified() : 0;
       if (modified > 0 && modified < before) {
         var _ = told(() -> Files.deleteIfExists(file));
@@ -171,6 +175,9 @@ public final class VolumeStore implements BackupStore {
 
     @Override
     public void write(byte[] bytes) throws StoreException {
+      if (bytes.length >= LARGE_BYTES && told(file::position) == 0) {
+        deleteOtherAttempts();
+      }
       var unused =
           told(
               () -> {
@@ -182,6 +189,21 @@ public final class VolumeStore implements BackupStore {
                 }
                 return path;
               });
+    }
+
+    /**
+     * Frees the space of killed attempts at a large file. An attempt that is still running fails.
+     * Small files are left to {@link VolumeStore#deleteAbandoned}, which saves a listing for each.
+     */
+    private void deleteOtherAttempts() throws StoreException {
+      for (Path other : files(Objects.requireNonNull(path.getParent()))) {
+        String name = other.getFileName().toString();
+        if (name.startsWith(path.getFileName() + ".")
+            && name.endsWith(PARTIAL)
+            && !other.equals(partial)) {
+          var _ = told(() -> Files.deleteIfExists(other));
+        }
+      }
     }
 
     @Override
