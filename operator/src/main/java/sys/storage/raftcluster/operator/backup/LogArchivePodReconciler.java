@@ -18,6 +18,9 @@ final class LogArchivePodReconciler {
 
   private static final Duration NEXT_LOOK = Duration.ofSeconds(10);
 
+  /** Nothing is archived between two pods. */
+  private static final Duration WHILE_STARTING = Duration.ofSeconds(1);
+
   private final PodLifecycle pods;
   private final BackupWrites writes;
   private final MemberReports members;
@@ -61,8 +64,9 @@ final class LogArchivePodReconciler {
     }
     WantedPod wanted =
         new BackupPods(cluster, cluster.getSpec().backup().destination()).toArchive();
+    PodOutcome outcome = pods.run(wanted, PodLimits.ARCHIVE);
     Optional<Finding> finding =
-        switch (pods.run(wanted, PodLimits.ARCHIVE)) {
+        switch (outcome) {
           case PodOutcome.Working pod ->
               answers(cluster)
                   .map(
@@ -80,7 +84,8 @@ final class LogArchivePodReconciler {
           figures.set(cluster, Figure.LOG_ARCHIVED, it.holds());
           writes.report(cluster, ClusterCondition.ARCHIVED, it);
         });
-    return Optional.of(clock.instant().plus(NEXT_LOOK));
+    return Optional.of(
+        clock.instant().plus(outcome.equals(PodLifecycle.STARTING) ? WHILE_STARTING : NEXT_LOOK));
   }
 
   /** Empty while an operator that has just started has not heard the members yet. */

@@ -10,11 +10,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.observe.StrandedPods;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.WantedPod;
@@ -33,20 +35,27 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
   /** How long after its grace period a deleted pod counts as stuck. */
   private static final Duration GOES_WITHIN = Duration.ofMinutes(1);
 
-  private static final PodOutcome STARTING =
-      new PodOutcome.Working(Optional.empty(), Optional.empty());
+  /** How long a pod may be pending before the operator looks for the cause. */
+  private static final Duration STARTS_WITHIN = Duration.ofSeconds(20);
+
+  static final PodOutcome STARTING = new PodOutcome.Working(Optional.empty(), Optional.empty());
 
   /** Takes one step towards the wanted pod. Idempotent. */
   PodOutcome run(WantedPod wanted, PodLimits limits) {
-    return run(wanted, limits, UnaryOperator.identity());
+    return run(wanted, limits, UnaryOperator.identity(), _ -> {});
   }
 
   /**
    * Takes one step towards the wanted pod. Idempotent.
    *
    * @param atCreation adds what is no reason to replace the pod later
+   * @param beforeAbandoning runs before a {@linkplain StrandedPods stranded} pod is deleted
    */
-  PodOutcome run(WantedPod wanted, PodLimits limits, UnaryOperator<WantedPod> atCreation) {
+  PodOutcome run(
+      WantedPod wanted,
+      PodLimits limits,
+      UnaryOperator<WantedPod> atCreation,
+      Consumer<Pod> beforeAbandoning) {
     HasMetadata owner = wanted.owner();
     Optional<Pod> found = find(owner, wanted.name());
     if (found.isEmpty()) {
@@ -59,10 +68,17 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
           "Pod %s already exists and does not belong to this %s, so the operator leaves it alone"
               .formatted(wanted.name(), owner.getKind()));
     }
+    boolean done = PodProgress.of(pod) instanceof PodProgress.Done;
+    // The result of a finished pod is good, whatever has happened to its Kubernetes node since.
+    Optional<Instant> nodeLostAt =
+        done ? Optional.empty() : new PodSurroundings(client).nodeLostAt(pod);
+    Optional<String> stranded = StrandedPods.cause(pod, nodeLostAt, clock.instant());
+    if (stranded.isPresent()) {
+      return abandon(pod, stranded.get(), beforeAbandoning);
+    }
     if (pod.isMarkedForDeletion()) {
       return leaving(pod);
     }
-    boolean done = PodProgress.of(pod) instanceof PodProgress.Done;
     // A pod of a former owner is replaced too, so that the garbage collector knows the new one.
     if (!Ownership.isOf(owner, pod) || !(done || wanted.isMetBy(pod))) {
       delete(pod);
@@ -87,12 +103,28 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
       case PodProgress.Done(String message, var at) ->
           new PodOutcome.Done(message, at.orElseGet(() -> created(pod)));
       case PodProgress.Lost(String why) -> new PodOutcome.GivenUp(why, Optional.empty());
-      case PodProgress.Trying(var trouble, int failures) ->
-          limits
-              .passed(Duration.between(created(pod), clock.instant()), since.isPresent(), failures)
-              .<PodOutcome>map(limit -> new PodOutcome.GivenUp(limit, trouble))
-              .orElseGet(() -> new PodOutcome.Working(trouble, since));
+      case PodProgress.Trying(var reported, int failures) -> {
+        Optional<String> trouble = explain(pod, reported);
+        yield limits
+            .passed(Duration.between(created(pod), clock.instant()), since.isPresent(), failures)
+            .<PodOutcome>map(limit -> new PodOutcome.GivenUp(limit, trouble))
+            .orElseGet(() -> new PodOutcome.Working(trouble, since));
+      }
     };
+  }
+
+  /** Adds the causes of a late start that the pod's status leaves out. */
+  private Optional<String> explain(Pod pod, Optional<String> reported) {
+    boolean pending = pod.getStatus() == null || "Pending".equals(pod.getStatus().getPhase());
+    if (!pending || created(pod).plus(STARTS_WITHIN).isAfter(clock.instant())) {
+      return reported;
+    }
+    var surroundings = new PodSurroundings(client);
+    return surroundings
+        .unboundClaim(pod)
+        .map(claim -> reported.map(it -> it + "; " + claim).orElse(claim))
+        .or(() -> reported)
+        .or(() -> surroundings.warning(pod));
   }
 
   /** Deletes the owner's pod of this name, if there is one. */
@@ -102,7 +134,7 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
 
   /**
    * Whether any cluster is running a drill. A pod that only has the label does not count, and
-   * neither does one that has outlived its deadline.
+   * neither does one that has outlived its deadline or is stuck in its deletion.
    *
    * @param namespaces the namespaces that the operator may read; empty means all
    */
@@ -115,6 +147,7 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
                 .flatMap(found -> found.getItems().stream());
     return labelled
         .filter(pod -> created(pod).plus(PodLimits.DRILL.toFinish()).isAfter(clock.instant()))
+        .filter(pod -> !isStuck(pod))
         .anyMatch(PodLifecycle::isDrill);
   }
 
@@ -128,14 +161,36 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
     return Instant.parse(pod.getMetadata().getCreationTimestamp());
   }
 
+  private boolean isStuck(Pod pod) {
+    return pod.isMarkedForDeletion()
+        && Instant.parse(pod.getMetadata().getDeletionTimestamp())
+            .plus(GOES_WITHIN)
+            .isBefore(clock.instant());
+  }
+
   private PodOutcome leaving(Pod pod) {
-    Instant due = Instant.parse(pod.getMetadata().getDeletionTimestamp());
-    return clock.instant().isBefore(due.plus(GOES_WITHIN))
-        ? STARTING
-        : new PodOutcome.Blocked(
-            "PodStuck",
-            "pod %s was deleted but still exists: check its Kubernetes node and its finalizers"
-                .formatted(pod.getMetadata().getName()));
+    return isStuck(pod)
+        ? new PodOutcome.Blocked(
+            PodOutcome.Blocked.STUCK,
+            "pod %s was deleted but still exists: check its finalizers"
+                .formatted(pod.getMetadata().getName()))
+        : STARTING;
+  }
+
+  private PodOutcome abandon(Pod pod, String why, Consumer<Pod> before) {
+    String name = pod.getMetadata().getName();
+    LOG.warn("{}/{}: abandoning the pod, because {}", pod.getMetadata().getNamespace(), name, why);
+    try {
+      before.accept(pod);
+      delete(pod, new DeleteOptionsBuilder().withGracePeriodSeconds(0L));
+      return STARTING;
+    } catch (KubernetesClientException e) {
+      ApiErrors.requireAnswer(e);
+      return new PodOutcome.Blocked(
+          PodOutcome.Blocked.STUCK,
+          "pod %s must be replaced because %s, but Kubernetes refuses: %s"
+              .formatted(name, why, ApiErrors.quote(e)));
+    }
   }
 
   /** Finds a pod by listing, because the operator has no permission to get single pods. */
@@ -176,15 +231,19 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
     }
   }
 
-  /** Deletes by UID, because the name may now belong to another pod. */
   private void delete(Pod pod) {
+    delete(pod, new DeleteOptionsBuilder());
+  }
+
+  /** Deletes by UID, because the name may now belong to another pod. */
+  private void delete(Pod pod, DeleteOptionsBuilder options) {
     var metadata = pod.getMetadata();
     LOG.info("{}/{}: deleting the pod", metadata.getNamespace(), metadata.getName());
     try {
       client.raw(
           "/api/v1/namespaces/%s/pods/%s".formatted(metadata.getNamespace(), metadata.getName()),
           "DELETE",
-          new DeleteOptionsBuilder()
+          options
               .withApiVersion("v1")
               .withKind("DeleteOptions")
               .withNewPreconditions()

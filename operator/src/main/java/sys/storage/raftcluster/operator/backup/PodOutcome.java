@@ -28,6 +28,7 @@ sealed interface PodOutcome {
   record Blocked(String reason, String why) implements PodOutcome {
     static final String NAME_TAKEN = "NameTaken";
     static final String REFUSED = "PodsNotCreated";
+    static final String STUCK = "PodStuck";
   }
 
   /**

@@ -211,7 +211,8 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
         pods.run(
             new BackupPods(cluster, destination).toMake(backup),
             PodLimits.BACKUP,
-            pod -> BackupPods.isScheduled(backup) ? withRetention(pod, cluster, destination) : pod);
+            pod -> BackupPods.isScheduled(backup) ? withRetention(pod, cluster, destination) : pod,
+            pod -> writes.annotate(backup, BackupPods.ABANDONED, pod.getMetadata().getUid()));
     // The backup has the deadlines too, because it may have no pod, or one pod after another.
     Duration age = Duration.between(Instant.parse(running.startedAt()), now());
     return switch (outcome) {

@@ -92,6 +92,11 @@ final class ContainerExits {
 
   private static String text(
       Pod pod, ContainerStatus status, ContainerStateTerminated end, PodEvents events) {
+    // The container runtime did not see this exit, so the member's log does not explain it.
+    if ("Unknown".equals(end.getReason())) {
+      return "the member in pod %s was stopped by a restart of its Kubernetes node or container runtime, and is not ready yet"
+          .formatted(pod.getMetadata().getName());
+    }
     String why = reason(Objects.requireNonNullElse(end.getMessage(), ""));
     return "the member in pod %s exited with code %d%s%s%s; see kubectl logs -n %s %s --previous"
         .formatted(

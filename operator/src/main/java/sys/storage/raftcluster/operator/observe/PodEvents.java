@@ -46,7 +46,7 @@ public final class PodEvents {
    *
    * @param events events about any objects in the cluster's namespace
    */
-  PodEvents(Collection<Event> events) {
+  public PodEvents(Collection<Event> events) {
     this.events = events;
   }
 
@@ -67,14 +67,14 @@ public final class PodEvents {
   }
 
   /** Returns the newest warning about this pod that explains why its containers do not start. */
-  Optional<String> notStarted(Pod pod) {
+  public Optional<String> notStarted(Pod pod) {
     return newest(
             event -> isOf(event, pod) && isWarning(event) && !NO_CAUSE.contains(event.getReason()))
         .map(event -> "%s: %s".formatted(event.getReason(), text(event.getMessage())));
   }
 
   /** Why a claim has no volume. */
-  Optional<String> unbound(String claim) {
+  public Optional<String> unbound(String claim) {
     return newest(
             event ->
                 event.getInvolvedObject() != null

@@ -25,6 +25,7 @@ record BackupPodNeeds(boolean callsMembers, ResourceRequirements resources, List
   private static final Quantity MEMORY = new Quantity("256Mi");
   private static final Quantity MEMORY_LIMIT = new Quantity("512Mi");
   private static final long HEAP_MEBIBYTES = 192;
+  private static final String SCRATCH = "ephemeral-storage";
 
   /** The needs of a pod that only passes data on. */
   static BackupPodNeeds ofCarrier(RaftClusterSpec spec) {
@@ -39,10 +40,14 @@ record BackupPodNeeds(boolean callsMembers, ResourceRequirements resources, List
   /**
    * Allows a pod that replays the log as much memory as a member, since both hold the same data.
    * The request is small, so this pod is evicted first when a Kubernetes node runs low on memory.
+   * The pod keeps a copy of the backup in /tmp, so it also gets the members' ephemeral storage.
    */
   static BackupPodNeeds ofTrialMember(RaftClusterSpec spec, boolean callsMembers) {
     var resources = common(spec);
     limit(spec, "memory").ifPresent(it -> resources.addToLimits("memory", it));
+    limit(spec, SCRATCH).ifPresent(it -> resources.addToLimits(SCRATCH, it));
+    Optional.ofNullable(spec.resources().getRequests().get(SCRATCH))
+        .ifPresent(it -> resources.addToRequests(SCRATCH, it));
     var memory = new ArrayList<>(JvmMemoryBudget.environment(spec.resources(), spec.env()));
     spec.env().stream()
         .filter(it -> Set.of(JvmMemoryBudget.HEAP, JvmMemoryBudget.DATA).contains(it.getName()))

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -31,6 +32,12 @@ public final class BackupPods {
 
   /** The label of RaftBackups that the operator has created from a schedule. */
   public static final String SCHEDULED = "storage.sys/scheduled";
+
+  /** The annotation of a RaftBackup with the UID of its last pod that may still be running. */
+  public static final String ABANDONED = "storage.sys/abandoned-pod";
+
+  /** Without this annotation, the cluster autoscaler keeps the Kubernetes node of a bare pod. */
+  private static final String SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 
   private static final String WORK_DIRECTORY =
       "--work-dir=" + BackupPodTemplate.TEMPORARY_DIRECTORY;
@@ -79,7 +86,7 @@ public final class BackupPods {
   public WantedPod toMake(RaftBackup backup) {
     List<String> words = command("backup");
     words.add("--cluster=" + names.cluster());
-    words.add("--name=" + backup.getMetadata().getName());
+    words.add("--name=" + fileName(backup));
     words.add("--order=" + backup.getMetadata().getUid());
     if (isScheduled(backup)) {
       RetentionSpec retention = cluster.getSpec().backup().retention();
@@ -87,7 +94,7 @@ public final class BackupPods {
       words.add("--keep-last=" + retention.keepLast());
       words.add("--keep-days=" + retention.keepDays());
     }
-    words.addAll(members());
+    words.addAll(members(cluster.getSpec().replicas()));
     Map<String, String> settings = asOwner();
     if (backup.getSpec().allowUnconfirmed()) {
       settings.put(BackupPodEnvironment.ALLOW_UNCONFIRMED, "true");
@@ -97,11 +104,21 @@ public final class BackupPods {
         nameFor(backup), backup, new BackupPodTemplate.Task(words, settings, needs), Map.of());
   }
 
+  /** An abandoned pod may still write its files, so its successor must use another name. */
+  private static String fileName(RaftBackup backup) {
+    return backup.getMetadata().getName()
+        + Optional.ofNullable(backup.getMetadata().getAnnotations().get(ABANDONED))
+            .map(uid -> "-" + Digest.of(uid).substring(0, 8))
+            .orElse("");
+  }
+
   /** The pod that archives the log. It runs until it is deleted, and its ID is its digest. */
   public WantedPod toArchive() {
     List<String> words = command("archive");
     words.add("--cluster=" + names.cluster());
-    words.addAll(members());
+    // Every majority includes one of these members. Scaling between 3 and 5 thus keeps the pod.
+    int replicas = cluster.getSpec().replicas();
+    words.addAll(members(Math.min(replicas, Math.max(3, replicas / 2 + 1))));
     BackupSpec backup = cluster.getSpec().backup();
     Map<String, String> settings = asOwner();
     settings.put(BackupPodEnvironment.KEEP_LAST, Integer.toString(backup.retention().keepLast()));
@@ -111,7 +128,10 @@ public final class BackupPods {
       settings.put(BackupPodEnvironment.INTERVAL, "24");
     }
     var task = new BackupPodTemplate.Task(words, settings, carrier());
-    WantedPod pod = template().build(archiveNameFor(cluster), cluster, task, "Always", Map.of());
+    WantedPod pod =
+        template()
+            .build(archiveNameFor(cluster), cluster, task, "Always", Map.of())
+            .withDefaultAnnotation(SAFE_TO_EVICT, "true");
     return pod.with(BackupPodEnvironment.ARCHIVER, pod.digest());
   }
 
@@ -178,8 +198,8 @@ public final class BackupPods {
     return new TreeMap<>(Map.of(BackupPodEnvironment.OWNER, cluster.getMetadata().getUid()));
   }
 
-  private List<String> members() {
-    return IntStream.range(0, Math.max(1, cluster.getSpec().replicas()))
+  private List<String> members(int count) {
+    return IntStream.range(0, Math.max(1, count))
         .mapToObj(ordinal -> "--member=" + address(names.pod(ordinal)))
         .toList();
   }

@@ -66,6 +66,13 @@ public record WantedPod(HasMetadata owner, Pod pod, ResourceRequirements ofMembe
     return edited(container -> container.getEnv().add(BackupPodEnvironment.text(variable, value)));
   }
 
+  /** Adds an annotation unless the user has set it. A pod that lacks the annotation is replaced. */
+  WantedPod withDefaultAnnotation(String name, String value) {
+    Pod copy = new PodBuilder(pod).build();
+    copy.getMetadata().getAnnotations().putIfAbsent(name, value);
+    return sealed(owner, copy, ofMembers);
+  }
+
   WantedPod withArgument(String word) {
     return edited(container -> container.getArgs().add(BackupPodEnvironment.literal(word)));
   }

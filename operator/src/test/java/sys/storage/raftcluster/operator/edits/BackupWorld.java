@@ -59,6 +59,9 @@ final class BackupWorld {
   /** The pods of other people, as they were created. */
   final Map<String, ObjectNode> foreign = new TreeMap<>();
 
+  /** The UIDs of the pods that no kubelet runs or stops. */
+  final Set<String> unattended = new HashSet<>();
+
   /** The pods that were refused in the last step. */
   final Set<String> refused = new TreeSet<>();
 
@@ -67,6 +70,7 @@ final class BackupWorld {
   BackupKubelet kubelet = new BackupKubelet(this);
   String validSecret = "";
   int featureLevel;
+  boolean mayReadNodes = true;
 
   /** The version of each RaftBackup when the operator last had nothing to do for it. */
   private final Map<String, String> settled = new HashMap<>();
@@ -80,7 +84,7 @@ final class BackupWorld {
   /** Begins anew. That is much faster than a new world, whose client must warm up. */
   BackupWorld reset() {
     store.clear();
-    Stream.of(obstacles, events, refused, stamped).forEach(Collection::clear);
+    Stream.of(obstacles, events, refused, stamped, unattended).forEach(Collection::clear);
     Stream.of(foreign, settled, parsed, figures.values).forEach(Map::clear);
     kubelet = new BackupKubelet(this);
     reports = new MemberReports();
@@ -206,7 +210,7 @@ final class BackupWorld {
     now = now.plus(time);
     refused.clear();
     collectGarbage();
-    ownPods().forEach(kubelet::run);
+    ownPods().stream().filter(it -> !unattended.contains(Meta.uid(it))).forEach(kubelet::run);
     reports.saw(typedCluster(), new MemberReports.Answers(now, members()));
     store.all(BACKUPS).forEach(backup -> reconcileBackup(Meta.name(backup)));
     try {
@@ -264,7 +268,7 @@ final class BackupWorld {
             .map(Meta::uid)
             .collect(Collectors.toSet());
     for (ObjectNode pod : store.all(PODS)) {
-      if (Meta.isDeleting(pod)
+      if ((Meta.isDeleting(pod) && !unattended.contains(Meta.uid(pod)))
           || Meta.controllerOf(pod)
               .filter(it -> !owners.contains(Json.text(it, "uid")))
               .isPresent()) {
@@ -296,6 +300,9 @@ final class BackupWorld {
   }
 
   private Optional<String> refusal(String method, String path, String body) {
+    if (!mayReadNodes && path.contains("/nodes")) {
+      return Optional.of("cannot list nodes");
+    }
     if (method.equals("POST") && path.endsWith("/pods")) {
       ObjectNode pod = BackupStore.json(body);
       JsonNode resources = BackupKubelet.container(pod).path("resources");

@@ -37,6 +37,15 @@ class PodProblemsTest {
   }
 
   @Test
+  void aPowerLossIsNotExplainedByTheLog() {
+    ContainerState lost = ended(255, "INFO snapshot saved");
+    lost.getTerminated().setReason("Unknown");
+    assertThat(problem(pod(s -> s.withState(lost))).orElseThrow().text())
+        .contains("a restart of its Kubernetes node")
+        .doesNotContain("255", "INFO");
+  }
+
+  @Test
   void aContainerThatOthersHaveAddedIsNamed() {
     assertThat(problem(pod(s -> s.withName("proxy").withState(waiting("ErrImagePull")))))
         .hasValueSatisfying(

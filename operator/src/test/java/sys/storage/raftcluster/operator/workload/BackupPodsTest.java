@@ -10,9 +10,11 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
 
@@ -126,6 +128,40 @@ class BackupPodsTest {
         .isEqualTo(7);
     assertThat(pod.getSpec().getAffinity().getNodeAffinity()).isNotNull();
     assertThat(pod.getSpec().getAffinity().getPodAntiAffinity()).isNull();
+  }
+
+  @Test
+  void scalingBetweenThreeAndFiveKeepsTheArchivePod() {
+    assertThat(archive("replicas: 5").isMetBy(archive("replicas: 3").pod())).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9})
+  void theArchivePodKnowsAMemberOfEveryMajority(int replicas) {
+    assertThat(container("replicas: " + replicas).getArgs())
+        .filteredOn(it -> it.startsWith("--member="))
+        .hasSizeBetween(replicas / 2 + 1, replicas);
+  }
+
+  @Test
+  void theAutoscalerMayEvictTheArchivePodUnlessTheUserForbidsIt() {
+    String name = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+    assertThat(
+            Stream.of("", "podAnnotations: {%s: 'false'}".formatted(name))
+                .map(spec -> archive(spec).pod().getMetadata().getAnnotations().get(name)))
+        .containsExactly("true", "false");
+  }
+
+  @Test
+  void aPodThatUnpacksABackupGetsTheMembersEphemeralStorage() {
+    RaftCluster cluster =
+        cluster(
+            "demo",
+            "resources: {requests: {ephemeral-storage: 3Gi}, limits: {ephemeral-storage: 4Gi}}");
+    var resources =
+        BackupPodNeeds.ofTrialMember(cluster.getSpec(), /* callsMembers= */ false).resources();
+    assertThat(resources.getRequests()).containsEntry("ephemeral-storage", new Quantity("3Gi"));
+    assertThat(resources.getLimits()).containsEntry("ephemeral-storage", new Quantity("4Gi"));
   }
 
   @Test
