@@ -1,5 +1,5 @@
-# Number of operator pods. One is active and the others stand by. With 2, failover takes at most 15 s.
-replicas: 1
+# Number of operator pods. One is active and the others stand by.
+replicas: 2
 
 image:
   # The repository that make docker-push pushes to, such as registry.example.com/team/raft-operator.
@@ -31,11 +31,9 @@ serviceAccount:
 
 podLabels: {}
 podAnnotations: {}
-# OpenShift assigns the user ID itself. On OpenShift, set runAsUser and runAsGroup to null.
+# The image sets the user 65532. A fixed runAsUser would be refused by OpenShift.
 podSecurityContext:
   runAsNonRoot: true
-  runAsUser: 65532
-  runAsGroup: 65532
   seccompProfile:
     type: RuntimeDefault
 resources:
@@ -46,5 +44,7 @@ resources:
     memory: 256Mi
 
 nodeSelector: {}
+# The pods also tolerate a not-ready or unreachable node for 10 s, unless an entry has that key.
 tolerations: []
+# Without a podAntiAffinity, the pods prefer different nodes and zones.
 affinity: {}

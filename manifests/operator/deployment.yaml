@@ -6,8 +6,8 @@ metadata:
   labels:
     app.kubernetes.io/name: raftcluster-operator
 spec:
-  # Only the replica that holds the Lease is active. With 2, failover takes at most 15 s.
-  replicas: 1
+  # Only the replica that holds the Lease is active. The other one takes over when it fails.
+  replicas: 2
   selector:
     matchLabels:
       app.kubernetes.io/name: raftcluster-operator
@@ -16,16 +16,17 @@ spec:
       labels:
         app: raft-operator
         app.kubernetes.io/name: raftcluster-operator
+      annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
       serviceAccountName: raftcluster-operator
       # The operator stops quickly. A longer period would delay the deletion of its namespace.
       terminationGracePeriodSeconds: 10
       # Otherwise Kubernetes could set RAFT_OPERATOR_* variables for a Service named raft-operator.
       enableServiceLinks: false
+      # The image sets the user. A fixed runAsUser would be refused by OpenShift.
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -78,3 +79,22 @@ spec:
       volumes:
         - name: tmp
           emptyDir: {}
+      # If both replicas are lost, Kubernetes would wait five minutes before it replaces them.
+      tolerations:
+        - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 10}
+        - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: raftcluster-operator
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: raftcluster-operator

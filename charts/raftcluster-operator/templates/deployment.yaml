@@ -15,10 +15,8 @@ spec:
       labels:
         {{- include "operator.selector" . | nindent 8 }}
         {{- toYaml (merge (dict) (.Values.podLabels | default dict) (dict "app" "raft-operator")) | nindent 8 }}
-      {{- with .Values.podAnnotations }}
       annotations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+        {{- toYaml (merge (dict) (.Values.podAnnotations | default dict) (dict "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "tmp")) | nindent 8 }}
     spec:
       serviceAccountName: {{ include "operator.serviceAccount" . }}
       terminationGracePeriodSeconds: 10
@@ -88,11 +86,33 @@ spec:
       nodeSelector:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with .Values.tolerations }}
+      # If both replicas are lost, Kubernetes would wait five minutes before it replaces them.
       tolerations:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
-      {{- with .Values.affinity }}
+        {{- $keys := list "node.kubernetes.io/not-ready" "node.kubernetes.io/unreachable" }}
+        {{- range .Values.tolerations }}
+        {{- $keys = without $keys .key }}
+        - {{ toJson . }}
+        {{- end }}
+        {{- range $keys }}
+        - {key: {{ . }}, operator: Exists, effect: NoExecute, tolerationSeconds: 10}
+        {{- end }}
       affinity:
+        {{- with .Values.affinity }}
         {{- toYaml . | nindent 8 }}
-      {{- end }}
+        {{- end }}
+        {{- if not (hasKey (.Values.affinity | default dict) "podAntiAffinity") }}
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: raftcluster-operator
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: raftcluster-operator
+        {{- end }}

@@ -17,6 +17,7 @@ final class DeployedOperator {
 
   private static final String NAME_LABEL = "app.kubernetes.io/name";
   private static final String NAME = "raftcluster-operator";
+  private static final int DEFAULT_REPLICAS = 2;
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
   private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
 
@@ -73,7 +74,7 @@ final class DeployedOperator {
   /** Scales the operator up again if it was stopped, and waits until it is ready. */
   void start() {
     if (deployment().require().getSpec().getReplicas() == 0) {
-      deployment().scale(1);
+      deployment().scale(DEFAULT_REPLICAS);
     }
     Await.until("the operator is ready", START_LIMIT, this::running, this::described);
   }

@@ -29,7 +29,6 @@ class PartitionTest {
     Machine machine = Machine.assumed();
     var operators = new Operators(laboratory.kubernetes());
     TestCluster test = clusters.create("cut", 3);
-    clusters.afterwards(() -> operators.scale(1));
     clusters.afterwards(machine::heal);
     operators.scale(2);
     test.awaitThat("two operators are ready", laboratory::running);

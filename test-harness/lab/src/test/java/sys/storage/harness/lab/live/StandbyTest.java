@@ -30,7 +30,6 @@ class StandbyTest {
     Machine machine = Machine.assumed();
     var operators = new Operators(laboratory.kubernetes());
     TestCluster test = clusters.create("standby", 3);
-    clusters.afterwards(() -> operators.scale(1));
     operators.scale(2);
     test.awaitThat("two operators are ready", laboratory::running);
     List<MemberLog> logs = test.members().stream().map(test::log).toList();

@@ -76,6 +76,27 @@ class HelmChartTest {
   }
 
   @Test
+  void aStandbyRunsByDefault() {
+    assertThat(List.of(manifests(), rendered(template())))
+        .extracting(it -> only(Deployment.class, it).getSpec().getReplicas())
+        .containsOnly(2);
+  }
+
+  @Test
+  void aUsersTolerationReplacesOnlyTheDefaultWithItsKey() {
+    List<HasMetadata> chart =
+        rendered(
+            template()
+                .set("tolerations[0].key", "node.kubernetes.io/not-ready")
+                .set("tolerations[0].tolerationSeconds", "60")
+                .set("tolerations[1].operator", "Exists"));
+    assertThat(only(Deployment.class, chart).getSpec().getTemplate().getSpec().getTolerations())
+        .extracting(it -> it.getKey() + " " + it.getTolerationSeconds())
+        .containsExactly(
+            "node.kubernetes.io/not-ready 60", "null null", "node.kubernetes.io/unreachable 10");
+  }
+
+  @Test
   void theOperatorWritesObjectsWhereTheyAreWanted() {
     assertThat(environment(rendered(template()))).containsEntry("RAFT_OPERATOR_LOG_FORMAT", "text");
     assertThat(environment(rendered(template().set("logFormat", "json"))))
