@@ -10,6 +10,8 @@ spec:
   storageSize: 10Gi
   # Deleting the RaftCluster by mistake must not delete the data.
   retainStorage: true
+  # Replace a member whose Kubernetes node has been lost for ten minutes, and keep voters apart.
+  healing: {afterSeconds: 600}
   # Network volumes and other zones answer more slowly than the default of 300 ms assumes.
   electionTimeoutMs: 1000
   # There is no CPU limit, because a throttled leader causes elections.
@@ -23,11 +25,14 @@ spec:
       maxSkew: 1
       minDomains: 3
       whenUnsatisfiable: DoNotSchedule
+      # A tainted or cordoned node must not count as an empty place.
+      nodeTaintsPolicy: Honor
       labelSelector:
         matchLabels: {storage.sys/cluster: production}
     - topologyKey: topology.kubernetes.io/zone
       maxSkew: 1
       whenUnsatisfiable: ScheduleAnyway
+      nodeTaintsPolicy: Honor
       labelSelector:
         matchLabels: {storage.sys/cluster: production}
   backup:

@@ -576,6 +576,17 @@ spec:
                   rule: "self.all(e, e.name != 'RAFT_FAULT_INJECTION' || !has(e.value) || e.value in ['true', 'false'])"
                 - message: RAFT_HISTORY_REVISIONS in env is not a number from 0 to 10000000
                   rule: "self.all(e, e.name != 'RAFT_HISTORY_REVISIONS' || !has(e.value) || (int(e.value) >= 0 && int(e.value) <= 10000000))"
+              healing:
+                description: "Lets the operator replace a member whose volume or Kubernetes node is lost, and move voters out of a node or zone that holds a majority. Off if unset"
+                properties:
+                  afterSeconds:
+                    default: 600
+                    description: "Seconds for which a member's Kubernetes node must be unavailable before the member is replaced, 1 to 604800. A node must be ready for as long before a healthy voter moves to it"
+                    type: integer
+                    x-kubernetes-validations:
+                    - messageExpression: "'afterSeconds %d is outside 1..604800'.format([self])"
+                      rule: self >= 1 && self <= 604800
+                type: object
               image:
                 description: "Container image of the members, for example local/raft-node:latest"
                 maxLength: 512
@@ -1121,6 +1132,9 @@ spec:
                     incarnation:
                       description: Unique ID of the member's data directory. Empty until it is known
                       type: string
+                    kubernetesNode:
+                      description: Kubernetes node of the member's pod. Empty if the pod has none
+                      type: string
                     lag:
                       description: "Number of log entries by which the member lags behind the leader, rounded up to a power of two. Sampled at the last status change"
                       type: integer
@@ -1139,6 +1153,9 @@ spec:
                       - outside
                       - read-replica
                       - voter
+                      type: string
+                    zone:
+                      description: Zone of that Kubernetes node. Empty if it is unknown
                       type: string
                   required:
                   - nodeID

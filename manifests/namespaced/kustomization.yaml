@@ -23,6 +23,11 @@ patches:
       allowKindChange: true
     patch: |-
       - {op: replace, path: /kind, value: Role}
+      # A Role cannot grant access to Nodes or PersistentVolumes.
+      - {op: test, path: /rules/0/resources/0, value: nodes}
+      - {op: remove, path: /rules/0}
+      - {op: test, path: /rules/0/resources/0, value: persistentvolumes}
+      - {op: remove, path: /rules/0}
   - target:
       kind: ClusterRoleBinding
     options:

@@ -24,6 +24,14 @@ metadata:
   labels:
     app.kubernetes.io/name: raftcluster-operator
 rules:
+  # Optional: to see where members and their volumes are.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list]
+  # patch: to keep the volume of a member that healing replaces, if retainStorage is set.
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get, patch]
   # patch: to add the finalizer, and to record in an annotation which disk a request refers to.
   # delete: to orphan a cluster's pods and claims when the CRD is being deleted.
   - apiGroups: [storage.sys]

@@ -3,8 +3,8 @@ apiVersion: "apps/v1"
 kind: "StatefulSet"
 metadata:
   annotations:
-    storage.sys/digest: "4e868a14f90e32b0"
-    storage.sys/pod-template-wish: "1dbc13ef7a8b96b5"
+    storage.sys/digest: "20a44d6b906d26f0"
+    storage.sys/pod-template-wish: "b85bdf27dfef88f2"
     storage.sys/raftcluster-generation: "1"
   labels:
     app: "raft-kv"
@@ -46,6 +46,23 @@ spec:
         storage.sys/cluster: "demo"
         app.kubernetes.io/instance: "demo"
     spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: "demo"
+                  storage.sys/cluster: "demo"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: "demo"
+                  storage.sys/cluster: "demo"
+              topologyKey: "kubernetes.io/hostname"
+            weight: 50
       automountServiceAccountToken: false
       containers:
       - env:

@@ -18,6 +18,12 @@ public final class Annotations {
   public static final String REPLACEMENT = RaftCluster.GROUP + "/replacement";
 
   /**
+   * The operator's record of its latest replacement under {@code spec.healing}. A replacement that
+   * did not help is not repeated until this annotation is removed.
+   */
+  public static final String HEALING = RaftCluster.GROUP + "/healing";
+
+  /**
    * The member that is to go on alone, as the only voter of a new Raft cluster, when a majority is
    * lost for good: {@code demo-1/<status.clusterId>}. The operator adds what exactly it means, and
    * removes the annotation when nothing is left of the former cluster.

@@ -17,12 +17,17 @@ public record MemberStatus(
         long lag,
     @JsonPropertyDescription(
             "When the leader last heard from the member. Sampled at the last status change")
-        String lastHeartbeat) {
+        String lastHeartbeat,
+    @JsonPropertyDescription("Kubernetes node of the member's pod. Empty if the pod has none")
+        String kubernetesNode,
+    @JsonPropertyDescription("Zone of that Kubernetes node. Empty if it is unknown") String zone) {
 
   public MemberStatus {
     nodeID = nodeID == null ? "" : nodeID;
     incarnation = incarnation == null ? "" : incarnation;
     role = role == null ? MemberRole.OUTSIDE : role;
     lastHeartbeat = lastHeartbeat == null ? "" : lastHeartbeat;
+    kubernetesNode = kubernetesNode == null ? "" : kubernetesNode;
+    zone = zone == null ? "" : zone;
   }
 }

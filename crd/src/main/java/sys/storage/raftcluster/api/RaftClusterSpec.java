@@ -229,7 +229,12 @@ public record RaftClusterSpec(
             "Makes the cluster a read-only standby that copies another cluster, the primary."
                 + " Remove the field to promote the standby")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = ReplicaOfSpec.class)
-        ReplicaOfSpec replicaOf) {
+        ReplicaOfSpec replicaOf,
+    @JsonPropertyDescription(
+            "Lets the operator replace a member whose volume or Kubernetes node is lost, and move"
+                + " voters out of a node or zone that holds a majority. Off if unset")
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = HealingSpec.class)
+        HealingSpec healing) {
 
   /** Variables of a node's container that only the operator sets. */
   public static final String RESERVED_NAMES =
@@ -268,9 +273,10 @@ public record RaftClusterSpec(
     backup = backup == null ? BackupSpec.NONE : backup;
     restoreFrom = restoreFrom == null ? RestoreSpec.NONE : restoreFrom;
     replicaOf = replicaOf == null ? ReplicaOfSpec.NONE : replicaOf;
+    healing = healing == null ? HealingSpec.NONE : healing;
   }
 
-  /** A specification without TLS, backups, read replicas and a primary. */
+  /** A specification without TLS, backups, read replicas, a primary and healing. */
   public RaftClusterSpec(
       int replicas,
       String image,
@@ -325,7 +331,8 @@ public record RaftClusterSpec(
         BackupSpec.NONE,
         RestoreSpec.NONE,
         0,
-        ReplicaOfSpec.NONE);
+        ReplicaOfSpec.NONE,
+        HealingSpec.NONE);
   }
 
   /** The same order in every process: what is built from it is compared as text. */

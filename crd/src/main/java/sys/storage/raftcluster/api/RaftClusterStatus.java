@@ -65,6 +65,9 @@ public record RaftClusterStatus(
   /** The condition that says which state a restore reached; by the same one. */
   public static final String RESTORED = "Restored";
 
+  /** The condition that says whether the quorum survives the loss of a Kubernetes node or zone. */
+  public static final String FAULT_TOLERANT = "FaultTolerant";
+
   /** The status of a cluster that no operator has looked at. */
   public static final RaftClusterStatus EMPTY =
       new RaftClusterStatus(

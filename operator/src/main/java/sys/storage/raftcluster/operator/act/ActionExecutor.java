@@ -79,6 +79,14 @@ public final class ActionExecutor {
           apply(cluster, read, ManagedObject.DISRUPTION_BUDGET, 0, maxUnavailable);
       case Action.DeleteClaim(String claim, String uid, String _) ->
           write(() -> kubernetes.deleteClaim(cluster, claim, uid));
+      case Action.ReleaseVolume(String claim, String uid, String volume, String _) ->
+          write(
+              () -> {
+                kubernetes.retainVolume(cluster, volume);
+                kubernetes.deleteClaim(cluster, claim, uid);
+              });
+      case Action.ForceDeletePod(String pod, String uid, String _) ->
+          write(() -> kubernetes.forceDeletePod(cluster, pod, uid));
       case Action.DeletePod(String pod, String uid, var keptClaim, String _) ->
           write(() -> kubernetes.deletePod(cluster, pod, uid, keptClaim));
       case Action.Annotate(String annotation, var value, String _, String _) ->

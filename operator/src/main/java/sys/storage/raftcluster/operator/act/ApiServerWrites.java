@@ -193,6 +193,31 @@ public final class ApiServerWrites implements KubernetesWrites {
     delete(cluster, "pods", name, uid);
   }
 
+  @Override
+  public void forceDeletePod(RaftCluster cluster, String name, String uid) {
+    delete(
+        "/api/v1/namespaces/%s/pods/%s".formatted(cluster.getMetadata().getNamespace(), name),
+        new DeleteOptionsBuilder()
+            .withGracePeriodSeconds(0L)
+            .withNewPreconditions()
+            .withUid(uid)
+            .endPreconditions());
+  }
+
+  @Override
+  public void retainVolume(RaftCluster cluster, String volume) {
+    var patch =
+        Map.of(
+            "metadata",
+            Map.of("labels", Labels.selector(cluster.getMetadata().getName())),
+            "spec",
+            Map.of("persistentVolumeReclaimPolicy", "Retain"));
+    client
+        .persistentVolumes()
+        .withName(volume)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(patch));
+  }
+
   private void requireStays(RaftCluster cluster, String claim) {
     PersistentVolumeClaim found =
         client

@@ -72,6 +72,16 @@ public interface KubernetesWrites {
    */
   void deletePod(RaftCluster cluster, String name, String uid, Optional<String> keptClaim);
 
+  /** Deletes the pod with a grace period of zero, if it still has this UID. */
+  default void forceDeletePod(RaftCluster cluster, String name, String uid) {
+    throw new UnsupportedOperationException("this implementation has no Kubernetes nodes");
+  }
+
+  /** Makes a PersistentVolume outlive its claim, and gives it the cluster's label. */
+  default void retainVolume(RaftCluster cluster, String volume) {
+    throw new UnsupportedOperationException("this implementation has no PersistentVolumes");
+  }
+
   /**
    * Sets an annotation of the resource, if it is still the one that was read.
    *

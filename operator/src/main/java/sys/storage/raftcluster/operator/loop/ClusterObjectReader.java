@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,14 +40,11 @@ record ClusterObjectReader(
   /** Returns the objects from the informer caches. */
   KubernetesObjects cached() {
     Collection<Pod> pods = context.getSecondaryResources(Pod.class);
-    return KubernetesObjects.of(
-        cluster,
+    return objects(
         pieces(this::cached),
         pods,
         withUnlabelled(context.getSecondaryResources(PersistentVolumeClaim.class), pods),
-        List.of(),
-        memory,
-        clock.instant());
+        List.of());
   }
 
   /**
@@ -65,14 +63,21 @@ record ClusterObjectReader(
         .saw(cluster.getMetadata().getUid(), TlsObjects.read(context.getClient(), cluster));
     readPrimaryAccess();
     Collection<Pod> pods = listed(Pod.class);
-    return KubernetesObjects.of(
-        cluster,
+    return objects(
         pieces,
         withMissing(pods, pieces),
         withUnlabelled(listed(PersistentVolumeClaim.class), pods),
-        events(pieces, pods),
-        memory,
-        clock.instant());
+        events(pieces, pods));
+  }
+
+  private KubernetesObjects objects(
+      Map<ManagedObject, HasMetadata> pieces,
+      Collection<Pod> pods,
+      Collection<PersistentVolumeClaim> claims,
+      List<Event> events) {
+    Instant now = clock.instant();
+    return KubernetesObjects.of(cluster, pieces, pods, claims, events, memory, now)
+        .with(memory.topology().read(context.getClient(), cluster, pods, claims, now));
   }
 
   private void readPrimaryAccess() {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import sys.storage.raftcluster.api.Annotations;
+import sys.storage.raftcluster.api.HealingSpec;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.operator.plan.AnnotationRequests;
@@ -24,7 +25,8 @@ final class SpecReader {
         Optional.ofNullable(annotations.get(Annotations.REPLACE_MEMBER)),
         Optional.ofNullable(annotations.get(Annotations.REPLACEMENT)),
         DeclaredAnnotations.isDeclared(cluster.getMetadata(), Annotations.REPLACE_MEMBER),
-        Optional.ofNullable(annotations.get(Annotations.FORCE_NEW_CLUSTER)));
+        Optional.ofNullable(annotations.get(Annotations.FORCE_NEW_CLUSTER)),
+        Optional.ofNullable(annotations.get(Annotations.HEALING)));
   }
 
   /**
@@ -49,6 +51,9 @@ final class SpecReader {
         spec.restoreFrom().asked(),
         requests(cluster),
         spec.readReplicas(),
-        spec.replicaOf().asked());
+        spec.replicaOf().asked(),
+        Optional.of(spec.healing())
+            .filter(HealingSpec::asked)
+            .map(healing -> Duration.ofSeconds(healing.afterSeconds())));
   }
 }

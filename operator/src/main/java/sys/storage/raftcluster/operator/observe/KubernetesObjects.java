@@ -50,7 +50,8 @@ public record KubernetesObjects(
     ObservedWorkload workload,
     SortedMap<Integer, ObservedPod> pods,
     SortedMap<Integer, ObservedClaim> claims,
-    SortedMap<Integer, ObservedPod> readReplicas) {
+    SortedMap<Integer, ObservedPod> readReplicas,
+    ObservedTopology topology) {
 
   private static final String REVISION = "controller-revision-hash";
 
@@ -60,6 +61,19 @@ public record KubernetesObjects(
       SortedMap<Integer, ObservedPod> pods,
       SortedMap<Integer, ObservedClaim> claims) {
     this(workload, pods, claims, Collections.emptySortedMap());
+  }
+
+  /** The objects of a cluster whose Kubernetes nodes are unknown. */
+  public KubernetesObjects(
+      ObservedWorkload workload,
+      SortedMap<Integer, ObservedPod> pods,
+      SortedMap<Integer, ObservedClaim> claims,
+      SortedMap<Integer, ObservedPod> readReplicas) {
+    this(workload, pods, claims, readReplicas, ObservedTopology.UNKNOWN);
+  }
+
+  public KubernetesObjects with(ObservedTopology other) {
+    return new KubernetesObjects(workload, pods, claims, readReplicas, other);
   }
 
   /**

@@ -56,7 +56,8 @@ public final class NodeObserver {
                     new ObservedReplica(
                         Objects.requireNonNull(objects.readReplicas().get(answer.getKey())),
                         answer.getValue()))
-            .toList());
+            .toList(),
+        objects.topology());
   }
 
   private SortedMap<Integer, Future<LookupResult<NodeStatus>>> ask(

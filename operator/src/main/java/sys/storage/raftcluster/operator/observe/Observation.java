@@ -27,7 +27,20 @@ public record Observation(
     SortedMap<Integer, ObservedClaim> claims,
     SortedMap<Integer, LookupResult<NodeStatus>> nodes,
     LookupResult<NodeStatus> leader,
-    List<ObservedReplica> readReplicas) {
+    List<ObservedReplica> readReplicas,
+    ObservedTopology topology) {
+
+  /** Creates an observation of a cluster whose Kubernetes nodes are unknown. */
+  public Observation(
+      RecordedStatus recorded,
+      ObservedWorkload workload,
+      SortedMap<Integer, ObservedPod> pods,
+      SortedMap<Integer, ObservedClaim> claims,
+      SortedMap<Integer, LookupResult<NodeStatus>> nodes,
+      LookupResult<NodeStatus> leader,
+      List<ObservedReplica> readReplicas) {
+    this(recorded, workload, pods, claims, nodes, leader, readReplicas, ObservedTopology.UNKNOWN);
+  }
 
   /** Creates an observation of a cluster without read replicas. */
   public Observation(
@@ -76,6 +89,13 @@ public record Observation(
   /** Returns the pod with the member's name, even if that pod now has a different disk. */
   public Optional<ObservedPod> podOf(MemberId member) {
     return pods.values().stream().filter(pod -> pod.name().equals(member.name())).findFirst();
+  }
+
+  /** Whether the member's pod answers with another disk. */
+  public boolean hasSuccessor(MemberId member) {
+    return answering()
+        .map(NodeStatus::member)
+        .anyMatch(node -> node.name().equals(member.name()) && !node.id().equals(member));
   }
 
   private static <V> SortedMap<Integer, V> copy(Map<Integer, V> map) {

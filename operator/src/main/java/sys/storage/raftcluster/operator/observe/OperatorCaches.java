@@ -6,7 +6,8 @@ public record OperatorCaches(
     DesiredStateDiffCache comparisons,
     AdminSecretCache secrets,
     TlsSecretCache certificates,
-    PrimaryAccessTracker primaries) {
+    PrimaryAccessTracker primaries,
+    TopologyCache topology) {
 
   public OperatorCaches() {
     this(
@@ -14,7 +15,8 @@ public record OperatorCaches(
         new DesiredStateDiffCache(),
         new AdminSecretCache(),
         new TlsSecretCache(),
-        new PrimaryAccessTracker());
+        new PrimaryAccessTracker(),
+        new TopologyCache());
   }
 
   /** Forgets a cluster that is gone. */
@@ -24,5 +26,6 @@ public record OperatorCaches(
     secrets.forget(cluster);
     certificates.forget(cluster);
     primaries.forget(cluster);
+    topology.forget(cluster);
   }
 }

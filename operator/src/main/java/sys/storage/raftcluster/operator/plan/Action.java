@@ -80,6 +80,21 @@ public sealed interface Action {
   record DeleteClaim(String claim, String uid, String why) implements Action {}
 
   /**
+   * Deletes a claim, but keeps its PersistentVolume with the data.
+   *
+   * @param uid the claim is deleted only if it still has this UID
+   */
+  record ReleaseVolume(String claim, String uid, String volume, String why) implements Action {}
+
+  /**
+   * Deletes a pod without waiting for its kubelet. The process may still run, so the next pod must
+   * not get the same disk.
+   *
+   * @param uid the pod is deleted only if it still has this UID
+   */
+  record ForceDeletePod(String pod, String uid, String why) implements Action {}
+
+  /**
    * @param uid the pod is deleted only if it still has this UID
    * @param keptClaim name of the claim that the next pod must reuse; empty if the disk may be
    *     deleted with the pod. If the named claim is being deleted, the pod is left alone, because

@@ -12,13 +12,24 @@ import java.util.Optional;
  * @param declared whether the replacement request comes from an applied manifest. If the operator
  *     removed such an annotation, the next apply would bring it back
  * @param forceNewCluster see {@link sys.storage.raftcluster.api.Annotations#FORCE_NEW_CLUSTER}
+ * @param healing see {@link sys.storage.raftcluster.api.Annotations#HEALING}
  */
 public record AnnotationRequests(
     Optional<String> replaceMember,
     Optional<String> replacement,
     boolean declared,
-    Optional<String> forceNewCluster) {
+    Optional<String> forceNewCluster,
+    Optional<String> healing) {
 
   public static final AnnotationRequests NONE =
       new AnnotationRequests(Optional.empty(), Optional.empty(), false, Optional.empty());
+
+  /** The requests of a cluster that is not being healed. */
+  public AnnotationRequests(
+      Optional<String> replaceMember,
+      Optional<String> replacement,
+      boolean declared,
+      Optional<String> forceNewCluster) {
+    this(replaceMember, replacement, declared, forceNewCluster, Optional.empty());
+  }
 }

@@ -28,6 +28,7 @@ public final class ClaimMaintenance {
   static Optional<Action> next(DesiredState desired, Observation seen) {
     return own(desired, seen)
         .or(() -> makeAnew(seen))
+        .or(() -> recreateMissing(seen))
         .or(() -> seen.recorded().growthRefused() ? Optional.empty() : grow(desired, seen));
   }
 
@@ -74,6 +75,18 @@ public final class ClaimMaintenance {
             .filter(pod -> claim.held() && !pod.terminating())
             .map(pod -> MemberPodLifecycle.giveUp(pod, "its claim is being recreated: " + why))
         : Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
+  }
+
+  /**
+   * Deletes an unscheduled pod whose claim is gone, so that the StatefulSet creates both again. The
+   * StatefulSet controller does not watch claims.
+   */
+  private static Optional<Action> recreateMissing(Observation seen) {
+    return seen.pods().values().stream()
+        .filter(pod -> seen.topology().unscheduledSince().containsKey(pod.name()))
+        .filter(pod -> pod.address().isEmpty() && !seen.claims().containsKey(pod.ordinal()))
+        .findFirst()
+        .map(pod -> MemberPodLifecycle.giveUp(pod, "its claim is gone"));
   }
 
   private static Optional<Action> own(DesiredState desired, Observation seen) {

@@ -1,6 +1,7 @@
 package sys.storage.raftcluster.operator.plan;
 
 import java.time.Duration;
+import java.util.Optional;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -11,11 +12,12 @@ import sys.storage.raftcluster.operator.workload.Names;
  * @param maxParallel learners that may catch up at once
  * @param startInterval minimum time between the starts of two membership changes
  * @param storageBytes minimum size of each claim
- * @param retainStorage never delete a claim
+ * @param retainStorage never delete a disk
  * @param restores whether the cluster is created from a backup
  * @param requests the requests that were made through annotations
  * @param readReplicas desired members that never vote
  * @param standby whether the cluster is to copy a primary
+ * @param healAfter how long a Kubernetes node may be unavailable; empty if healing is off
  */
 public record DesiredState(
     Names names,
@@ -29,9 +31,10 @@ public record DesiredState(
     boolean restores,
     AnnotationRequests requests,
     int readReplicas,
-    boolean standby) {
+    boolean standby,
+    Optional<Duration> healAfter) {
 
-  /** The desired state of a cluster that is not a standby and has no read replicas. */
+  /** The desired state of a cluster that is not a standby and has no read replicas or healing. */
   public DesiredState(
       Names names,
       int replicas,
@@ -55,6 +58,7 @@ public record DesiredState(
         restores,
         requests,
         0,
-        false);
+        false,
+        Optional.empty());
   }
 }

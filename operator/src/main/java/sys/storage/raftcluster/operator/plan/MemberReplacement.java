@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.Annotations;
@@ -193,9 +193,14 @@ final class MemberReplacement {
     if (!claim.terminating()) {
       return Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
     }
-    return Optional.ofNullable(situation.seen().pods().get(claim.ordinal()))
+    ObservedPod pod = situation.seen().pods().get(claim.ordinal());
+    if (pod != null && isOnLostNode(situation, claim)) {
+      // No kubelet would confirm the deletion. No later pod can mount a terminating claim.
+      return Optional.of(new Action.ForceDeletePod(pod.name(), pod.uid(), why));
+    }
+    return Optional.ofNullable(pod)
         .filter(_ -> claim.held())
-        .map(pod -> MemberPodLifecycle.giveUp(pod, why));
+        .map(holder -> MemberPodLifecycle.giveUp(holder, why));
   }
 
   /**
@@ -243,13 +248,7 @@ final class MemberReplacement {
    * learner has the member's name, but a different disk ID (incarnation).
    */
   private static boolean hasLostItsDisk(Situation situation, MemberId member) {
-    boolean anotherAnswers =
-        situation
-            .seen()
-            .answering()
-            .map(NodeStatus::member)
-            .anyMatch(node -> node.name().equals(member.name()) && !node.id().equals(member));
-    return anotherAnswers
+    return situation.seen().hasSuccessor(member)
         || Situation.named(situation.configuration().learners(), member.name())
             .filter(learner -> !learner.equals(member))
             .isPresent();
@@ -258,7 +257,7 @@ final class MemberReplacement {
   private static Optional<Action> neededForMajority(Situation situation, MemberId member) {
     var others = new TreeSet<>(situation.sound());
     others.remove(member);
-    SortedSet<MemberId> going = onLostClaims(situation);
+    SortedSet<MemberId> going = votersOn(situation, claim -> claim.lost() || claim.terminating());
     if (!going.contains(member)) {
       // Other voters whose claims are lost may vanish at any time, so they do not count towards the
       // majority. The exception is when this member's claim is lost too. Without that exception,
@@ -320,8 +319,23 @@ final class MemberReplacement {
 
   /** Voters whose claim was deleted while their pod still uses it, or whose volume is gone. */
   private static SortedSet<MemberId> onLostClaims(Situation situation) {
+    return votersOn(
+        situation,
+        claim ->
+            claim.lost()
+                || (claim.terminating() && (claim.held() || isOnLostNode(situation, claim))));
+  }
+
+  private static boolean isOnLostNode(Situation situation, ObservedClaim claim) {
+    return situation
+        .seen()
+        .topology()
+        .isOnLostNode(situation.desired().names().pod(claim.ordinal()));
+  }
+
+  private static SortedSet<MemberId> votersOn(Situation situation, Predicate<ObservedClaim> which) {
     return situation.seen().claims().values().stream()
-        .filter(claim -> claim.lost() || (claim.terminating() && claim.held()))
+        .filter(which)
         .flatMap(claim -> voterOn(situation, claim))
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -40,12 +40,14 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>A member is to be replaced: delete its disk ({@link MemberReplacement}).
  *   <li>Recovery has created a new cluster: delete the former cluster's disks ({@link
  *       QuorumLossRecovery}).
+ *   <li>A member has lost its volume or Kubernetes node: {@link Healing#rescue}.
  *   <li>There are too few or too many members: {@link MembershipChange#next}.
  *   <li>There are too few or too many read replicas: {@link ReadReplicas}.
  *   <li>Objects are surplus or outdated: {@link Housekeeping}.
  *   <li>A member's pod is terminating: wait.
  *   <li>The members are not yet ready for TLS, or for plain text: wait.
  *   <li>A standby has no copy of the data yet, or is being promoted: wait.
+ *   <li>Too many voters share a Kubernetes node or zone: {@link Healing#rebalance}.
  * </ol>
  *
  * <p>If the operator is killed at any point, its next instance resumes from what it observes.
@@ -107,7 +109,7 @@ public final class Planner {
     if (ordered.filter(Planner::acts).isPresent()) {
       return ordered.get();
     }
-    Optional<Action> change = MembershipChange.next(situation);
+    Optional<Action> change = Healing.rescue(situation).or(() -> MembershipChange.next(situation));
     if (change.filter(Planner::acts).isPresent()) {
       return change.get();
     }
@@ -125,6 +127,7 @@ public final class Planner {
             .or(() -> endingPod(situation))
             .or(() -> TlsMaintenance.awaited(situation.seen()))
             .or(() -> StandbyTransition.awaited(situation.desired(), situation.seen()))
+            .or(() -> Healing.rebalance(situation))
             .orElseGet(Action.Settled::new);
     return ordered.map(hold -> inPlaceOf(rest, hold)).orElse(rest);
   }

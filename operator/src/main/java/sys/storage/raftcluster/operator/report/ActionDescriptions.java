@@ -25,6 +25,8 @@ public final class ActionDescriptions {
       case Action.Scale _ -> "Scaled";
       case Action.LimitDisruption _ -> "DisruptionLimited";
       case Action.DeleteClaim _ -> "ClaimDeleted";
+      case Action.ReleaseVolume _ -> "VolumeReleased";
+      case Action.ForceDeletePod _ -> "PodForceDeleted";
       case Action.DeletePod _ -> "PodRestarted";
       case Action.Annotate(String _, var _, String reason, String _) -> reason;
       case Action.GrowClaim _ -> "ClaimGrown";
@@ -64,6 +66,10 @@ public final class ActionDescriptions {
           "allow %d pods to be evicted at a time".formatted(maxUnavailable);
       case Action.DeleteClaim(String claim, String _, String why) ->
           "delete claim %s: %s".formatted(claim, why);
+      case Action.ReleaseVolume(String claim, String _, String volume, String why) ->
+          "delete claim %s and keep its PersistentVolume %s: %s".formatted(claim, volume, why);
+      case Action.ForceDeletePod(String pod, String _, String why) ->
+          "delete pod %s without waiting for its Kubernetes node: %s".formatted(pod, why);
       case Action.DeletePod(String pod, String _, var _, String why) ->
           "restart pod %s: %s".formatted(pod, why);
       case Action.Annotate(String _, var _, String _, String text) -> text;

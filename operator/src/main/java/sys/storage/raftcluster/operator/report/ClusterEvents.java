@@ -43,6 +43,7 @@ public final class ClusterEvents {
     step(it).ifPresent(notices::add);
     deed(it).ifPresent(notices::add);
     trouble(it.before(), after).ifPresent(notices::add);
+    FaultTolerance.warning(it.before(), after).ifPresent(notices::add);
     unsafe(it.before(), after).ifPresent(notices::add);
     violations(it.before(), after).forEach(notices::add);
     // Skip duplicates: when a cluster is fenced, the Degraded condition has already produced the
@@ -109,6 +110,8 @@ public final class ClusterEvents {
     return switch (it.action()) {
       case Action.Scale _,
           Action.DeleteClaim _,
+          Action.ReleaseVolume _,
+          Action.ForceDeletePod _,
           Action.DeletePod _,
           Action.Annotate _,
           Action.GrowClaim _,

@@ -51,7 +51,8 @@ final class Conditions {
                 condition(it, READY, ready(it, phase)),
                 condition(it, StatusReader.PROGRESSING, progressing(it)),
                 condition(it, DEGRADED, degraded(it, phase)),
-                condition(it, SAFETY_MODE, safetyMode(it.desired().safetyMode()))),
+                condition(it, SAFETY_MODE, safetyMode(it.desired().safetyMode())),
+                FaultTolerance.condition(it)),
             TlsCondition.of(it).map(verdict -> condition(it, ENCRYPTED, verdict)).stream(),
             // A refused volume expansion also gets its own condition, because Degraded shows only
             // the worst problem, and later passes must still be able to read the refusal from the
@@ -192,8 +193,15 @@ final class Conditions {
       case PENDING, READY, RECONFIGURING, HIBERNATED ->
           HealthDiagnosis.tolerated(it)
               .map(text -> new Verdict(false, "Tolerated", text))
-              .orElseGet(() -> new Verdict(false, "AsExpected", "nothing is wrong"));
+              .orElseGet(() -> new Verdict(false, "AsExpected", asExpected(it)));
     };
+  }
+
+  /** Crowded voters do not degrade a cluster, because a single Kubernetes node is a valid setup. */
+  private static String asExpected(ReportInputs it) {
+    return FaultTolerance.isCrowded(FaultTolerance.condition(it))
+        ? "no member has a problem, but too many share one place: see the FaultTolerant condition"
+        : "nothing is wrong";
   }
 
   /** Explains a missing leader. There may be a leader that only the operator cannot reach. */
@@ -300,7 +308,16 @@ final class Conditions {
   }
 
   static Condition condition(ReportInputs it, String type, Verdict verdict) {
-    String status = verdict.holds() ? "True" : "False";
+    return condition(
+        it, type, verdict.holds() ? "True" : "False", verdict.reason(), verdict.text());
+  }
+
+  static Condition unknown(ReportInputs it, String type, String reason, String text) {
+    return condition(it, type, "Unknown", reason, text);
+  }
+
+  private static Condition condition(
+      ReportInputs it, String type, String status, String reason, String text) {
     String since =
         it.before().conditions().stream()
             .filter(old -> old.getType().equals(type) && old.getStatus().equals(status))
@@ -310,8 +327,8 @@ final class Conditions {
     return new ConditionBuilder()
         .withType(type)
         .withStatus(status)
-        .withReason(verdict.reason())
-        .withMessage(verdict.text())
+        .withReason(reason)
+        .withMessage(text)
         .withLastTransitionTime(since)
         .withObservedGeneration(it.cluster().getMetadata().getGeneration())
         .build();

@@ -15,10 +15,12 @@ import sys.storage.raftcluster.operator.observe.RepairPause;
 import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.ClaimMaintenance;
+import sys.storage.raftcluster.operator.plan.Healing;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.QuorumLossRecovery;
 import sys.storage.raftcluster.operator.plan.Situation;
+import sys.storage.raftcluster.operator.plan.StrandedMember;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -49,6 +51,7 @@ final class HealthDiagnosis {
         .or(() -> namesTaken(it))
         .or(() -> repairsRefused(it))
         .or(() -> forced(it))
+        .or(() -> it.situation().flatMap(situation -> stranded(it, situation)))
         .or(() -> pods(it))
         .or(() -> full(it))
         .or(() -> notCreated(it))
@@ -216,6 +219,19 @@ final class HealthDiagnosis {
     return it.situation()
         .flatMap(QuorumLossRecovery::loss)
         .map(text -> new Trouble("NewClusterForced", text));
+  }
+
+  private static Optional<Trouble> stranded(ReportInputs it, Situation situation) {
+    return StrandedMember.first(situation)
+        .map(
+            member ->
+                new Trouble(
+                    member.since().isEmpty() ? "VolumeLost" : "MemberStranded",
+                    "%s: %s"
+                        .formatted(
+                            member.cause(),
+                            Remedies.replace(
+                                it, member.name(), Healing.ofStranded(situation, member)))));
   }
 
   private static Optional<Trouble> pods(ReportInputs it) {

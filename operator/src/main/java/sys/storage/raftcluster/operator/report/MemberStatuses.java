@@ -8,6 +8,8 @@ import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.MemberRole;
 import sys.storage.raftcluster.api.MemberStatus;
+import sys.storage.raftcluster.operator.observe.KubernetesNode;
+import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.plan.Situation;
 
 /** Builds the entries of {@code status.members}. */
@@ -24,13 +26,34 @@ final class MemberStatuses {
         leads ? MemberRole.LEADER : role(situation, member),
         leads || peer.map(p -> p.active() && p.caughtUp()).orElse(false),
         leads ? 0 : peer.map(p -> coarse(p.lag())).orElse(0L),
-        leads ? text(now) : peer.map(p -> heartbeat(p, now)).orElse(""));
+        leads ? text(now) : peer.map(p -> heartbeat(p, now)).orElse(""),
+        node(situation.seen(), member),
+        zone(situation.seen(), member));
   }
 
   /** Builds the entry for a pod's member that is not in the configuration. */
-  static MemberStatus outside(MemberId member) {
+  static MemberStatus outside(Observation seen, MemberId member) {
     return new MemberStatus(
-        member.name(), member.incarnation().toString(), MemberRole.OUTSIDE, false, 0, "");
+        member.name(),
+        member.incarnation().toString(),
+        MemberRole.OUTSIDE,
+        false,
+        0,
+        "",
+        node(seen, member),
+        zone(seen, member));
+  }
+
+  private static String node(Observation seen, MemberId member) {
+    return seen.hasSuccessor(member)
+        ? ""
+        : seen.topology().podNodes().getOrDefault(member.name(), "");
+  }
+
+  private static String zone(Observation seen, MemberId member) {
+    return Optional.ofNullable(seen.topology().nodes().get(node(seen, member)))
+        .flatMap(KubernetesNode::zone)
+        .orElse("");
   }
 
   private static MemberRole role(Situation situation, MemberId member) {

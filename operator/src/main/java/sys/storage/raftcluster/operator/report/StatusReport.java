@@ -151,7 +151,7 @@ public final class StatusReport {
         .map(node -> node.member().id())
         .filter(id -> !situation.configuration().contains(id))
         .sorted()
-        .map(MemberStatuses::outside)
+        .map(id -> MemberStatuses.outside(it.seen(), id))
         .forEach(result::add);
     return result;
   }
@@ -162,7 +162,14 @@ public final class StatusReport {
         .map(
             member ->
                 new MemberStatus(
-                    member.nodeID(), member.incarnation(), member.role(), member.caughtUp(), 0, ""))
+                    member.nodeID(),
+                    member.incarnation(),
+                    member.role(),
+                    member.caughtUp(),
+                    0,
+                    "",
+                    member.kubernetesNode(),
+                    member.zone()))
         .toList();
   }
 }

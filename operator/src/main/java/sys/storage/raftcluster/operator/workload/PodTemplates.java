@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.workload;
 
-import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -93,11 +92,9 @@ final class PodTemplates {
             .withOptional(true)
             .endSecret()
             .endVolume()
+            .withAffinity(VoterAffinity.of(spec, names))
             .withTolerations(spec.tolerations())
             .withTopologySpreadConstraints(spec.topologySpreadConstraints());
-    if (!spec.affinity().equals(new Affinity())) {
-      pod.withAffinity(spec.affinity());
-    }
     if (!spec.priorityClassName().isEmpty()) {
       pod.withPriorityClassName(spec.priorityClassName());
     }

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.workload;
 
+import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
@@ -69,6 +70,7 @@ final class ReadReplicaSets {
             .toList();
     var volumes = new ArrayList<>(voters.getSpec().getVolumes());
     volumes.add(data(cluster));
+    Affinity affinity = cluster.getSpec().affinity();
     return new PodTemplateSpecBuilder(voters)
         .editMetadata()
         .withLabels(labels)
@@ -76,8 +78,10 @@ final class ReadReplicaSets {
         .editSpec()
         .withContainers(containers)
         .withVolumes(volumes)
+        // Anti-affinity works both ways, so with the voters' default a replica would repel voters.
+        .withAffinity(affinity.equals(new Affinity()) ? null : affinity)
         .withTopologySpreadConstraints(
-            Stream.of("topology.kubernetes.io/zone", "kubernetes.io/hostname")
+            Stream.of(VoterAffinity.ZONE, VoterAffinity.HOST)
                 .map(key -> spread(names, key))
                 .toList())
         .endSpec()

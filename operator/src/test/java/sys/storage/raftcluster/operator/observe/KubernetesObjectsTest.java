@@ -217,7 +217,8 @@ class KubernetesObjectsTest {
             new DesiredStateDiffCache(),
             new AdminSecretCache(),
             new TlsSecretCache(),
-            new PrimaryAccessTracker()),
+            new PrimaryAccessTracker(),
+            new TopologyCache()),
         NOW);
   }
 

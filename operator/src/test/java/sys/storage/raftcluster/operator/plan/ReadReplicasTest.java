@@ -77,7 +77,8 @@ class ReadReplicasTest {
             asked.restores(),
             asked.requests(),
             wanted,
-            false),
+            false,
+            Optional.empty()),
         new Observation(
             seen.recorded(),
             seen.workload(),

@@ -110,7 +110,8 @@ final class StandbyScene {
         it.restores(),
         it.requests(),
         0,
-        asked);
+        asked,
+        Optional.empty());
   }
 
   Observation observation() {

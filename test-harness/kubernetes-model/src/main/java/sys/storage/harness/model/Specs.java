@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import java.util.List;
 import java.util.Map;
+import sys.storage.raftcluster.api.HealingSpec;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.api.ReconfigSpec;
 import sys.storage.raftcluster.api.ReplicaOfSpec;
@@ -30,16 +31,21 @@ public final class Specs {
 
   /** The same with members that never vote. */
   public static RaftClusterSpec replicas(int replicas, SafetyMode mode, int readReplicas) {
-    return with(replicas(replicas, mode), readReplicas, ReplicaOfSpec.NONE);
+    return with(replicas(replicas, mode), readReplicas, ReplicaOfSpec.NONE, HealingSpec.NONE);
   }
 
   /** A standby of the primary at this endpoint, without limits on the pace. */
   public static RaftClusterSpec standby(int replicas, String endpoint) {
-    return with(replicas(replicas), 0, new ReplicaOfSpec(List.of(endpoint), ""));
+    return with(replicas(replicas), 0, new ReplicaOfSpec(List.of(endpoint), ""), HealingSpec.NONE);
+  }
+
+  /** The same specification with healing. */
+  public static RaftClusterSpec healing(RaftClusterSpec spec, int afterSeconds) {
+    return with(spec, spec.readReplicas(), spec.replicaOf(), new HealingSpec(afterSeconds));
   }
 
   private static RaftClusterSpec with(
-      RaftClusterSpec spec, int readReplicas, ReplicaOfSpec replicaOf) {
+      RaftClusterSpec spec, int readReplicas, ReplicaOfSpec replicaOf, HealingSpec healing) {
     return new RaftClusterSpec(
         spec.replicas(),
         spec.image(),
@@ -69,7 +75,8 @@ public final class Specs {
         spec.backup(),
         spec.restoreFrom(),
         readReplicas,
-        replicaOf);
+        replicaOf,
+        healing);
   }
 
   /** In safe mode, without limits on the pace. */

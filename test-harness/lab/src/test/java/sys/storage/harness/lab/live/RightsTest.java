@@ -64,6 +64,7 @@ class RightsTest {
           Map.entry(
               "delete raftclusters of storage.sys",
               "when the definition is deleted, a second deletion says that pods and disks stay"),
+          Map.entry("patch persistentvolumes", "healing keeps a volume if retainStorage is set"),
           Map.entry("create pods", BACKUPS),
           Map.entry("get raftbackups of storage.sys", BACKUPS),
           Map.entry("create raftbackups of storage.sys", BACKUPS),

@@ -195,7 +195,7 @@ public final class ClaimController implements Controller {
         WRITE);
   }
 
-  /** A volume whose claim is gone goes too, with all its data. */
+  /** A volume whose claim is gone goes too, with all its data, unless it is retained. */
   private void releaseOrphan(ObjectNode volume) {
     JsonNode reference = Json.at(volume, "spec", "claimRef");
     boolean bound =
@@ -203,7 +203,8 @@ public final class ClaimController implements Controller {
             .map(claim -> Meta.uid(claim).equals(Json.text(reference, "uid")))
             .orElse(reference.isMissingNode());
     Path path = directory.resolve(Meta.name(volume)).normalize();
-    if (bound || !path.startsWith(directory)) {
+    boolean retained = Json.text(volume, "spec", "persistentVolumeReclaimPolicy").equals("Retain");
+    if (bound || retained || !path.startsWith(directory)) {
       return;
     }
     try {

@@ -1,0 +1,56 @@
+package sys.storage.raftcluster.operator.observe;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Where a cluster's pods and volumes are.
+ *
+ * @param unreadable why the Nodes or volumes could not be read. Both maps are then empty
+ * @param nodes all Kubernetes nodes, by name
+ * @param podNodes the name of each pod's node, by pod name. A force-deleted pod has no node, even
+ *     if a finalizer keeps its object
+ * @param unscheduledSince the creation time of each pod that waits for a node, by pod name
+ * @param volumes by the UID of the claim
+ */
+public record ObservedTopology(
+    Optional<String> unreadable,
+    Map<String, KubernetesNode> nodes,
+    Map<String, String> podNodes,
+    Map<String, Instant> unscheduledSince,
+    Map<String, ObservedVolume> volumes) {
+
+  public static final ObservedTopology UNKNOWN =
+      new ObservedTopology(
+          Optional.of("they were not read"), Map.of(), Map.of(), Map.of(), Map.of());
+
+  public ObservedTopology {
+    nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
+    podNodes = Map.copyOf(podNodes);
+    unscheduledSince = Map.copyOf(unscheduledSince);
+    volumes = Map.copyOf(volumes);
+  }
+
+  public Optional<KubernetesNode> nodeOf(String pod) {
+    return Optional.ofNullable(podNodes.get(pod)).map(nodes::get);
+  }
+
+  public Optional<ObservedVolume> volumeOf(ObservedClaim claim) {
+    return Optional.ofNullable(volumes.get(claim.uid()));
+  }
+
+  /** Whether the pod's node is known to be deleted or not ready. */
+  public boolean isOnLostNode(String pod) {
+    return unreadable.isEmpty()
+        && podNodes.containsKey(pod)
+        && nodeOf(pod).filter(KubernetesNode::ready).isEmpty();
+  }
+
+  /** Whether the pod's node is known to be lost or cordoned. */
+  public boolean isOnLeavingNode(String pod) {
+    return isOnLostNode(pod) || nodeOf(pod).filter(KubernetesNode::cordoned).isPresent();
+  }
+}

@@ -1,0 +1,259 @@
+package sys.storage.raftcluster.operator.plan;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.api.Annotations;
+import sys.storage.raftcluster.api.SafetyMode;
+import sys.storage.raftcluster.operator.observe.KubernetesNode;
+import sys.storage.raftcluster.operator.observe.Observation;
+import sys.storage.raftcluster.operator.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.observe.Readiness;
+
+/**
+ * Gives up the claim of a stranded member, or of a voter that has a better place, if {@code
+ * spec.healing} is set. {@link MemberReplacement} and {@link MembershipChange} then treat it like
+ * any deleted claim.
+ *
+ * <p>Each pass decides anew, so a member that returns before its claim is deleted keeps its disk.
+ */
+public final class Healing {
+
+  /** What the operator does about a fault. */
+  public sealed interface Decision {
+
+    /** The next step of the replacement. */
+    record Proceed(Action action) implements Decision {}
+
+    /**
+     * @param why a clause for the status
+     */
+    record Wait(String why) implements Decision {}
+  }
+
+  private static final Decision OFF =
+      new Decision.Wait("spec.healing would let the operator do that");
+
+  private Healing() {}
+
+  /** The next step in the replacement of a stranded member. */
+  static Optional<Action> rescue(Situation situation) {
+    return StrandedMember.first(situation).flatMap(member -> action(ofStranded(situation, member)));
+  }
+
+  /** The next step towards a better spread. Only for a cluster that is otherwise settled. */
+  static Optional<Action> rebalance(Situation situation) {
+    return action(ofCrowding(situation)).or(() -> end(situation));
+  }
+
+  /** Decides on a stranded member. */
+  public static Decision ofStranded(Situation situation, StrandedMember member) {
+    Optional<Duration> delay = delay(situation);
+    if (delay.isEmpty()) {
+      return OFF;
+    }
+    if (member.since().isPresent() && !member.claim().terminating()) {
+      Instant due = member.since().get().plus(delay.get());
+      if (situation.now().isBefore(due)) {
+        return new Decision.Wait("healing begins at " + due);
+      }
+      // The disk may still return, so it is kept unless a new member has somewhere to go.
+      if (!hasSpareNode(situation, member.name())) {
+        return new Decision.Wait("healing waits for a spare Kubernetes node");
+      }
+    }
+    var attempt = new HealingAttempt(member.name() + "@" + member.place(), 1, member.claim().uid());
+    return replace(situation, member.claim(), attempt, member.cause());
+  }
+
+  /** Decides on a Kubernetes node or zone that holds too many voters. */
+  public static Decision ofCrowding(Situation situation) {
+    Optional<Duration> delay = delay(situation);
+    if (delay.isEmpty()) {
+      return OFF;
+    }
+    if (!isCalm(situation)) {
+      return new Decision.Wait(
+          "healing waits until all voters are healthy and on uncordoned nodes");
+    }
+    return claimToMove(situation, delay.get())
+        .map(
+            claim ->
+                replace(
+                    situation,
+                    claim,
+                    new HealingAttempt("crowding", spread(situation).crowding(), claim.uid()),
+                    "too many voters share one Kubernetes node or zone"))
+        .orElseGet(
+            () ->
+                new Decision.Wait(
+                    "healing waits for a better Kubernetes node that has been ready for %d s"
+                        .formatted(delay.get().toSeconds())));
+  }
+
+  private static Decision replace(
+      Situation situation, ObservedClaim claim, HealingAttempt attempt, String cause) {
+    String name = situation.desired().names().pod(claim.ordinal());
+    if (!othersAreHealthy(situation, name)) {
+      return new Decision.Wait("healing waits until all other voters are healthy and a majority");
+    }
+    if (claim.terminating()) {
+      return MemberReplacement.giveUp(situation, claim, cause)
+          .<Decision>map(Decision.Proceed::new)
+          .orElseGet(
+              () ->
+                  new Decision.Wait(
+                      "healing waits until claim %s is gone".formatted(claim.name())));
+    }
+    if (claim.inherited()) {
+      return new Decision.Wait("healing keeps a claim that is older than the RaftCluster");
+    }
+    Optional<HealingAttempt> recorded =
+        situation.desired().requests().healing().flatMap(HealingAttempt::parse);
+    if (recorded.filter(earlier -> attempt.repeats(earlier, situation.seen())).isPresent()) {
+      return new Decision.Wait(
+          ("an automatic replacement did not help: check the scheduling rules and the storage"
+                  + " class, then remove the annotation %s to allow another")
+              .formatted(Annotations.HEALING));
+    }
+    if (ChangePreconditions.tooEarly(situation).isPresent()) {
+      return new Decision.Wait("healing waits until spec.reconfig allows the next change");
+    }
+    return recorded.equals(Optional.of(attempt))
+        ? giveUp(situation, claim, cause)
+        : new Decision.Proceed(
+            new Action.Annotate(
+                Annotations.HEALING,
+                Optional.of(attempt.text()),
+                "HealingBegins",
+                "replace %s: %s".formatted(name, cause)));
+  }
+
+  /** The successor needs the claim's name, so {@code retainStorage} can keep only the volume. */
+  private static Decision giveUp(Situation situation, ObservedClaim claim, String cause) {
+    if (!situation.desired().retainStorage() || claim.lost()) {
+      return new Decision.Proceed(new Action.DeleteClaim(claim.name(), claim.uid(), cause));
+    }
+    return situation
+        .seen()
+        .topology()
+        .volumeOf(claim)
+        .<Decision>map(
+            volume ->
+                new Decision.Proceed(
+                    new Action.ReleaseVolume(claim.name(), claim.uid(), volume.name(), cause)))
+        .orElseGet(() -> new Decision.Wait("healing cannot find the volume to retain"));
+  }
+
+  /**
+   * Removes the record once nothing is left to heal, so that a later fault gets its own attempt.
+   */
+  private static Optional<Action> end(Situation situation) {
+    return situation
+        .desired()
+        .requests()
+        .healing()
+        .filter(_ -> isCalm(situation))
+        .filter(_ -> delay(situation).flatMap(delay -> claimToMove(situation, delay)).isEmpty())
+        .map(
+            _ ->
+                new Action.Annotate(
+                    Annotations.HEALING,
+                    Optional.empty(),
+                    "HealingEnds",
+                    "all voters are healthy, and none is to be moved"));
+  }
+
+  /** The claim of the follower whose move lowers the crowding most; empty if no move lowers it. */
+  private static Optional<ObservedClaim> claimToMove(Situation situation, Duration delay) {
+    Spread spread = spread(situation);
+    if (spread.crowding() == 0) {
+      return Optional.empty();
+    }
+    List<KubernetesNode> targets =
+        openNodes(situation)
+            .filter(node -> !node.since().plus(delay).isAfter(situation.now()))
+            .toList();
+    ToIntFunction<String> afterMove =
+        voter ->
+            targets.stream()
+                .mapToInt(node -> spread.with(voter, node).crowding())
+                .min()
+                .orElse(Integer.MAX_VALUE);
+    return spread.nodes().keySet().stream()
+        .filter(voter -> !voter.equals(situation.leader().member().name()))
+        .min(Comparator.comparingInt(afterMove))
+        .filter(voter -> afterMove.applyAsInt(voter) < spread.crowding())
+        .map(voter -> situation.desired().names().ordinal(voter).orElseThrow())
+        .map(ordinal -> situation.seen().claims().get(ordinal));
+  }
+
+  /** Whether a node can take the member without holding more voters than the cluster can lose. */
+  private static boolean hasSpareNode(Situation situation, String member) {
+    var others = new TreeMap<>(spread(situation).nodes());
+    others.remove(member);
+    int limit = Math.max(1, QuorumArithmetic.maxUnavailable(situation.desired().replicas()));
+    return openNodes(situation)
+        .anyMatch(node -> Collections.frequency(others.values(), node) < limit);
+  }
+
+  private static boolean othersAreHealthy(Situation situation, String member) {
+    var others = new TreeSet<>(situation.configuration().voters());
+    others.removeIf(voter -> voter.name().equals(member));
+    return others.stream().allMatch(voter -> isHealthy(situation, voter))
+        && QuorumArithmetic.holds(situation.configuration(), others);
+  }
+
+  /** Whether all voters are healthy, and no drain is about to evict one of them. */
+  private static boolean isCalm(Situation situation) {
+    return situation.configuration().voters().stream()
+        .allMatch(
+            voter ->
+                isHealthy(situation, voter)
+                    && !situation.seen().topology().isOnLeavingNode(voter.name()));
+  }
+
+  private static boolean isHealthy(Situation situation, MemberId voter) {
+    Observation seen = situation.seen();
+    return situation.sound().contains(voter)
+        && seen.active().anyMatch(node -> node.member().id().equals(voter))
+        && seen.topology().nodeOf(voter.name()).filter(KubernetesNode::ready).isPresent()
+        && seen.podOf(voter)
+            .filter(pod -> pod.readiness() == Readiness.STEADY && !pod.terminating())
+            .map(pod -> seen.claims().get(pod.ordinal()))
+            .filter(claim -> !claim.terminating() && !claim.lost())
+            .isPresent();
+  }
+
+  private static Stream<KubernetesNode> openNodes(Situation situation) {
+    return situation.seen().topology().nodes().values().stream()
+        .filter(KubernetesNode::acceptsMembers);
+  }
+
+  private static Spread spread(Situation situation) {
+    Set<MemberId> voters = situation.configuration().voters();
+    return Spread.of(situation.seen(), voters, voters);
+  }
+
+  private static Optional<Duration> delay(Situation situation) {
+    return situation
+        .desired()
+        .healAfter()
+        .filter(_ -> situation.desired().safetyMode() == SafetyMode.SAFE);
+  }
+
+  private static Optional<Action> action(Decision decision) {
+    return decision instanceof Decision.Proceed(Action action)
+        ? Optional.of(action)
+        : Optional.empty();
+  }
+}

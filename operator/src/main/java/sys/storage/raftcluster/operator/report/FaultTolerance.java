@@ -1,0 +1,111 @@
+package sys.storage.raftcluster.operator.report;
+
+import static java.util.stream.Collectors.joining;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Optional;
+import java.util.Set;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.plan.Healing;
+import sys.storage.raftcluster.operator.plan.QuorumArithmetic;
+import sys.storage.raftcluster.operator.plan.Situation;
+import sys.storage.raftcluster.operator.plan.Spread;
+import sys.storage.raftcluster.operator.report.Conditions.Verdict;
+
+/** Reports whether the quorum survives the loss of any one Kubernetes node, and of any one zone. */
+final class FaultTolerance {
+
+  private static final String TYPE = RaftClusterStatus.FAULT_TOLERANT;
+  private static final String ONE_NODE = "MajorityOnOneNode";
+  private static final String ONE_ZONE = "MajorityInOneZone";
+
+  private FaultTolerance() {}
+
+  static Condition condition(ReportInputs it) {
+    Optional<String> unreadable = it.seen().topology().unreadable();
+    if (unreadable.isPresent()) {
+      return Conditions.unknown(
+          it,
+          TYPE,
+          "NodesUnreadable",
+          ("the operator cannot read Nodes and PersistentVolumes (%s), so it neither checks the"
+                  + " placement nor heals: see Permissions in docs/install.md")
+              .formatted(unreadable.get()));
+    }
+    return it.situation()
+        .map(situation -> Conditions.condition(it, TYPE, verdict(it, situation)))
+        .orElseGet(
+            () ->
+                Conditions.unknown(
+                    it, TYPE, "NoLeader", "only a leader knows which voters are active"));
+  }
+
+  /** Whether the condition says that one node or zone holds too many voters. */
+  static boolean isCrowded(Condition condition) {
+    return ONE_NODE.equals(condition.getReason()) || ONE_ZONE.equals(condition.getReason());
+  }
+
+  /** Warns when the voters become crowded. */
+  static Optional<ClusterEvent> warning(RaftClusterStatus before, RaftClusterStatus after) {
+    return Conditions.find(after, TYPE)
+        .filter(FaultTolerance::isCrowded)
+        .filter(_ -> Conditions.find(before, TYPE).filter(FaultTolerance::isCrowded).isEmpty())
+        .map(condition -> ClusterEvent.warning(condition.getReason(), condition.getMessage()));
+  }
+
+  private static Verdict verdict(ReportInputs it, Situation situation) {
+    Verdict incoming = verdict(it, situation, situation.configuration().voters());
+    return incoming.holds() && situation.configuration().isJoint()
+        ? verdict(it, situation, situation.configuration().outgoing())
+        : incoming;
+  }
+
+  private static Verdict verdict(ReportInputs it, Situation situation, Set<MemberId> voters) {
+    Spread active = Spread.of(it.seen(), voters, situation.live());
+    if (active.survives()) {
+      return active.fullestZone().voters().isEmpty()
+          ? new Verdict(
+              true,
+              "SurvivesNodeLoss",
+              "the quorum survives the loss of any one Kubernetes node; the nodes name no zones")
+          : new Verdict(
+              true,
+              "SurvivesZoneLoss",
+              "the quorum survives the loss of any one Kubernetes node, and of any one zone");
+    }
+    if (QuorumArithmetic.maxUnavailable(voters.size()) == 0) {
+      return new Verdict(
+          false, "TooFewVoters", "the quorum needs every voter: set spec.replicas to at least 3");
+    }
+    Spread all = Spread.of(it.seen(), voters, voters);
+    if (all.excess(all.fullestNode()) > 0) {
+      return new Verdict(
+          false, ONE_NODE, crowded(it, situation, "Kubernetes node", all.fullestNode()));
+    }
+    if (all.excess(all.fullestZone()) > 0) {
+      return new Verdict(false, ONE_ZONE, crowded(it, situation, "zone", all.fullestZone()));
+    }
+    String missing =
+        voters.stream()
+            .map(MemberId::name)
+            .filter(name -> !active.nodes().containsKey(name))
+            .collect(joining(", "));
+    return new Verdict(
+        false,
+        "VotersUnavailable",
+        "the loss of a Kubernetes node or zone can end the quorum: bring back or replace "
+            + missing);
+  }
+
+  private static String crowded(
+      ReportInputs it, Situation situation, String kind, Spread.Domain domain) {
+    return "the loss of %s %s would end the quorum, because it holds %s: a voter needs another %s; %s"
+        .formatted(
+            kind,
+            domain.name(),
+            String.join(", ", domain.voters()),
+            kind,
+            Remedies.replace(it, domain.voters().getLast(), Healing.ofCrowding(situation)));
+  }
+}
