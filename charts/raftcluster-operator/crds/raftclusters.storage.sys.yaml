@@ -873,7 +873,7 @@ spec:
                   rule: '!has(self.time) || self.time == '''' || !has(self.revision) || self.revision == 0'
               retainStorage:
                 default: false
-                description: Keep the PersistentVolumeClaims when members are removed or the cluster is deleted
+                description: "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted. Healing deletes a replaced member's claim, but keeps its PersistentVolume"
                 type: boolean
               safetyMode:
                 default: safe

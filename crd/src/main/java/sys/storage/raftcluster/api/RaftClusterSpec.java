@@ -120,7 +120,8 @@ public record RaftClusterSpec(
     @JsonPropertyDescription("The operator changes nothing while this is true") @Default("false")
         boolean paused,
     @JsonPropertyDescription(
-            "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted")
+            "Keep the PersistentVolumeClaims when members are removed or the cluster is deleted."
+                + " Healing deletes a replaced member's claim, but keeps its PersistentVolume")
         @Default("false")
         boolean retainStorage,
     @JsonPropertyDescription("Resource requests and limits of the member container")

@@ -31,7 +31,9 @@ class AccessTest {
         "create pods --subresource=exec",
         "delete configmaps",
         "create persistentvolumeclaims",
-        "list nodes",
+        "patch nodes",
+        "delete nodes",
+        "delete persistentvolumes",
         "create clusterrolebindings.rbac.authorization.k8s.io",
         "create raftclusters.storage.sys",
         "update customresourcedefinitions.apiextensions.k8s.io",
@@ -55,6 +57,8 @@ class AccessTest {
         "patch pods",
         "delete pods",
         "delete persistentvolumeclaims",
+        "list nodes",
+        "patch persistentvolumes",
         "patch poddisruptionbudgets.policy"
       })
   void theOperatorMayDoWhatItNeeds(String what) {
