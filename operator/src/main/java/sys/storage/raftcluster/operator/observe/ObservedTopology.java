@@ -1,7 +1,10 @@
 package sys.storage.raftcluster.operator.observe;
 
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,13 +18,15 @@ import java.util.TreeMap;
  *     if a finalizer keeps its object
  * @param unscheduledSince the creation time of each pod that waits for a node, by pod name
  * @param volumes by the UID of the claim
+ * @param stranded why a pod is {@linkplain StrandedPods stranded}, by pod UID
  */
 public record ObservedTopology(
     Optional<String> unreadable,
     Map<String, KubernetesNode> nodes,
     Map<String, String> podNodes,
     Map<String, Instant> unscheduledSince,
-    Map<String, ObservedVolume> volumes) {
+    Map<String, ObservedVolume> volumes,
+    Map<String, String> stranded) {
 
   public static final ObservedTopology UNKNOWN =
       new ObservedTopology(
@@ -32,6 +37,29 @@ public record ObservedTopology(
     podNodes = Map.copyOf(podNodes);
     unscheduledSince = Map.copyOf(unscheduledSince);
     volumes = Map.copyOf(volumes);
+    stranded = Map.copyOf(stranded);
+  }
+
+  /** A topology without stranded pods. */
+  public ObservedTopology(
+      Optional<String> unreadable,
+      Map<String, KubernetesNode> nodes,
+      Map<String, String> podNodes,
+      Map<String, Instant> unscheduledSince,
+      Map<String, ObservedVolume> volumes) {
+    this(unreadable, nodes, podNodes, unscheduledSince, volumes, Map.of());
+  }
+
+  /** Records which of the pods are stranded. */
+  public ObservedTopology withStranded(Collection<Pod> pods, Instant now) {
+    var causes = new HashMap<String, String>();
+    for (Pod pod : pods) {
+      Optional<Instant> lostAt =
+          nodeOf(pod.getMetadata().getName()).filter(it -> !it.ready()).map(KubernetesNode::since);
+      StrandedPods.cause(pod, lostAt, now)
+          .ifPresent(why -> causes.put(pod.getMetadata().getUid(), why));
+    }
+    return new ObservedTopology(unreadable, nodes, podNodes, unscheduledSince, volumes, causes);
   }
 
   public Optional<KubernetesNode> nodeOf(String pod) {

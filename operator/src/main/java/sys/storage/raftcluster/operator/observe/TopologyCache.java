@@ -77,20 +77,24 @@ public final class TopologyCache {
         nodes = failure(e);
       }
     }
-    return switch (nodes) {
-      case LookupResult.Unreachable<List<Node>>(String why) ->
-          new ObservedTopology(Optional.of(why), Map.of(), podNodes, unscheduled(pods), Map.of());
-      case LookupResult.Value<List<Node>>(List<Node> all) ->
-          new ObservedTopology(
-              Optional.empty(),
-              all.stream()
-                  .map(node -> KubernetesNode.of(node, cluster.getSpec(), now))
-                  .collect(toMap(KubernetesNode::name, node -> node)),
-              podNodes,
-              unscheduled(pods),
-              current.volumes().entrySet().stream()
-                  .collect(toMap(Map.Entry::getKey, it -> ObservedVolume.of(it.getValue(), all))));
-    };
+    ObservedTopology topology =
+        switch (nodes) {
+          case LookupResult.Unreachable<List<Node>>(String why) ->
+              new ObservedTopology(
+                  Optional.of(why), Map.of(), podNodes, unscheduled(pods), Map.of());
+          case LookupResult.Value<List<Node>>(List<Node> all) ->
+              new ObservedTopology(
+                  Optional.empty(),
+                  all.stream()
+                      .map(node -> KubernetesNode.of(node, cluster.getSpec(), now))
+                      .collect(toMap(KubernetesNode::name, node -> node)),
+                  podNodes,
+                  unscheduled(pods),
+                  current.volumes().entrySet().stream()
+                      .collect(
+                          toMap(Map.Entry::getKey, it -> ObservedVolume.of(it.getValue(), all))));
+        };
+    return topology.withStranded(pods, now);
   }
 
   void forget(String cluster) {

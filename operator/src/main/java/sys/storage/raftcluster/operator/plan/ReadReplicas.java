@@ -1,9 +1,12 @@
 package sys.storage.raftcluster.operator.plan;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.operator.observe.ObservedReplica;
 
 /**
  * Manages the read replicas: members that receive the log and answer reads, but never vote. They
@@ -25,7 +28,10 @@ final class ReadReplicas {
   static Optional<Action> next(Situation situation) {
     return situation.goesByLists()
         ? Optional.empty()
-        : remove(situation).or(() -> replace(situation)).or(() -> add(situation));
+        : remove(situation)
+            .or(() -> replace(situation))
+            .or(() -> add(situation))
+            .or(() -> abandon(situation));
   }
 
   /** Removes a read replica that is no longer wanted, or whose disk was deleted with its pod. */
@@ -69,6 +75,18 @@ final class ReadReplicas {
             replica ->
                 MemberPodLifecycle.giveUp(
                     replica.pod(), "its data does not belong to this cluster"));
+  }
+
+  /** Frees the name of a stranded pod. Its successor has another disk, and so is another member. */
+  private static Optional<Action> abandon(Situation situation) {
+    Map<String, String> stranded = situation.seen().topology().stranded();
+    return situation.seen().readReplicas().stream()
+        .map(ObservedReplica::pod)
+        .flatMap(
+            pod ->
+                Stream.ofNullable(stranded.get(pod.uid()))
+                    .<Action>map(why -> new Action.ForceDeletePod(pod.name(), pod.uid(), why)))
+        .findFirst();
   }
 
   private static boolean follows(Situation situation, NodeStatus node) {

@@ -5,19 +5,27 @@ import static sys.storage.raftcluster.operator.plan.Plans.LEADER;
 import static sys.storage.raftcluster.operator.plan.SceneObjects.member;
 import static sys.storage.raftcluster.operator.plan.SceneObjects.members;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.client.ConfigurationView;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.ReconfigStep;
+import sys.storage.raftcluster.operator.observe.KubernetesNode;
 import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedReplica;
+import sys.storage.raftcluster.operator.observe.ObservedTopology;
 import sys.storage.raftcluster.operator.observe.Readiness;
 
 /** Members for reads come and go, and no voter waits for them. */
@@ -62,6 +70,11 @@ class ReadReplicasTest {
   }
 
   private static Action plan(int wanted, Scene scene, ObservedReplica... replicas) {
+    return plan(wanted, scene, ObservedTopology.UNKNOWN, replicas);
+  }
+
+  private static Action plan(
+      int wanted, Scene scene, ObservedTopology topology, ObservedReplica... replicas) {
     DesiredState asked = scene.desired();
     Observation seen = scene.observation();
     return Planner.plan(
@@ -86,7 +99,8 @@ class ReadReplicasTest {
             seen.claims(),
             seen.nodes(),
             seen.leader(),
-            List.of(replicas)),
+            List.of(replicas),
+            topology),
         Scene.NOW);
   }
 
@@ -109,6 +123,52 @@ class ReadReplicasTest {
     var scene = new Scene().learner(replica(0)).lags(replica(0)).notHeard(replica(0));
     var silent = new ObservedReplica(pod(0), new LookupResult.Unreachable<>("connection refused"));
     assertThat(plan(1, scene, silent)).isEqualTo(new Action.Settled());
+  }
+
+  /** The times are in seconds before the present. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a ready node,                     true,  99, 999,   ,   , false",
+    "a node that was just marked,      false, 14, 999,   ,   , false",
+    "a lost node,                      false, 16, 999,   ,   , true",
+    "a pod that tolerates a lost node, false, 99,  30,   ,   , false",
+    "a pod that is stopping,           true,  99, 999, 14, 30, false",
+    "a pod that stays terminating,     true,  99, 999, 16, 30, true",
+    "a pod that a finalizer holds,     false, 99, 999, 60,  0, false"
+  })
+  void onlyAStrandedReplicaIsForceDeleted(
+      String name,
+      boolean ready,
+      int since,
+      int created,
+      @Nullable Long deleted,
+      @Nullable Long gracePeriod,
+      boolean stranded) {
+    Pod pod =
+        new PodBuilder()
+            .withNewMetadata()
+            .withName(pod(0).name())
+            .withUid(pod(0).uid())
+            .withCreationTimestamp(Scene.NOW.minusSeconds(created).toString())
+            .withDeletionTimestamp(
+                deleted == null ? null : Scene.NOW.minusSeconds(deleted).toString())
+            .withDeletionGracePeriodSeconds(gracePeriod)
+            .endMetadata()
+            .withNewSpec()
+            .withNodeName("n")
+            .endSpec()
+            .build();
+    var node =
+        new KubernetesNode(
+            "n", Optional.empty(), ready, Scene.NOW.minusSeconds(since), false, true);
+    var topology =
+        new ObservedTopology(
+                Optional.empty(), Map.of("n", node), Map.of(pod(0).name(), "n"), Map.of(), Map.of())
+            .withStranded(List.of(pod), Scene.NOW);
+
+    assertThat(plan(1, new Scene().learner(replica(0)), topology, following(0)))
+        .as(name)
+        .isInstanceOf(stranded ? Action.ForceDeletePod.class : Action.Settled.class);
   }
 
   @Test
