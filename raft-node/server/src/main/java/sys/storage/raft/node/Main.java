@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.security.Security;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -267,10 +266,8 @@ public final class Main implements Callable<Integer> {
     }
 
     @Override
-    public void newClusterDecided(UUID newClusterId) {
-      log.warn(
-          "this member is leaving its cluster and restarting as the only voter of cluster {}",
-          newClusterId);
+    public void restartAs(String role) {
+      log.warn("this member is leaving its cluster and restarting as {}", role);
       // Shut down in order, as on a signal, so that the caller still gets its response.
       Thread.ofPlatform().name("restart").start(() -> System.exit(0));
     }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 import sys.storage.harness.patience.FreePorts;
@@ -356,7 +355,7 @@ public final class TestNode implements AutoCloseable {
 
     /** The process would end: a test closes the node and starts another. */
     @Override
-    public void newClusterDecided(UUID newClusterId) {}
+    public void restartAs(String role) {}
 
     @Override
     public void threadDied(Thread thread, Throwable cause) {

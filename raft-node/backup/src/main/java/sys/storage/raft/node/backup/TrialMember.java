@@ -175,7 +175,7 @@ final class TrialMember implements AutoCloseable {
     }
 
     @Override
-    public void newClusterDecided(UUID newClusterId) {}
+    public void restartAs(String role) {}
 
     @Override
     public void threadDied(Thread thread, Throwable cause) {

@@ -43,6 +43,14 @@ public interface AdminApi {
    */
   Answer<AdminResult.NewCluster> forceNewCluster(AdminRequest.ForceNewCluster request);
 
+  /**
+   * Makes a former member refuse all clients and peers, also after restarts. The default
+   * implementation serves classes that were written for earlier releases, and calls no member.
+   */
+  default Answer<AdminResult.Changed> fence(AdminRequest.Fence request) {
+    return new Answer.Unreachable<>(getClass().getName() + " does not implement fence");
+  }
+
   /** Sets the member's list of voters. Refused unless it was started with unsafe-early-vote. */
   Answer<AdminResult.Changed> unsafePeers(AdminRequest.UnsafePeers request);
 

@@ -133,6 +133,11 @@ public final class AdminClient implements AdminApi, StandbyApi {
   }
 
   @Override
+  public Answer<AdminResult.Changed> fence(AdminRequest.Fence request) {
+    return post("fence", request, AdminResult.Changed.class, 0);
+  }
+
+  @Override
   public Answer<AdminResult.Changed> unsafePeers(AdminRequest.UnsafePeers request) {
     return post("unsafe/peers", request, AdminResult.Changed.class, 0);
   }

@@ -96,6 +96,16 @@ public sealed interface AdminRequest {
       implements AdminRequest {}
 
   /**
+   * Deactivates a member of a cluster that a forced recovery has replaced. The member keeps its
+   * data.
+   *
+   * @param clusterId the replaced cluster
+   * @param member the member that the caller observed. Any other member refuses the call
+   */
+  record Fence(UUID clusterId, long operatorEpoch, Member member, UUID successorClusterId)
+      implements AdminRequest {}
+
+  /**
    * Restores the backup that was uploaded to a blank member, and makes that member the only voter
    * of a new cluster.
    *

@@ -11,7 +11,8 @@ public sealed interface AdminResult {
 
   /**
    * The response to {@code bootstrap}, {@code add-learner}, {@code remove-learner}, {@code
-   * enter-joint} and {@code commit-new}. The configuration in it is committed.
+   * enter-joint} and {@code commit-new}. The configuration in it is committed. {@code fence}
+   * returns the member's last configuration in this form too.
    *
    * @param alreadyDone whether the step was already complete, so that this call changed nothing
    */

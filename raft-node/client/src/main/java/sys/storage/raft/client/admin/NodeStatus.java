@@ -13,11 +13,12 @@ import sys.storage.raft.client.Member;
  * The response to {@code GET /admin/status}: one member's own view of the cluster.
  *
  * @param member this member. Its incarnation exists from the first start, even while it is blank
- * @param state {@code blank} (belongs to no cluster yet), {@code active}, {@code removed} or {@code
- *     copy} (runs on a copy of the data of a member elsewhere, and stays inactive)
+ * @param state {@code blank} (belongs to no cluster yet), {@code active}, {@code removed}, {@code
+ *     fenced} (a forced recovery has replaced its cluster) or {@code copy} (runs on a copy of the
+ *     data of a member elsewhere, and stays inactive)
  * @param clusterId absent while the member is blank
  * @param role {@code follower}, {@code pre-candidate}, {@code candidate}, {@code leader}, {@code
- *     learner}, {@code blank}, {@code removed} or {@code copy}
+ *     learner}, {@code blank}, {@code removed}, {@code fenced} or {@code copy}
  * @param leader the leader of {@code term}, if known
  * @param configuration the effective configuration, which need not be committed
  * @param operatorEpoch the highest operator epoch that the member has seen
@@ -415,6 +416,7 @@ public record NodeStatus(
 
   public static final String BLANK = "blank";
   public static final String COPY = "copy";
+  public static final String FENCED = "fenced";
   public static final String ACTIVE = "active";
   public static final String REMOVED = "removed";
   public static final String LEADER = "leader";

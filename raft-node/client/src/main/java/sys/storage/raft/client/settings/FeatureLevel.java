@@ -48,7 +48,9 @@ public enum FeatureLevel {
   /** Members that have an admin secret prove it on the peer port. */
   PEER_SECRET(11),
   /** Every leader takes lease grants and queries on its peer port. */
-  FORWARDED_QUERIES(11);
+  FORWARDED_QUERIES(11),
+  /** A member of a replaced cluster can be fenced. Only that member needs to support the level. */
+  FENCED_MEMBERS(11);
 
   /** The highest level that this release supports. */
   public static final int HIGHEST =

@@ -18,6 +18,7 @@ import sys.storage.raft.core.Refusal;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.directory.MemberNameValidator;
+import sys.storage.raft.node.member.InactiveData;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.problem.ProblemException;
@@ -72,13 +73,13 @@ public final class AdminPreconditions {
   }
 
   /**
-   * Explains why this process runs no Raft member: either its data directory was copied from
-   * another namespace, or it is blank, which means that it belongs to no cluster yet.
+   * Explains why this process runs no Raft member: either its data is {@linkplain InactiveData
+   * inactive}, or it is blank, which means that it belongs to no cluster yet.
    *
    * @param blank the message to return if the member is blank
    */
   String whyNoMember(String blank) {
-    return node.copy().map(copy -> copy.text(node.self())).orElse(blank);
+    return node.inactive().map(data -> data.text(node.self())).orElse(blank);
   }
 
   /**

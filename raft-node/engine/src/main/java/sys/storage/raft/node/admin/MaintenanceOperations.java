@@ -15,7 +15,7 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.directory.NewClusterDecision;
-import sys.storage.raft.node.member.CopiedDataDirectory;
+import sys.storage.raft.node.member.InactiveData;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.problem.ProblemException;
@@ -144,9 +144,9 @@ public final class MaintenanceOperations {
           "newClusterId equals clusterId %s: generate a different ID"
               .formatted(request.clusterId()));
     }
-    if (preconditions.node().copy().isPresent()) {
+    if (preconditions.node().inactive().isPresent()) {
       return CompletableFuture.completedFuture(
-          foundFromCopy(preconditions.node().copy().get(), request));
+          foundFromInactive(preconditions.node().inactive().get(), request));
     }
     boolean done = preconditions.node().clusterId().equals(Optional.of(request.newClusterId()));
     RaftMember member = preconditions.member(done ? request.newClusterId() : request.clusterId());
@@ -166,19 +166,19 @@ public final class MaintenanceOperations {
   }
 
   /**
-   * Validates the request on a member whose data directory was copied from another namespace. Such
-   * a member takes no part in the original cluster, so that cluster may still be running.
+   * Validates the request on a member that is fenced or runs on a copy. Such a member takes no part
+   * in the original cluster, so that cluster may still be running.
    */
-  private AdminResultEnvelope<AdminResult.NewCluster> foundFromCopy(
-      CopiedDataDirectory copy, AdminRequest.ForceNewCluster request) {
-    preconditions.checkCluster(copy.clusterId(), request.clusterId());
-    preconditions.checkEpoch(copy.status(), request.operatorEpoch());
-    checkVoter(copy.status());
+  private AdminResultEnvelope<AdminResult.NewCluster> foundFromInactive(
+      InactiveData data, AdminRequest.ForceNewCluster request) {
+    preconditions.checkCluster(data.clusterId(), request.clusterId());
+    preconditions.checkEpoch(data.status(), request.operatorEpoch());
+    checkVoter(data.status());
     return new AdminResultEnvelope<>(
         new AdminResult.NewCluster(
-            false, request.newClusterId(), copy.status().lastIndex(), copy.status().lastTerm()),
-        copy.clusterId(),
-        copy.status());
+            false, request.newClusterId(), data.status().lastIndex(), data.status().lastTerm()),
+        data.clusterId(),
+        data.status());
   }
 
   /**
@@ -199,6 +199,41 @@ public final class MaintenanceOperations {
       throw AdminErrorMapper.diskFailed(
           "the decision to force a new cluster could not be written", e);
     }
+  }
+
+  /**
+   * Deactivates a member of a cluster that a forced recovery has replaced. Blocks until the member
+   * has stopped, so it must not run on one of the member's own threads.
+   */
+  public AdminResultEnvelope<AdminResult.Changed> fence(AdminRequest.Fence request) {
+    RaftNode node = preconditions.node();
+    if (request.successorClusterId().equals(request.clusterId())) {
+      throw ProblemException.badRequest(
+          "successorClusterId equals clusterId %s: name the cluster that replaced it"
+              .formatted(request.clusterId()));
+    }
+    MemberId meant = AdminPreconditions.id(request.member());
+    if (!meant.equals(node.self())) {
+      throw ProblemException.badRequest(
+          "member is %s, but this is %s: check the address".formatted(meant, node.self()));
+    }
+    Optional<InactiveData> inactive = node.inactive();
+    inactive.ifPresent(data -> preconditions.checkCluster(data.clusterId(), request.clusterId()));
+    CoreStatus core =
+        inactive
+            .map(InactiveData::status)
+            .orElseGet(() -> preconditions.member(request.clusterId()).status());
+    preconditions.checkEpoch(core, request.operatorEpoch());
+    try {
+      node.fence(request.successorClusterId());
+    } catch (IOException e) {
+      throw AdminErrorMapper.diskFailed("the fence could not be written", e);
+    }
+    return new AdminResultEnvelope<>(
+        new AdminResult.Changed(
+            inactive.isPresent(), core.term(), MemberStatusBuilder.configuration(core)),
+        request.clusterId(),
+        core);
   }
 
   /**

@@ -15,7 +15,7 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.node.member.CopiedDataDirectory;
+import sys.storage.raft.node.member.InactiveData;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
@@ -79,7 +79,8 @@ public final class MemberStatusBuilder {
         .map(member -> of(member, member.status()))
         .orElseGet(
             () ->
-                withProblems(node.copy().map(this::copy).orElseGet(() -> blank(node.clusterId()))));
+                withProblems(
+                    node.inactive().map(this::inactive).orElseGet(() -> blank(node.clusterId()))));
   }
 
   private NodeStatus withProblems(NodeStatus status) {
@@ -87,16 +88,24 @@ public final class MemberStatusBuilder {
   }
 
   /**
-   * Returns the status of a member whose data directory was copied from another namespace. The
-   * status dates from the time of copying, and lists no leader or peers.
+   * Returns the status of a member that may not run on its data. The status dates from the member's
+   * last run, and lists no leader or peers.
    */
-  private NodeStatus copy(CopiedDataDirectory copy) {
-    CoreStatus core = copy.status();
+  private NodeStatus inactive(InactiveData data) {
+    return switch (data.cause()) {
+      case InactiveData.Copied(String home, String here) ->
+          inactive(data, NodeStatus.COPY, Optional.of(new NodeStatus.Copy(home, here)));
+      case InactiveData.Fenced _ -> inactive(data, NodeStatus.FENCED, Optional.empty());
+    };
+  }
+
+  private NodeStatus inactive(InactiveData data, String state, Optional<NodeStatus.Copy> copy) {
+    CoreStatus core = data.status();
     return new NodeStatus(
         Member.of(node.self()),
-        NodeStatus.COPY,
-        Optional.of(copy.clusterId()),
-        NodeStatus.COPY,
+        state,
+        Optional.of(data.clusterId()),
+        state,
         core.term(),
         Optional.empty(),
         configuration(core),
@@ -114,7 +123,7 @@ public final class MemberStatusBuilder {
         Optional.of(new NodeStatus.FeatureLevel(0, FeatureLevel.HIGHEST)),
         Optional.empty(),
         tls.get(),
-        Optional.of(new NodeStatus.Copy(copy.home(), copy.here())));
+        copy);
   }
 
   /** Builds the member's status from the given status of its Raft core. */

@@ -191,6 +191,17 @@ public final class DataDirectory implements Closeable {
     new NewClusterFile(disk, root).delete();
   }
 
+  /** Durably records that another cluster has replaced this directory's cluster. */
+  public void fence(UUID successorClusterId) throws IOException {
+    new FenceFile(disk, root).write(clusterId().orElseThrow(), successorClusterId);
+  }
+
+  /** Returns the cluster that has replaced this directory's cluster, if one is recorded. */
+  public Optional<UUID> fencedBy() throws IOException {
+    Optional<UUID> own = clusterId();
+    return own.isPresent() ? new FenceFile(disk, root).successorOf(own.get()) : Optional.empty();
+  }
+
   /**
    * Returns the voter list that was set outside the log, if there is one.
    *

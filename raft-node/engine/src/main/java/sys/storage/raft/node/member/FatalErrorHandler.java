@@ -1,6 +1,5 @@
 package sys.storage.raft.node.member;
 
-import java.util.UUID;
 
 /** Ends the process when continuing could lose acknowledged writes. Any thread may call it. */
 public interface FatalErrorHandler {
@@ -9,11 +8,13 @@ public interface FatalErrorHandler {
   void storageFailed(Throwable cause);
 
   /**
-   * Ends the process so that the next one starts as the only voter of the new cluster. The member
-   * is already stopped. This method returns, and the process ends shortly afterwards, so that the
-   * requester gets a response.
+   * Ends the process so that the next one starts in the role that the data directory records. The
+   * member is already stopped. This method returns, and the process ends shortly afterwards, so
+   * that the requester gets a response.
+   *
+   * @param role describes that role for the log
    */
-  void newClusterDecided(UUID newClusterId);
+  void restartAs(String role);
 
   /**
    * Ends the process after an uncaught exception, because the node cannot work without the thread.

@@ -11,8 +11,6 @@ public interface NodeView {
   /** The running member; empty until the node has joined a cluster. */
   Optional<MemberView> view();
 
-  /**
-   * Describes the directory if it was copied from another location. No member runs in that case.
-   */
-  Optional<CopiedDataDirectory> copy();
+  /** Describes the directory if no member may run on it. */
+  Optional<InactiveData> inactive();
 }

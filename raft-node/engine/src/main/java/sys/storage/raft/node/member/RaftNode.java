@@ -33,8 +33,8 @@ import sys.storage.raft.node.storage.SnapshotRestoration;
  * from a leader that has added this name and incarnation. A blank node drops every other message,
  * so it never votes.
  *
- * <p>If the directory was copied from another location (namespace), the node stays inactive. It
- * becomes a member only when a new cluster is created from the copied data.
+ * <p>If the directory was copied from another location (namespace), or has been fenced, the node
+ * stays inactive. It becomes a member only when a new cluster is created from that data.
  */
 public final class RaftNode implements NodeView, AutoCloseable {
 
@@ -47,7 +47,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
   private Optional<MemberDependencies> dependencies = Optional.empty();
   private boolean closed;
   private volatile Optional<RaftMember> member = Optional.empty();
-  private volatile Optional<CopiedDataDirectory> copy = Optional.empty();
+  private volatile Optional<InactiveData> inactive = Optional.empty();
 
   /** The outcome of a bootstrap request. */
   public enum BootstrapResult {
@@ -91,10 +91,10 @@ public final class RaftNode implements NodeView, AutoCloseable {
           return (restored ? settings.fromBackup() : settings).encode();
         });
     Optional<UUID> clusterId = directory.clusterId();
-    Optional<String> home = directory.copiedFrom();
-    if (clusterId.isPresent() && home.isPresent()) {
-      copy = Optional.of(CopiedDataDirectory.read(directory, home.get(), options, around));
-      log.warn("{}", copy.get().text(self));
+    Optional<InactiveData.Cause> cause = causeOfInactivity();
+    if (clusterId.isPresent() && cause.isPresent()) {
+      inactive = Optional.of(InactiveData.read(directory, cause.get(), options, around));
+      log.warn("{}", inactive.get().text(self));
     } else if (clusterId.isPresent()) {
       activate(
           clusterId.get(),
@@ -102,6 +102,13 @@ public final class RaftNode implements NodeView, AutoCloseable {
     } else {
       log.info("{} is blank: it waits to be bootstrapped or to be added by a leader", self);
     }
+  }
+
+  private Optional<InactiveData.Cause> causeOfInactivity() throws IOException {
+    Optional<String> home = directory.copiedFrom();
+    return home.isPresent()
+        ? Optional.of(new InactiveData.Copied(home.get(), directory.place().orElseThrow()))
+        : directory.fencedBy().map(InactiveData.Fenced::new);
   }
 
   @Override
@@ -114,17 +121,14 @@ public final class RaftNode implements NodeView, AutoCloseable {
     return directory.clusterId();
   }
 
-  /**
-   * The running member; empty while the node is blank or starting, or if its directory was copied
-   * from another location.
-   */
+  /** The running member; empty while the node is blank or starting, or if its data is inactive. */
   public Optional<RaftMember> member() {
-    return member;
+    return inactive.isPresent() ? Optional.empty() : member;
   }
 
   @Override
   public Optional<MemberView> view() {
-    return member.map(MemberView.class::cast);
+    return member().map(MemberView.class::cast);
   }
 
   /**
@@ -179,7 +183,7 @@ public final class RaftNode implements NodeView, AutoCloseable {
           arrivingBackup(),
           new SnapshotRestoration(directory, clusterId, OptionalLong.of(operatorEpoch)));
       log.info("{} has restored a backup and creates cluster {} from it", self, clusterId);
-      dependencies.orElseThrow().fatal().newClusterDecided(clusterId);
+      dependencies.orElseThrow().fatal().restartAs("the only voter of cluster " + clusterId);
     }
     return possible;
   }
@@ -231,7 +235,38 @@ public final class RaftNode implements NodeView, AutoCloseable {
       fatal.storageFailed(e);
       throw e;
     }
-    fatal.newClusterDecided(decision.newClusterId());
+    fatal.restartAs("the only voter of cluster " + decision.newClusterId());
+  }
+
+  /**
+   * Stops the member for good, because another cluster has replaced its cluster. The process ends,
+   * which closes all client connections, and stays inactive at later starts. Does nothing if no
+   * member runs.
+   *
+   * @throws IOException when the fence cannot be written; the process then ends too
+   */
+  public synchronized void fence(UUID successorClusterId) throws IOException {
+    if (member().isEmpty()) {
+      return;
+    }
+    RaftMember running = member.orElseThrow();
+    stop();
+    FatalErrorHandler fatal = dependencies.orElseThrow().fatal();
+    try {
+      directory.fence(successorClusterId);
+    } catch (IOException e) {
+      fatal.storageFailed(e);
+      throw e;
+    }
+    inactive =
+        Optional.of(
+            new InactiveData(
+                new InactiveData.Fenced(successorClusterId),
+                running.clusterId(),
+                running.status()));
+    fatal.restartAs(
+        "a former member, because cluster %s has replaced its cluster"
+            .formatted(successorClusterId));
   }
 
   /** The recorded decision to create a new cluster at the next start, if any. */
@@ -240,8 +275,8 @@ public final class RaftNode implements NodeView, AutoCloseable {
   }
 
   @Override
-  public Optional<CopiedDataDirectory> copy() {
-    return copy;
+  public Optional<InactiveData> inactive() {
+    return inactive;
   }
 
   /** The location (namespace) in which this node runs; empty if none is configured. */

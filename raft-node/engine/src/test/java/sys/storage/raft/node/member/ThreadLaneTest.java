@@ -6,7 +6,6 @@ import static sys.storage.harness.patience.Eventually.await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -32,7 +31,7 @@ class ThreadLaneTest {
         }
 
         @Override
-        public void newClusterDecided(UUID newClusterId) {
+        public void restartAs(String role) {
           throw new IllegalStateException("nobody decides here");
         }
 

@@ -87,6 +87,11 @@ final class AdminRoutes {
     post(routes, "transfer-leader", AdminRequest.TransferLeader.class, maintenance::transferLeader);
     post(routes, "snapshot", AdminRequest.Snapshot.class, SNAPSHOT_TIMEOUT, maintenance::snapshot);
     routes.post("/admin/force-new-cluster", this::forceNewCluster);
+    post(
+        routes,
+        "fence",
+        AdminRequest.Fence.class,
+        request -> CompletableFuture.completedFuture(maintenance.fence(request)));
     routes.get("/admin/status", this::status);
     routes.get(
         StateDivergenceDetector.PATH,

@@ -83,8 +83,8 @@ final class HealthRoutes {
 
   /**
    * Returns why the liveness check fails, or empty if it passes. A node counts as live even if it
-   * belongs to no cluster yet, was removed, or has a data directory that was copied from another
-   * namespace, because a restart would not help in those cases.
+   * belongs to no cluster yet, was removed or fenced, or has a data directory that was copied from
+   * another namespace, because a restart would not help in those cases.
    */
   private Optional<String> problemOfLife() {
     return node.view()
@@ -107,8 +107,8 @@ final class HealthRoutes {
     Optional<MemberView> member = node.view();
     if (member.isEmpty()) {
       return Optional.of(
-          node.copy()
-              .map(copy -> copy.text(node.self()))
+          node.inactive()
+              .map(data -> data.text(node.self()))
               .orElse("blank: belongs to no cluster yet"));
     }
     CoreStatus core = member.get().status();

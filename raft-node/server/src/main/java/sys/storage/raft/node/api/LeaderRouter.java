@@ -291,8 +291,8 @@ final class LeaderRouter {
                 ProblemException.retryLater(
                     Problem.BLANK_NODE,
                     "Blank node",
-                    node.copy()
-                        .map(copy -> copy.text(node.self()))
+                    node.inactive()
+                        .map(data -> data.text(node.self()))
                         .orElse(
                             node.self().name()
                                 + " belongs to no cluster yet: send the request to a current"

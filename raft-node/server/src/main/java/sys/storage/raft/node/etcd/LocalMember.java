@@ -26,8 +26,8 @@ final class LocalMember {
             .orElseThrow(
                 () ->
                     EtcdErrors.notHere(
-                        node.copy()
-                            .map(copy -> "etcdserver: " + copy.text(node.self()))
+                        node.inactive()
+                            .map(data -> "etcdserver: " + data.text(node.self()))
                             .orElse("etcdserver: this node belongs to no cluster yet")));
     if (member.status().role() == Role.RETIRED) {
       throw EtcdErrors.notHere(

@@ -158,7 +158,7 @@ final class ClusterFrameBuilder {
       case NodeStatus.LEADER -> Part.LEADER;
       case "candidate", "pre-candidate" -> Part.CANDIDATE;
       case "learner" -> Part.LEARNER;
-      case NodeStatus.REMOVED -> Part.REMOVED;
+      case NodeStatus.REMOVED, NodeStatus.FENCED -> Part.REMOVED;
       case NodeStatus.BLANK, NodeStatus.COPY -> Part.BLANK;
       default -> Part.FOLLOWER;
     };

@@ -19,6 +19,7 @@ import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.client.admin.AdminResult;
 import sys.storage.raft.client.admin.NodeStatus;
+import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
@@ -169,6 +170,74 @@ class NewClusterTest {
       await().atMost(PATIENCE).until(() -> status(learner).role().equals("learner"));
       cluster.stop("n0");
       assertThat(problem(force(learner, ID, NEW))).contains("not a voter");
+    }
+  }
+
+  private static Answer<AdminResult.Changed> fence(TestNode node) {
+    return node.admin().fence(new AdminRequest.Fence(ID, 2, Member.of(node.id()), NEW));
+  }
+
+  private static void assertRefusesClients(TestNode former) throws Exception {
+    assertThat(status(former).state()).isEqualTo(NodeStatus.FENCED);
+    assertThat(
+            List.of(
+                Http.put(former.api().resolve("/kv/k0"), "lost"),
+                Http.get(former.api().resolve("/kv/k0")),
+                Http.get(former.api().resolve("/health/ready"))))
+        .allSatisfy(
+            answer -> {
+              assertThat(answer.statusCode()).isEqualTo(503);
+              assertThat(answer.body()).contains("n0 is a former member", NEW.toString());
+            });
+    assertThat(Http.get(former.api().resolve("/health/live")).statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void aFencedLeaderRefusesClientsAtOnceAndAfterARestart(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.of(directory, 1)) {
+      TestNode former = cluster.leader();
+      write(former, 0);
+
+      assertThat(ok(fence(former)).alreadyDone()).isFalse();
+      assertRefusesClients(former);
+
+      cluster.stop("n0");
+      TestNode again = cluster.start("n0");
+      assertRefusesClients(again);
+      assertThat(ok(fence(again)).alreadyDone()).isTrue();
+    }
+  }
+
+  @Test
+  void theDataOfAFencedMemberCanBecomeASeparateCluster(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.of(directory, 1)) {
+      write(cluster.leader(), 0);
+      ok(fence(cluster.leader()));
+      cluster.stop("n0");
+
+      ok(force(cluster.start("n0"), ID, new UUID(7, 7)));
+
+      assertThat(Http.get(restart(cluster).api().resolve("/kv/k19")).body()).contains("v19");
+    }
+  }
+
+  @Test
+  void aFenceThatIsMeantForAnotherMemberChangesNothing(@TempDir Path directory) throws Exception {
+    try (var cluster = TestCluster.of(directory, 1)) {
+      TestNode node = cluster.leader();
+      Member self = Member.of(node.id());
+      Member otherDisk = Member.of(new MemberId("n0", new UUID(7, 7)));
+
+      assertThat(problem(node.admin().fence(new AdminRequest.Fence(NEW, 2, self, ID))))
+          .contains("wrong-cluster");
+      assertThat(problem(node.admin().fence(new AdminRequest.Fence(ID, 2, self, ID))))
+          .contains("bad-request");
+      assertThat(problem(node.admin().fence(new AdminRequest.Fence(ID, 2, otherDisk, NEW))))
+          .contains("check the address");
+      assertThat(problem(node.admin().fence(new AdminRequest.Fence(ID, 0, self, NEW))))
+          .contains("stale-operator");
+      assertThat(problem(fence(cluster.start("n1")))).contains("blank-node");
+      write(node, 0);
     }
   }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import sys.storage.harness.disk.MemoryDisk;
@@ -93,7 +92,7 @@ public final class DiskNodes implements AutoCloseable {
     }
 
     @Override
-    public void newClusterDecided(UUID newClusterId) {
+    public void restartAs(String role) {
       throw new AssertionError("nobody asked for a new cluster");
     }
 

@@ -126,7 +126,7 @@ public final class SimulatedProcess {
     }
 
     @Override
-    public void newClusterDecided(UUID newClusterId) {
+    public void restartAs(String role) {
       stop();
     }
 
