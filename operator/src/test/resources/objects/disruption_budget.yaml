@@ -3,7 +3,7 @@ apiVersion: "policy/v1"
 kind: "PodDisruptionBudget"
 metadata:
   annotations:
-    storage.sys/digest: "c8d7d0de117e55b7"
+    storage.sys/digest: "892ffbfb243bc111"
   labels:
     app: "raft-kv"
     app.kubernetes.io/name: "raft-node"
@@ -20,7 +20,14 @@ metadata:
     name: "demo"
     uid: "00000000-0000-0000-0000-000000000001"
 spec:
-  maxUnavailable: 1
+  minAvailable: 2
   selector:
+    matchExpressions:
+    - key: "statefulset.kubernetes.io/pod-name"
+      operator: "In"
+      values:
+      - "demo-0"
+      - "demo-1"
+      - "demo-2"
     matchLabels:
       storage.sys/cluster: "demo"

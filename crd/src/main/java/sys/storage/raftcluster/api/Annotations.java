@@ -26,9 +26,21 @@ public final class Annotations {
   /**
    * The member that is to go on alone, as the only voter of a new Raft cluster, when a majority is
    * lost for good: {@code demo-1/<status.clusterId>}. The operator adds what exactly it means, and
-   * removes the annotation when nothing is left of the former cluster.
+   * removes the annotation when the new cluster has all its voters.
    */
   public static final String FORCE_NEW_CLUSTER = RaftCluster.GROUP + "/force-new-cluster";
+
+  /**
+   * Written by the operator: the UIDs of the claims and read replica pods that may hold data of a
+   * cluster that {@link #FORCE_NEW_CLUSTER} has replaced, separated by commas.
+   */
+  public static final String FORMER_DISKS = RaftCluster.GROUP + "/former-disks";
+
+  /**
+   * Written by the operator: the only pod to which the Services route clients, while a pod may run
+   * on one of the {@link #FORMER_DISKS}.
+   */
+  public static final String SERVING_MEMBER = RaftCluster.GROUP + "/serving-member";
 
   /**
    * Any text: whenever it is another one, the secret of the admin API is replaced by a new one. The

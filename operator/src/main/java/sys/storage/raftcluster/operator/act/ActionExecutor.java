@@ -24,6 +24,7 @@ import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** Carries out one action. Waits for nothing but the response to that action's call. */
@@ -64,8 +65,8 @@ public final class ActionExecutor {
   public Outcome execute(RaftCluster cluster, ObservedWorkload read, Action action) {
     return switch (action) {
       case Action.Settled _, Action.Hold _, Action.RecordClusterId _ -> new Outcome.Pending();
-      case Action.Apply(ManagedObject managedObject, int replicas, int maxUnavailable) ->
-          apply(cluster, read, managedObject, replicas, maxUnavailable);
+      case Action.Apply(ManagedObject managedObject, int replicas, DisruptionBudget budget) ->
+          apply(cluster, read, managedObject, replicas, budget);
       case Action.KeepCertificates(TlsSecret secret, TlsStage stage) ->
           write(
               () ->
@@ -74,9 +75,10 @@ public final class ActionExecutor {
                       secret,
                       stage,
                       Optional.ofNullable(read.tls().versions().get(secret))));
-      case Action.Scale(int _, int to) -> apply(cluster, read, ManagedObject.STATEFUL_SET, to, 0);
-      case Action.LimitDisruption(int maxUnavailable) ->
-          apply(cluster, read, ManagedObject.DISRUPTION_BUDGET, 0, maxUnavailable);
+      case Action.Scale(int _, int to) ->
+          apply(cluster, read, ManagedObject.STATEFUL_SET, to, DisruptionBudget.NONE);
+      case Action.LimitDisruption(DisruptionBudget budget) ->
+          apply(cluster, read, ManagedObject.DISRUPTION_BUDGET, 0, budget);
       case Action.DeleteClaim(String claim, String uid, String _) ->
           write(() -> kubernetes.deleteClaim(cluster, claim, uid));
       case Action.ReleaseVolume(String claim, String uid, String volume, String _) ->
@@ -112,6 +114,12 @@ public final class ActionExecutor {
                   .forceNewCluster(
                       new AdminRequest.ForceNewCluster(
                           node.clusterId(), epoch.getAsLong(), newClusterId)));
+      case Action.Fence(Action.Addressee node, MemberId member, var successor) ->
+          outcome(
+              api(read, node)
+                  .fence(
+                      new AdminRequest.Fence(
+                          node.clusterId(), epoch.getAsLong(), Member.of(member), successor)));
       case Action.AddLearner(Action.Addressee leader, MemberId member, boolean _) ->
           addLearner(read, leader, member);
       case Action.AddReadReplica(Action.Addressee leader, MemberId member) ->
@@ -214,11 +222,11 @@ public final class ActionExecutor {
       ObservedWorkload read,
       ManagedObject managedObject,
       int replicas,
-      int maxUnavailable) {
+      DisruptionBudget budget) {
     return write(
         () ->
             kubernetes.apply(
-                cluster, managedObject, replicas, maxUnavailable, read.version(managedObject)));
+                cluster, managedObject, replicas, budget, read.version(managedObject)));
   }
 
   /**

@@ -34,6 +34,7 @@ import sys.storage.raftcluster.operator.tls.TlsSecretContents;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
@@ -84,7 +85,7 @@ public final class ApiServerWrites implements KubernetesWrites {
       RaftCluster cluster,
       ManagedObject managedObject,
       int replicas,
-      int maxUnavailable,
+      DisruptionBudget budget,
       Optional<String> version) {
     Optional<StatefulSet> set =
         Optional.ofNullable(
@@ -100,7 +101,7 @@ public final class ApiServerWrites implements KubernetesWrites {
     HasMetadata wanted =
         managedObject == ManagedObject.ADMIN_SECRET
             ? objects.adminSecret(adminSecret(cluster), clock.instant())
-            : objects.build(managedObject, replicas, maxUnavailable);
+            : objects.build(managedObject, replicas, budget);
     if (managedObject == ManagedObject.STATEFUL_SET) {
       wanted
           .getMetadata()

@@ -8,6 +8,7 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -32,7 +33,7 @@ public interface KubernetesWrites {
       RaftCluster cluster,
       ManagedObject managedObject,
       int replicas,
-      int maxUnavailable,
+      DisruptionBudget budget,
       Optional<String> version);
 
   /**

@@ -14,6 +14,7 @@ import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -105,7 +106,7 @@ public final class ClusterFinalizer {
       return false;
     }
     try {
-      kubernetes.apply(cluster, ManagedObject.STATEFUL_SET, 0, 0, version);
+      kubernetes.apply(cluster, ManagedObject.STATEFUL_SET, 0, DisruptionBudget.NONE, version);
       return true;
     } catch (KubernetesClientException e) {
       if (e.getCode() == CONFLICT || e.getCode() < CLIENT_ERRORS || e.getCode() >= SERVER_ERRORS) {

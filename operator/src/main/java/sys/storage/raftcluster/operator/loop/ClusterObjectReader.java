@@ -49,8 +49,8 @@ record ClusterObjectReader(
 
   /**
    * Reads the objects that decisions depend on from the API server. These are the pods, their
-   * claims and the disruption budget. The budget is among them because its {@code maxUnavailable}
-   * must be low enough before a joint-consensus change begins.
+   * claims and the disruption budget. The budget is among them because it must be tight enough
+   * before a joint-consensus change begins.
    *
    * <p>The other objects may come from the cache. They are written with the cached resource
    * version, so a stale write is rejected. An object that is missing from the cache is read from
@@ -230,8 +230,11 @@ record ClusterObjectReader(
       memory.secrets().saw(cluster.getMetadata().getUid(), secret);
       return secret;
     }
-    Optional<? extends HasMetadata> shown =
-        type == PodDisruptionBudget.class ? Optional.empty() : cached(type, name);
+    // A recovery relies on the Services' selectors, so a cached Service is not enough then.
+    boolean decisive =
+        type == PodDisruptionBudget.class
+            || (type == Service.class && Labels.servingMember(cluster).isPresent());
+    Optional<? extends HasMetadata> shown = decisive ? Optional.empty() : cached(type, name);
     return shown.isPresent() ? shown : get(type, name);
   }
 

@@ -176,7 +176,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
 
   private void remember(RaftCluster cluster, KubernetesObjects objects, PassResult passed) {
     switch (passed.action()) {
-      case Action.Apply(ManagedObject managedObject, int _, int _) ->
+      case Action.Apply(ManagedObject managedObject, int _, var _) ->
           remember(
               cluster,
               managedObject,

@@ -26,7 +26,9 @@ final class SpecReader {
         Optional.ofNullable(annotations.get(Annotations.REPLACEMENT)),
         DeclaredAnnotations.isDeclared(cluster.getMetadata(), Annotations.REPLACE_MEMBER),
         Optional.ofNullable(annotations.get(Annotations.FORCE_NEW_CLUSTER)),
-        Optional.ofNullable(annotations.get(Annotations.HEALING)));
+        Optional.ofNullable(annotations.get(Annotations.HEALING)),
+        Optional.ofNullable(annotations.get(Annotations.FORMER_DISKS)),
+        Optional.ofNullable(annotations.get(Annotations.SERVING_MEMBER)));
   }
 
   /**

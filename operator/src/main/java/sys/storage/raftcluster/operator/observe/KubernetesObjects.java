@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toMap;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -32,6 +31,7 @@ import sys.storage.raftcluster.operator.workload.AdminSecretContents;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.ClaimTemplates;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.Drift;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -148,9 +148,9 @@ public record KubernetesObjects(
       OperatorCaches memory,
       Instant now) {
     Optional<Integer> replicas = set.map(found -> found.getSpec().getReplicas());
-    Optional<Integer> maxUnavailable =
-        pieces.get(ManagedObject.DISRUPTION_BUDGET) instanceof PodDisruptionBudget budget
-            ? maxUnavailable(budget)
+    Optional<DisruptionBudget> budget =
+        pieces.get(ManagedObject.DISRUPTION_BUDGET) instanceof PodDisruptionBudget object
+            ? DisruptionBudget.of(object)
             : Optional.empty();
     String uid = cluster.getMetadata().getUid();
     var tls = ObservedTls.of(cluster, set, pods, memory, now);
@@ -171,7 +171,9 @@ public record KubernetesObjects(
         continue;
       }
       Supplier<HasMetadata> wanted =
-          () -> objects.build(managedObject, replicas.orElse(0), maxUnavailable.orElse(0));
+          () ->
+              objects.build(
+                  managedObject, replicas.orElse(0), budget.orElse(DisruptionBudget.NONE));
       Optional<String> difference =
           Optional.ofNullable(pieces.get(managedObject))
               .map(
@@ -207,7 +209,7 @@ public record KubernetesObjects(
     }
     return new ObservedWorkload(
         replicas,
-        maxUnavailable,
+        budget,
         notCreated,
         versions,
         wrong,
@@ -226,14 +228,9 @@ public record KubernetesObjects(
   }
 
   private static Optional<String> difference(HasMetadata wanted, HasMetadata found) {
-    return found instanceof PodDisruptionBudget budget && maxUnavailable(budget).isEmpty()
-        ? Optional.of("maxUnavailable is not a number")
+    return found instanceof PodDisruptionBudget budget && DisruptionBudget.of(budget).isEmpty()
+        ? Optional.of("minAvailable is not a number, or the selector names no pods")
         : Drift.between(wanted, found);
-  }
-
-  /** Empty if another writer has switched the budget to a percentage or {@code minAvailable}. */
-  private static Optional<Integer> maxUnavailable(PodDisruptionBudget budget) {
-    return Optional.ofNullable(budget.getSpec().getMaxUnavailable()).map(IntOrString::getIntVal);
   }
 
   /**

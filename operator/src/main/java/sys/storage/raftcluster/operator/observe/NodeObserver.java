@@ -39,9 +39,10 @@ public final class NodeObserver {
   public Observation observe(RecordedStatus recorded, KubernetesObjects objects)
       throws InterruptedException {
     AdminClients known = objects.workload().reach(nodes);
-    SortedMap<Integer, Future<LookupResult<NodeStatus>>> asked = ask(known, objects.pods());
+    SortedMap<Integer, Future<LookupResult<NodeStatus>>> asked =
+        ask(known, recorded, objects.pods());
     SortedMap<Integer, Future<LookupResult<NodeStatus>>> replicas =
-        ask(known, objects.readReplicas());
+        ask(known, recorded, objects.readReplicas());
     SortedMap<Integer, LookupResult<NodeStatus>> answers = await(asked);
     return new Observation(
         recorded,
@@ -61,11 +62,11 @@ public final class NodeObserver {
   }
 
   private SortedMap<Integer, Future<LookupResult<NodeStatus>>> ask(
-      AdminClients known, SortedMap<Integer, ObservedPod> pods) {
+      AdminClients known, RecordedStatus recorded, SortedMap<Integer, ObservedPod> pods) {
     var asked = new TreeMap<Integer, Future<LookupResult<NodeStatus>>>();
     pods.forEach(
         (ordinal, pod) -> {
-          var question = new FutureTask<>(() -> ask(known, pod));
+          var question = new FutureTask<>(() -> usable(recorded, pod, ask(known, pod)));
           threads.execute(question);
           asked.put(ordinal, question);
         });
@@ -90,10 +91,27 @@ public final class NodeObserver {
     }
   }
 
+  /**
+   * Discards the answer of a terminating pod, because no step may rely on that member. The process
+   * runs on if its kubelet hangs, so two answers still matter: that of a leader, and that of a
+   * former member, which must be fenced.
+   */
+  private static LookupResult<NodeStatus> usable(
+      RecordedStatus recorded, ObservedPod pod, LookupResult<NodeStatus> answer) {
+    boolean matters =
+        recorded.born()
+            && answer
+                .asOptional()
+                .filter(node -> node.state().equals(NodeStatus.ACTIVE))
+                .filter(node -> node.isLeader() || !node.clusterId().equals(recorded.clusterId()))
+                .isPresent();
+    return !pod.terminating() || matters
+        ? answer
+        : new LookupResult.Unreachable<>("its pod is terminating");
+  }
+
   private static LookupResult<NodeStatus> ask(AdminClients nodes, ObservedPod pod) {
-    if (pod.terminating()) {
-      return new LookupResult.Unreachable<>("its pod is terminating");
-    }
+
     if (pod.address().isEmpty()) {
       return new LookupResult.Unreachable<>(
           pod.problem().map(PodProblem::text).orElse("its pod has no address yet"));

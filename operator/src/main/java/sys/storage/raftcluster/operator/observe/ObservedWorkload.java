@@ -6,18 +6,19 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
  * The observed state of the objects that make up the cluster.
  *
  * @param replicas the StatefulSet's replica count; empty while there is no StatefulSet
- * @param maxUnavailable the value in the disruption budget; empty while there is no budget
+ * @param budget the disruption budget; empty while it is missing or has another form
  * @param notCreated the API server's message on why the StatefulSet's controller cannot create a
  *     pod or a claim
  * @param versions the {@code resourceVersion} of each object that exists
  * @param wrong the objects that are missing or differ from their desired state, each with the first
- *     difference; {@code replicas} and {@code maxUnavailable} are not compared
+ *     difference; {@code replicas} and {@code budget} are not compared
  * @param givenUp the objects that also differ, but whose repair is paused
  * @param taken foreign objects that occupy names that the cluster needs
  * @param unlabelled the pods that use the cluster's claims but have lost the label by which the
@@ -31,7 +32,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  */
 public record ObservedWorkload(
     Optional<Integer> replicas,
-    Optional<Integer> maxUnavailable,
+    Optional<DisruptionBudget> budget,
     Optional<String> notCreated,
     Map<ManagedObject, String> versions,
     Map<ManagedObject, String> wrong,
@@ -55,7 +56,7 @@ public record ObservedWorkload(
   /** Creates the workload of a cluster that is not a standby and does not use TLS. */
   public ObservedWorkload(
       Optional<Integer> replicas,
-      Optional<Integer> maxUnavailable,
+      Optional<DisruptionBudget> budget,
       Optional<String> notCreated,
       Map<ManagedObject, String> versions,
       Map<ManagedObject, String> wrong,
@@ -66,7 +67,7 @@ public record ObservedWorkload(
       AdminSecrets adminSecrets) {
     this(
         replicas,
-        maxUnavailable,
+        budget,
         notCreated,
         versions,
         wrong,

@@ -9,6 +9,7 @@ import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** The next action of the operator. */
@@ -60,7 +61,7 @@ public sealed interface Action {
   record RecordClusterId(Optional<UUID> adopted) implements Action {}
 
   /** Creates or repairs one object. */
-  record Apply(ManagedObject piece, int replicas, int maxUnavailable) implements Action {}
+  record Apply(ManagedObject piece, int replicas, DisruptionBudget budget) implements Action {}
 
   /**
    * Writes one of the TLS Secrets, or deletes it if it should not exist.
@@ -72,7 +73,7 @@ public sealed interface Action {
   record Scale(int from, int to) implements Action {}
 
   /** Sets the PodDisruptionBudget: how many pods may be evicted at once. */
-  record LimitDisruption(int maxUnavailable) implements Action {}
+  record LimitDisruption(DisruptionBudget budget) implements Action {}
 
   /**
    * @param uid the claim is deleted only if it still has this UID
@@ -166,6 +167,13 @@ public sealed interface Action {
    */
   record ForceNewCluster(Addressee node, UUID newClusterId, String survivor) implements Action {}
 
+  /**
+   * Makes a former member refuse clients. The member keeps its data.
+   *
+   * @param successor the cluster that has replaced the member's cluster
+   */
+  record Fence(Addressee node, MemberId member, UUID successor) implements Action {}
+
   record AddLearner(Addressee leader, MemberId member, boolean startsChange) implements Action {
     @Override
     public Optional<ReconfigStep> step() {
@@ -186,8 +194,8 @@ public sealed interface Action {
   }
 
   /**
-   * @param partOfChange false when leadership is transferred only to restart or replace the
-   *     leader's pod
+   * @param partOfChange false when leadership is transferred only because the leader's pod is about
+   *     to stop
    */
   record TransferLeader(
       Addressee leader, MemberId target, boolean partOfChange, boolean startsChange)

@@ -13,23 +13,34 @@ import java.util.Optional;
  *     removed such an annotation, the next apply would bring it back
  * @param forceNewCluster see {@link sys.storage.raftcluster.api.Annotations#FORCE_NEW_CLUSTER}
  * @param healing see {@link sys.storage.raftcluster.api.Annotations#HEALING}
+ * @param formerDisks see {@link sys.storage.raftcluster.api.Annotations#FORMER_DISKS}
+ * @param servingMember see {@link sys.storage.raftcluster.api.Annotations#SERVING_MEMBER}
  */
 public record AnnotationRequests(
     Optional<String> replaceMember,
     Optional<String> replacement,
     boolean declared,
     Optional<String> forceNewCluster,
-    Optional<String> healing) {
+    Optional<String> healing,
+    Optional<String> formerDisks,
+    Optional<String> servingMember) {
 
   public static final AnnotationRequests NONE =
       new AnnotationRequests(Optional.empty(), Optional.empty(), false, Optional.empty());
 
-  /** The requests of a cluster that is not being healed. */
+  /** The requests of a cluster that is not being healed and has no former members. */
   public AnnotationRequests(
       Optional<String> replaceMember,
       Optional<String> replacement,
       boolean declared,
       Optional<String> forceNewCluster) {
-    this(replaceMember, replacement, declared, forceNewCluster, Optional.empty());
+    this(
+        replaceMember,
+        replacement,
+        declared,
+        forceNewCluster,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -48,14 +48,7 @@ final class ChangePreconditions {
         situation.goesByLists()
             ? Configuration.of(next)
             : new Configuration(next, before.voters(), new TreeSet<>(), new TreeSet<>());
-    int allowed =
-        Math.min(QuorumArithmetic.maxUnavailable(before), QuorumArithmetic.maxUnavailable(after));
-    return situation
-        .seen()
-        .workload()
-        .maxUnavailable()
-        .filter(current -> current > allowed)
-        .map(_ -> new Action.LimitDisruption(allowed));
+    return Evictions.restrictFor(situation, after);
   }
 
   /**

@@ -13,7 +13,7 @@ final class Housekeeping {
   static Optional<Action> next(Situation situation) {
     return shrink(situation)
         .or(() -> deleteSurplusClaim(situation))
-        .or(() -> allowDisruption(situation))
+        .or(() -> Evictions.adjust(situation))
         .or(() -> restartOrGrow(situation));
   }
 
@@ -60,15 +60,5 @@ final class Housekeeping {
             claim ->
                 new Action.DeleteClaim(
                     claim.name(), claim.uid(), "its member was removed and its pod is gone"));
-  }
-
-  private static Optional<Action> allowDisruption(Situation situation) {
-    int allowed = QuorumArithmetic.maxUnavailable(situation.configuration());
-    return situation
-        .seen()
-        .workload()
-        .maxUnavailable()
-        .filter(current -> current != allowed)
-        .map(_ -> new Action.LimitDisruption(allowed));
   }
 }

@@ -183,6 +183,7 @@ final class MemberReplacement {
         .node(ordinal)
         .filter(node -> node.member().id().equals(member))
         .flatMap(_ -> Optional.ofNullable(situation.seen().pods().get(ordinal)))
+        .filter(pod -> !pod.terminating())
         .map(pod -> MemberPodLifecycle.giveUp(pod, "its claim is gone"));
   }
 

@@ -10,6 +10,7 @@ import sys.storage.raftcluster.operator.observe.LookupResult;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -20,6 +21,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *       garbage-collect a claim.
  *   <li>Objects of a former resource with this name still exist: wait.
  *   <li>An object that belongs to someone else has a name that the cluster needs: wait.
+ *   <li>The disruption budget allows too many evictions: {@link Evictions}.
  *   <li>The cluster is to become a standby or a primary, or a member has the wrong endpoints or
  *       credentials for the primary: {@link StandbyTransition}.
  *   <li>A certificate is missing or about to expire, or the members are ready for the next TLS
@@ -36,6 +38,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *       Hibernation}).
  *   <li>There is no leader: wait. The exceptions are {@link UnsafeVoterListChange} and a requested
  *       {@link QuorumLossRecovery}, which also applies to copied disks.
+ *   <li>A recovery has left members behind: keep clients away from them ({@link FormerMembers}).
  *   <li>The configuration is joint: finish the change ({@link MembershipChange#finish}).
  *   <li>A member is to be replaced: delete its disk ({@link MemberReplacement}).
  *   <li>Recovery has created a new cluster: delete the former cluster's disks ({@link
@@ -44,6 +47,7 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  *   <li>There are too few or too many members: {@link MembershipChange#next}.
  *   <li>There are too few or too many read replicas: {@link ReadReplicas}.
  *   <li>Objects are surplus or outdated: {@link Housekeeping}.
+ *   <li>The leader's pod may stop soon: {@link LeaderEvacuation}.
  *   <li>A member's pod is terminating: wait.
  *   <li>The members are not yet ready for TLS, or for plain text: wait.
  *   <li>A standby has no copy of the data yet, or is being promoted: wait.
@@ -69,6 +73,7 @@ public final class Planner {
     }
     return formerObjects(seen)
         .or(() -> namesTaken(seen))
+        .or(() -> Evictions.restrict(desired, seen, now))
         .or(() -> StandbyTransition.next(desired, seen))
         .or(() -> TlsMaintenance.next(seen))
         .or(() -> objects(desired, seen))
@@ -94,6 +99,8 @@ public final class Planner {
 
   private static Action led(Situation situation) {
     return identity(situation)
+        .or(() -> QuorumLossRecovery.overtaken(situation))
+        .or(() -> FormerMembers.next(situation))
         .or(() -> MembershipChange.finish(situation))
         .or(() -> Hibernation.plan(situation))
         .orElseGet(() -> change(situation));
@@ -105,13 +112,15 @@ public final class Planner {
    */
   private static Action change(Situation situation) {
     Optional<Action> ordered =
-        QuorumLossRecovery.led(situation).or(() -> MemberReplacement.next(situation));
+        QuorumLossRecovery.led(situation)
+            .or(() -> MemberReplacement.next(situation))
+            .or(() -> QuorumLossRecovery.retained(situation));
     if (ordered.filter(Planner::acts).isPresent()) {
       return ordered.get();
     }
     Optional<Action> change = Healing.rescue(situation).or(() -> MembershipChange.next(situation));
     if (change.filter(Planner::acts).isPresent()) {
-      return change.get();
+      return whileCatchingUp(situation, change.get()).orElse(change.get());
     }
     Optional<Action> replicas = ReadReplicas.next(situation);
     if (replicas.isPresent()) {
@@ -120,6 +129,10 @@ public final class Planner {
     Optional<Action> tidying = Housekeeping.next(situation);
     if (tidying.filter(Planner::acts).isPresent()) {
       return tidying.get();
+    }
+    Optional<Action> evacuation = LeaderEvacuation.next(situation);
+    if (evacuation.isPresent()) {
+      return evacuation.get();
     }
     Action rest =
         tidying
@@ -130,6 +143,13 @@ public final class Planner {
             .or(() -> Healing.rebalance(situation))
             .orElseGet(Action.Settled::new);
     return ordered.map(hold -> inPlaceOf(rest, hold)).orElse(rest);
+  }
+
+  /** A learner may take minutes to catch up, and a drain should not have to wait for that. */
+  private static Optional<Action> whileCatchingUp(Situation situation, Action change) {
+    return change instanceof Action.CatchUp && situation.anyCatchingUp()
+        ? Evictions.adjust(situation).or(() -> LeaderEvacuation.next(situation))
+        : Optional.empty();
   }
 
   /**
@@ -203,11 +223,13 @@ public final class Planner {
     ObservedWorkload workload = seen.workload();
     for (ManagedObject managedObject : ManagedObject.values()) {
       if (workload.wrong().containsKey(managedObject)) {
-        return Optional.of(
-            new Action.Apply(
-                managedObject,
-                workload.replicas().orElse(desired.replicas()),
-                workload.maxUnavailable().orElse(0)));
+        int replicas = workload.replicas().orElse(desired.replicas());
+        // A new budget allows no eviction until a leader reports the voters.
+        DisruptionBudget budget =
+            workload
+                .budget()
+                .orElseGet(() -> DisruptionBudget.ofFirst(desired.names(), replicas, 0));
+        return Optional.of(new Action.Apply(managedObject, replicas, budget));
       }
     }
     return Optional.empty();

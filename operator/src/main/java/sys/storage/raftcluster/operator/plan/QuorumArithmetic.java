@@ -80,10 +80,8 @@ public final class QuorumArithmetic {
    * How many pods may be evicted at once: {@code min over the active configurations of
    * floor((voters - 1) / 2)}.
    *
-   * <p>The disruption budget does not use {@code minAvailable}, because learners would count as
-   * available. That setting also fails during a joint configuration. For example, in a change from
-   * {0,1,2} to {0..4}, the pods 0, 3 and 4 would satisfy a minimum of three, although the old
-   * voters have lost their majority.
+   * <p>Each unnoticed voter reduces the result by one. Such a voter is unavailable, but its pod is
+   * ready.
    *
    * <p>Each voter that is being swapped for a new member in the same pod reduces the result by one.
    * The old configuration has already lost that voter, but Kubernetes cannot tell, because the pod
@@ -93,26 +91,29 @@ public final class QuorumArithmetic {
    * eviction is therefore allowed unless the configuration is joint. Writes pause until the pod is
    * back, and its disk is kept.
    */
-  public static int maxUnavailable(Configuration configuration) {
+  public static int maxUnavailable(Configuration configuration, Set<MemberId> unnoticed) {
     if (!configuration.isJoint() && configuration.voters().size() <= FEW) {
-      return 1;
+      return unnoticed.isEmpty() ? 1 : 0;
     }
     return active(configuration)
-        .mapToInt(voters -> maxUnavailable(voters.size()) - succeeded(configuration, voters))
+        .mapToInt(
+            voters ->
+                maxUnavailable(voters.size())
+                    - (int)
+                        voters.stream()
+                            .filter(
+                                voter ->
+                                    unnoticed.contains(voter) || succeeded(configuration, voter))
+                            .count())
         .map(allowed -> Math.max(0, allowed))
         .min()
         .orElse(0);
   }
 
-  private static int succeeded(Configuration configuration, Set<MemberId> voters) {
-    return (int)
-        voters.stream()
-            .filter(voter -> !configuration.voters().contains(voter))
-            .filter(
-                voter ->
-                    configuration.voters().stream()
-                        .anyMatch(successor -> successor.name().equals(voter.name())))
-            .count();
+  private static boolean succeeded(Configuration configuration, MemberId voter) {
+    return !configuration.voters().contains(voter)
+        && configuration.voters().stream()
+            .anyMatch(successor -> successor.name().equals(voter.name()));
   }
 
   public static int maxUnavailable(int voters) {

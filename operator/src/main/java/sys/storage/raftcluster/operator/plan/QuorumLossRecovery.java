@@ -15,6 +15,7 @@ import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
  * Recovers from the permanent loss of a majority. One member, the survivor, becomes the only voter
@@ -25,9 +26,11 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  *
  * <ol>
  *   <li>Record in the annotation which disk the survivor has and which claims to delete later.
+ *   <li>Route clients only to the survivor ({@link FormerMembers}).
  *   <li>Tell the survivor to create the new cluster.
  *   <li>Write the new cluster id into the status.
- *   <li>Once the new cluster has a leader, delete those claims and then the annotation.
+ *   <li>Once the new cluster has a leader, delete those claims.
+ *   <li>Once the new cluster has all its voters, remove the annotation.
  * </ol>
  *
  * <p>The new cluster id is derived from the request, so each step can be repeated.
@@ -110,6 +113,11 @@ public final class QuorumLossRecovery {
                       ? RETAINED
                       : "the claims of all other members are deleted afterwards"));
     }
+    Optional<Action> exclusion =
+        FormerMembers.exclude(desired, seen, id.name()).or(() -> serviceNotWritten(desired, seen));
+    if (exclusion.isPresent()) {
+      return exclusion.get();
+    }
     return new Action.ForceNewCluster(
         new Action.Addressee(
             id.name(),
@@ -163,6 +171,15 @@ public final class QuorumLossRecovery {
                         .formatted(alive)))
         .or(() -> outOfReach(seen, request))
         .or(() -> otherThatWentOn(seen, request));
+  }
+
+  private static Optional<Action> serviceNotWritten(DesiredState desired, Observation seen) {
+    return Optional.ofNullable(seen.workload().givenUp().get(ManagedObject.CLIENT_SERVICE))
+        .flatMap(
+            pause ->
+                refused(
+                    "Service %s must exclude the former members first, but the operator cannot change it (%s): stop whatever refuses or reverts the change; the operator retries every minute"
+                        .formatted(desired.names().clientService(), pause.why())));
   }
 
   private static Optional<Action> survivorObjection(
@@ -277,7 +294,34 @@ public final class QuorumLossRecovery {
 
   // ---- When there is a leader again -----------------------------------------------------------
 
-  /** Deletes the remaining claims of the former cluster, and then removes the annotation. */
+  /**
+   * Handles an old majority that returns before the status has the new cluster id. If the survivor
+   * has created the new cluster, the recovery continues, because the Service's clients may already
+   * have written there.
+   */
+  static Optional<Action> overtaken(Situation situation) {
+    AnnotationRequests requests = situation.desired().requests();
+    return requests
+        .forceNewCluster()
+        .flatMap(RecoveryRequest::parse)
+        .filter(request -> request.clusterId().equals(situation.clusterId()))
+        .filter(request -> requests.servingMember().equals(Optional.of(request.member())))
+        .flatMap(request -> overtaken(situation, request));
+  }
+
+  private static Optional<Action> overtaken(Situation situation, RecoveryRequest request) {
+    Optional<NodeStatus> survivor = node(situation.desired(), situation.seen(), request);
+    if (survivor.isEmpty()) {
+      return refused(
+          "the old cluster has a leader again, but %1$s does not answer and may have created the new cluster: wait for %1$s, or remove the annotation to route clients to the old cluster"
+              .formatted(request.member()));
+    }
+    return survivor
+        .filter(node -> wentOn(node, request.clusterId()))
+        .map(node -> new Action.RecordClusterId(node.clusterId()));
+  }
+
+  /** Deletes the former cluster's claims, and removes the annotation once all voters are back. */
   static Optional<Action> led(Situation situation) {
     return situation
         .desired()
@@ -305,7 +349,8 @@ public final class QuorumLossRecovery {
             : request.binding().orElseThrow().claimUids();
     boolean any = false;
     for (ObservedClaim claim : situation.seen().claims().values()) {
-      if (former.contains(claim.uid())) {
+      if (former.contains(claim.uid())
+          || (claim.terminating() && inTheWay(situation).contains(claim))) {
         any = true;
         Optional<Action> next =
             MemberReplacement.giveUp(situation, claim, "it belongs to the former cluster");
@@ -314,7 +359,7 @@ public final class QuorumLossRecovery {
         }
       }
     }
-    return any
+    return any || !hasAllVoters(situation)
         ? Optional.empty()
         : Optional.of(
             new Action.Annotate(
@@ -324,14 +369,48 @@ public final class QuorumLossRecovery {
                 recovered(situation, request)));
   }
 
+  private static boolean hasAllVoters(Situation situation) {
+    return situation.desiredOrdinals().stream().allMatch(MemberJoinState.Voting.class::isInstance);
+  }
+
   private static String recovered(Situation situation, RecoveryRequest request) {
-    return "the new cluster %s continues from the data of %s; %s"
+    return "the new cluster %s continues from the data of %s, and has the voters %s"
         .formatted(
             situation.clusterId(),
             request.member(),
-            situation.desired().retainStorage()
-                ? RETAINED
-                : "no members or claims of Raft cluster %s remain".formatted(request.clusterId()));
+            Situation.names(situation.configuration().voters()));
+  }
+
+  /** Asks the user to delete the retained claims that keep the new cluster from growing. */
+  static Optional<Action> retained(Situation situation) {
+    List<String> claims =
+        inTheWay(situation).stream()
+            .filter(claim -> !claim.terminating())
+            .map(ObservedClaim::name)
+            .toList();
+    return loss(situation)
+        .filter(_ -> situation.desired().retainStorage() && !claims.isEmpty())
+        .map(
+            loss ->
+                Action.Hold.asBefore(
+                    HoldReason.FOREIGN_DATA,
+                    "%s. The former members get no client traffic, and retainStorage keeps their disks: delete the claims %s so that new members can join"
+                        .formatted(loss, String.join(", ", claims))));
+  }
+
+  /** The former members' claims at the ordinals that the new cluster needs. */
+  private static List<ObservedClaim> inTheWay(Situation situation) {
+    List<Integer> blocked =
+        situation.desiredOrdinals().stream()
+            .filter(
+                state ->
+                    state instanceof MemberJoinState.Absent
+                        || state instanceof MemberJoinState.Foreign)
+            .map(MemberJoinState::ordinal)
+            .toList();
+    return FormerMembers.claims(situation)
+        .filter(claim -> blocked.contains(claim.ordinal()))
+        .toList();
   }
 
   /**

@@ -87,9 +87,15 @@ public final class Situation {
 
   /** The leader as the addressee of a call. */
   Action.Addressee addressee() {
-    MemberId id = leader.member().id();
+    return addressee(leader);
+  }
+
+  /** A member of any cluster as the addressee of a call. */
+  Action.Addressee addressee(NodeStatus node) {
+    MemberId id = node.member().id();
     String address = seen.podOf(id).flatMap(ObservedPod::address).orElse("");
-    return new Action.Addressee(id.name(), address, clusterId, leader.configuration().index());
+    return new Action.Addressee(
+        id.name(), address, node.clusterId().orElseThrow(), node.configuration().index());
   }
 
   /** The active voters: the leader and the voters that it hears from. */
@@ -153,7 +159,7 @@ public final class Situation {
 
   /**
    * Returns the best next leader among the candidates: the active, caught-up voter with the longest
-   * log.
+   * log. A voter that {@linkplain #staysInPlace stays in place} is preferred.
    */
   Optional<MemberId> heir(Collection<MemberId> candidates) {
     return leader.peers().stream()
@@ -161,9 +167,23 @@ public final class Situation {
         .filter(peer -> configuration.voters().contains(peer.member().id()))
         .filter(peer -> candidates.contains(peer.member().id()))
         .max(
-            Comparator.comparingLong(Peer::matchIndex)
+            Comparator.comparing((Peer peer) -> staysInPlace(peer.member().id()))
+                .thenComparingLong(Peer::matchIndex)
                 .thenComparing(peer -> peer.member().id(), Comparator.reverseOrder()))
         .map(peer -> peer.member().id());
+  }
+
+  /**
+   * Whether the member's pod is not terminating, and its Kubernetes node is not cordoned or lost.
+   */
+  boolean staysInPlace(MemberId member) {
+    return seen.podOf(member).filter(pod -> !pod.terminating()).isPresent()
+        && !seen.topology().isOnLeavingNode(member.name());
+  }
+
+  /** Whether a future voter is still receiving the log. */
+  boolean anyCatchingUp() {
+    return ordinalStates.stream().anyMatch(MemberJoinState.CatchingUp.class::isInstance);
   }
 
   /** Whether the cluster is still growing from its first voter. That growth is not rate-limited. */
@@ -222,7 +242,8 @@ public final class Situation {
   private MemberJoinState ordinalState(int ordinal) {
     String name = desired.names().pod(ordinal);
     Optional<NodeStatus> answer = seen.node(ordinal);
-    if (answer.isEmpty()) {
+    ObservedPod pod = seen.pods().get(ordinal);
+    if (answer.isEmpty() || (pod != null && pod.terminating())) {
       return silent(ordinal, name);
     }
     NodeStatus node = answer.get();

@@ -7,6 +7,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** Describes actions. The log, events and conditions all use the same wording. */
@@ -35,6 +36,7 @@ public final class ActionDescriptions {
       case Action.Bootstrap _ -> "Bootstrapped";
       case Action.Restore _ -> "Restoring";
       case Action.ForceNewCluster _ -> "NewClusterForced";
+      case Action.Fence _ -> "MemberFenced";
       case Action.AddLearner _ -> "AddLearner";
       case Action.AddReadReplica _ -> "AddReadReplica";
       case Action.RemoveLearner _ -> "RemoveLearner";
@@ -57,13 +59,14 @@ public final class ActionDescriptions {
       case Action.Settled _ -> "the cluster matches the spec";
       case Action.Hold(var _, String text, var _) -> text;
       case Action.RecordClusterId _ -> "record the ID of the Raft cluster";
-      case Action.Apply(ManagedObject managedObject, int _, int _) ->
+      case Action.Apply(ManagedObject managedObject, int _, var _) ->
           "create or repair the " + kind(managedObject);
       case Action.KeepCertificates(TlsSecret secret, TlsStage stage) -> text(secret, stage);
       case Action.Scale(int from, int to) ->
           "scale the StatefulSet from %d to %d pods".formatted(from, to);
-      case Action.LimitDisruption(int maxUnavailable) ->
-          "allow %d pods to be evicted at a time".formatted(maxUnavailable);
+      case Action.LimitDisruption(DisruptionBudget budget) ->
+          "allow evictions that leave %d of the pods %s ready"
+              .formatted(budget.minAvailable(), String.join(", ", budget.pods()));
       case Action.DeleteClaim(String claim, String _, String why) ->
           "delete claim %s: %s".formatted(claim, why);
       case Action.ReleaseVolume(String claim, String _, String volume, String why) ->
@@ -89,6 +92,9 @@ public final class ActionDescriptions {
           ("create Raft cluster %s from %s: acknowledged writes that this member does not have"
                   + " are lost")
               .formatted(newClusterId, survivor);
+      case Action.Fence(Action.Addressee node, var _, var _) ->
+          "make %s refuse clients, because it belongs to the former Raft cluster %s"
+              .formatted(node.pod(), node.clusterId());
       case Action.AddLearner(var _, MemberId member, boolean _) ->
           "add %s as a learner".formatted(member.name());
       case Action.AddReadReplica(var _, MemberId member) ->
@@ -102,8 +108,8 @@ public final class ActionDescriptions {
               MemberId target,
               boolean part,
               boolean _) ->
-          "transfer leadership from %s, which is about to %s, to %s"
-              .formatted(leader.pod(), part ? "leave" : "restart", target.name());
+          "transfer leadership from %s, which %s, to %s"
+              .formatted(leader.pod(), part ? "is about to leave" : "may stop soon", target.name());
       case Action.EnterJoint(var _, var voters, boolean _) ->
           "enter the joint configuration with the new voters %s".formatted(names(voters));
       case Action.UnsafePeers(Action.Addressee node, var voters, boolean _) ->

@@ -122,7 +122,7 @@ public final class ClusterEvents {
           Optional.of(
               ClusterEvent.normal(
                   ActionDescriptions.reason(it.action()), ActionDescriptions.text(it.action())));
-      case Action.ForceNewCluster _ ->
+      case Action.ForceNewCluster _, Action.Fence _ ->
           Optional.of(
               ClusterEvent.warning(
                   ActionDescriptions.reason(it.action()), ActionDescriptions.text(it.action())));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedReplica;
@@ -113,8 +114,7 @@ final class HealthDiagnosis {
   private static Optional<Trouble> held(ReportInputs it) {
     return it.action() instanceof Action.Hold(var reason, String text, var _)
             && reason.needsPerson()
-        ? Optional.of(
-            new Trouble(reason.text(), pods(it).map(pod -> text + "; " + pod.text()).orElse(text)))
+        ? Optional.of(new Trouble(reason.text(), withPodProblem(it, text)))
         : Optional.empty();
   }
 
@@ -159,7 +159,7 @@ final class HealthDiagnosis {
   private static Optional<Map.Entry<String, String>> refusedNow(ReportInputs it) {
     return it.outcome() instanceof Outcome.Failed(String _, String why)
         ? switch (it.action()) {
-          case Action.Apply(ManagedObject managedObject, int _, int _) ->
+          case Action.Apply(ManagedObject managedObject, int _, var _) ->
               Optional.of(Map.entry(ActionDescriptions.kind(managedObject), why));
           case Action.KeepCertificates(TlsSecret secret, TlsStage _) ->
               Optional.of(Map.entry(ActionDescriptions.kind(secret), why));
@@ -218,7 +218,11 @@ final class HealthDiagnosis {
   private static Optional<Trouble> forced(ReportInputs it) {
     return it.situation()
         .flatMap(QuorumLossRecovery::loss)
-        .map(text -> new Trouble("NewClusterForced", text));
+        .map(text -> new Trouble("NewClusterForced", withPodProblem(it, text)));
+  }
+
+  private static String withPodProblem(ReportInputs it, String text) {
+    return pods(it).map(pod -> text + "; " + pod.text()).orElse(text);
   }
 
   private static Optional<Trouble> stranded(ReportInputs it, Situation situation) {
@@ -236,6 +240,13 @@ final class HealthDiagnosis {
 
   private static Optional<Trouble> pods(ReportInputs it) {
     return it.seen().pods().values().stream()
+        // A member exits once when it is fenced, which is not a failure.
+        .filter(
+            pod ->
+                it.seen()
+                    .node(pod.ordinal())
+                    .filter(node -> node.state().equals(NodeStatus.FENCED))
+                    .isEmpty())
         .map(ObservedPod::problem)
         .flatMap(Optional::stream)
         .findFirst()

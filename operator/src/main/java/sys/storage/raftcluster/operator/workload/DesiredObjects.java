@@ -23,8 +23,8 @@ import sys.storage.raftcluster.api.RaftCluster;
 public final class DesiredObjects {
 
   /**
-   * Annotation with the digest of the desired object, computed without the replica count and {@code
-   * maxUnavailable}.
+   * Annotation with the digest of the desired object, computed without the replica count and the
+   * {@link DisruptionBudget}.
    */
   public static final String DIGEST = "storage.sys/digest";
 
@@ -66,9 +66,9 @@ public final class DesiredObjects {
   }
 
   /** The object as it should be, with its digest. */
-  public HasMetadata build(ManagedObject managedObject, int replicas, int maxUnavailable) {
-    HasMetadata object = plain(managedObject, replicas, maxUnavailable);
-    String digest = Digest.of(plain(managedObject, 0, 0));
+  public HasMetadata build(ManagedObject managedObject, int replicas, DisruptionBudget budget) {
+    HasMetadata object = plain(managedObject, replicas, budget);
+    String digest = Digest.of(plain(managedObject, 0, DisruptionBudget.NONE));
     // Sorted, because the written object is compared as text.
     var annotations = new TreeMap<>(cluster.getSpec().annotations());
     annotations.put(DIGEST, digest);
@@ -90,7 +90,7 @@ public final class DesiredObjects {
    * @param found the existing Secret, whose values are kept because the members already use them
    */
   public Secret adminSecret(Optional<Secret> found, Instant now) {
-    var secret = (Secret) build(ManagedObject.ADMIN_SECRET, 0, 0);
+    var secret = (Secret) build(ManagedObject.ADMIN_SECRET, 0, DisruptionBudget.NONE);
     AdminSecretContents.fill(secret, cluster, found, now);
     return secret;
   }
@@ -108,12 +108,12 @@ public final class DesiredObjects {
     return new SecretBuilder().withMetadata(metadata(name)).withType("Opaque").build();
   }
 
-  private HasMetadata plain(ManagedObject managedObject, int replicas, int maxUnavailable) {
+  private HasMetadata plain(ManagedObject managedObject, int replicas, DisruptionBudget budget) {
     return switch (managedObject) {
       case ADMIN_SECRET -> plain(names.adminSecret());
       case PEER_SERVICE -> peerService();
       case CLIENT_SERVICE -> serviceForClients(names.clientService(), Labels.voters(cluster));
-      case DISRUPTION_BUDGET -> disruptionBudget(maxUnavailable);
+      case DISRUPTION_BUDGET -> disruptionBudget(budget);
       case STATEFUL_SET ->
           StatefulSets.build(
               cluster, names, metadata(names.cluster()), replicas, existing, rolled());
@@ -145,7 +145,7 @@ public final class DesiredObjects {
         .withMetadata(metadata(name))
         .withNewSpec()
         .withType("ClusterIP")
-        .withSelector(selector)
+        .withSelector(Labels.servingMember(cluster).orElse(selector))
         .withPublishNotReadyAddresses(false)
         .withSessionAffinity("None")
         .withPorts(port("client", Ports.CLIENT), etcdPort())
@@ -153,15 +153,10 @@ public final class DesiredObjects {
         .build();
   }
 
-  private HasMetadata disruptionBudget(int maxUnavailable) {
+  private HasMetadata disruptionBudget(DisruptionBudget budget) {
     return new PodDisruptionBudgetBuilder()
         .withMetadata(metadata(names.cluster()))
-        .withNewSpec()
-        .withMaxUnavailable(new IntOrString(maxUnavailable))
-        .withNewSelector()
-        .withMatchLabels(Labels.voters(cluster))
-        .endSelector()
-        .endSpec()
+        .withSpec(budget.spec(names))
         .build();
   }
 

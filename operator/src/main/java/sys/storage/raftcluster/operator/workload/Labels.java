@@ -5,7 +5,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.RaftCluster;
 
 /** Labels of everything that belongs to a cluster. */
@@ -26,6 +28,9 @@ public final class Labels {
    */
   static final String TLS = "storage.sys/tls";
 
+  /** The label in which the StatefulSet controller repeats the name of each pod. */
+  public static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
   static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
   private Labels() {}
@@ -42,6 +47,17 @@ public final class Labels {
     String name = cluster.getMetadata().getName();
     // Without read replicas, the selector stays the same as in earlier releases.
     return cluster.getSpec().readReplicas() == 0 ? selector(name) : instance(name, name);
+  }
+
+  /**
+   * The selector for the {@linkplain Annotations#SERVING_MEMBER only pod that may serve}, if any.
+   */
+  public static Optional<Map<String, String>> servingMember(RaftCluster cluster) {
+    var names = new Names(cluster.getMetadata().getName());
+    return Optional.ofNullable(cluster.getMetadata().getAnnotations())
+        .map(annotations -> annotations.get(Annotations.SERVING_MEMBER))
+        .filter(pod -> names.ordinal(pod).isPresent())
+        .map(pod -> new TreeMap<>(Map.of(CLUSTER, names.cluster(), POD_NAME, pod)));
   }
 
   /** The selector for a cluster's read replicas. */

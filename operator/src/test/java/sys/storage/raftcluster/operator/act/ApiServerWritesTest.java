@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.harness.model.Specs;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -92,7 +93,7 @@ class ApiServerWritesTest {
       body =
           JSON.asJson(
               new DesiredObjects(cluster, Optional.empty())
-                  .build(ManagedObject.STATEFUL_SET, 3, 0));
+                  .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE));
     }
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().add("Content-Type", "application/json");
@@ -104,7 +105,8 @@ class ApiServerWritesTest {
 
   @Test
   void aWriteNamesTheVersionThatWasRead() {
-    writes.apply(cluster, ManagedObject.STATEFUL_SET, 5, 0, Optional.of("1234"));
+    writes.apply(
+        cluster, ManagedObject.STATEFUL_SET, 5, DisruptionBudget.NONE, Optional.of("1234"));
     assertThat(patches).hasSize(1);
     StatefulSet sent = JSON.unmarshal(patches.getFirst(), StatefulSet.class);
     assertThat(sent.getMetadata().getResourceVersion()).isEqualTo("1234");
@@ -117,7 +119,14 @@ class ApiServerWritesTest {
   @Test
   void aStatefulSetThatExistsIsNotCreatedAgain() {
     assertThatExceptionOfType(KubernetesClientException.class)
-        .isThrownBy(() -> writes.apply(cluster, ManagedObject.STATEFUL_SET, 3, 0, Optional.empty()))
+        .isThrownBy(
+            () ->
+                writes.apply(
+                    cluster,
+                    ManagedObject.STATEFUL_SET,
+                    3,
+                    DisruptionBudget.NONE,
+                    Optional.empty()))
         .withMessageContaining("created");
     assertThat(patches).isEmpty();
   }

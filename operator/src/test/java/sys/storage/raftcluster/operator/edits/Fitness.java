@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import sys.storage.harness.kubernetes.api.ResourceApi;
 import sys.storage.harness.kubernetes.json.Json;
+import sys.storage.harness.kubernetes.json.LabelSelector;
 import sys.storage.harness.kubernetes.json.Meta;
 import sys.storage.harness.kubernetes.resource.ResourceType;
 
@@ -88,9 +89,10 @@ final class Fitness {
     JsonNode spec =
         api.find(type, "default", "demo").map(it -> it.path("spec")).orElseGet(Json::object);
     int wanted = Math.max(1, (pods.size() - 1) / 2);
-    return spec.path("maxUnavailable").asInt(-1) == wanted
-            && selects(Json.at(spec, "selector", "matchLabels"), pods)
-            && Json.at(spec, "selector", "matchExpressions").isEmpty()
+    LabelSelector selector = LabelSelector.of(spec.path("selector"));
+    return spec.path("minAvailable").asInt(-1) == pods.size() - wanted
+            && !selector.requirements().isEmpty()
+            && pods.stream().map(Meta::labels).allMatch(selector)
         ? Optional.empty()
         : Optional.of("the budget is " + spec);
   }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.report.PassResult;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** Each metric that alerts and dashboards ask for is one that the operator has. */
@@ -27,7 +28,7 @@ class OperatorMetricsTest {
     var metrics = new OperatorMetrics();
     metrics.record(
         new PassResult(
-            new Action.Apply(ManagedObject.STATEFUL_SET, 3, 1),
+            new Action.Apply(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE),
             new Outcome.Failed("KubernetesRefuses", "forbidden"),
             Duration.ZERO),
         1_000);

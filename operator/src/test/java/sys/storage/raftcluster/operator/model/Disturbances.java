@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.model;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import sys.storage.raft.client.Answer;
@@ -73,10 +74,18 @@ final class Disturbances {
     if (pod == null || world.claim(ordinal).terminating) {
       return;
     }
-    int wanted = world.pieces.replicas();
-    long ready = world.pods.keySet().stream().filter(this::isReady).count();
+    List<String> ready =
+        world.pods.keySet().stream().filter(this::isReady).map(world.names::pod).toList();
     boolean allowed =
-        world.maxUnavailable().map(limit -> limit - (wanted - ready) > 0).orElse(true);
+        world
+            .pieces
+            .budget()
+            .filter(budget -> budget.pods().contains(world.names.pod(ordinal)))
+            .map(
+                budget ->
+                    ready.stream().filter(name -> budget.pods().contains(name)).count()
+                        > budget.minAvailable())
+            .orElse(true);
     if (isReady(ordinal) && !allowed) {
       world.met(Rare.EVICTION_REFUSED);
       return;

@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.model;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** The StatefulSet, the budget and the services, as the API server keeps them. */
@@ -19,7 +20,7 @@ final class FakePieces {
 
   private final Map<ManagedObject, String> versions = new EnumMap<>(ManagedObject.class);
   private Optional<Integer> replicas = Optional.empty();
-  private Optional<Integer> maxUnavailable = Optional.empty();
+  private Optional<DisruptionBudget> budget = Optional.empty();
   private long appliedGeneration;
   private int version;
 
@@ -32,8 +33,8 @@ final class FakePieces {
     return replicas.orElse(0);
   }
 
-  Optional<Integer> maxUnavailable() {
-    return maxUnavailable;
+  Optional<DisruptionBudget> budget() {
+    return budget;
   }
 
   /** Empty when there is no such piece yet. */
@@ -45,8 +46,8 @@ final class FakePieces {
     changed(service);
   }
 
-  void budgetIsWritten(int wantedUnavailable) {
-    maxUnavailable = Optional.of(wantedUnavailable);
+  void budgetIsWritten(DisruptionBudget wantedBudget) {
+    budget = Optional.of(wantedBudget);
     changed(ManagedObject.DISRUPTION_BUDGET);
   }
 

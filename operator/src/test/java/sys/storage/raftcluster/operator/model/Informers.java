@@ -66,7 +66,7 @@ final class Informers {
         wrong.put(managedObject, "missing");
       }
     }
-    if (world.pieces.maxUnavailable().isPresent()) {
+    if (world.pieces.budget().isPresent()) {
       wrong.remove(ManagedObject.DISRUPTION_BUDGET);
     }
     if (facts.appliedGeneration() != world.resource.generation()) {
@@ -81,7 +81,7 @@ final class Informers {
         .ifPresent(current -> versions.put(ManagedObject.DISRUPTION_BUDGET, current));
     return new ObservedWorkload(
         facts.replicas(),
-        world.pieces.maxUnavailable(),
+        world.pieces.budget(),
         Optional.empty(),
         versions,
         wrong,

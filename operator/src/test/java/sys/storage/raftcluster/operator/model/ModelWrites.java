@@ -9,6 +9,7 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** What the operator writes, with the rules that it must keep. */
@@ -61,7 +62,7 @@ public final class ModelWrites implements KubernetesWrites {
       RaftCluster owner,
       ManagedObject managedObject,
       int wantedReplicas,
-      int wantedUnavailable,
+      DisruptionBudget wantedBudget,
       Optional<String> read) {
     world.rules.pausedIsLeftAlone("apply " + managedObject);
     requireCurrent(read, world.pieces.version(managedObject));
@@ -70,7 +71,7 @@ public final class ModelWrites implements KubernetesWrites {
       case ADMIN_SECRET, PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE, READ_REPLICAS ->
           world.pieces.serviceIsWritten(managedObject);
       case DISRUPTION_BUDGET -> {
-        world.pieces.budgetIsWritten(wantedUnavailable);
+        world.pieces.budgetIsWritten(wantedBudget);
         world.rules.budgetIsWritten();
       }
       case STATEFUL_SET -> {

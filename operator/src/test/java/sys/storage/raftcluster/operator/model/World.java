@@ -18,6 +18,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /** Kubernetes and Raft together: one cluster named demo. */
@@ -207,8 +208,9 @@ public final class World {
 
   /** How many pods the disruption controller lets be evicted now. */
   public int allowedEvictions() {
-    int wantedHealthy = pieces.replicas() - maxUnavailable().orElse(0);
-    return Math.max(0, readyPods().size() - wantedHealthy);
+    DisruptionBudget budget = pieces.budget().orElseThrow();
+    long ready = readyPods().stream().filter(name -> budget.pods().contains(name)).count();
+    return Math.max(0, (int) ready - budget.minAvailable());
   }
 
   /** Who votes, with the disk: no two disks have the same text. */
@@ -364,7 +366,7 @@ public final class World {
   }
 
   public Optional<Integer> maxUnavailable() {
-    return pieces.maxUnavailable();
+    return pieces.budget().map(DisruptionBudget::maxUnavailable);
   }
 
   public String leader() {

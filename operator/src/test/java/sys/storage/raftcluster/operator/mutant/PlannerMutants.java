@@ -106,9 +106,7 @@ final class PlannerMutants {
             "the budget counts pods in place of voters",
             "Learners would pay for voters.",
             killedBy("BudgetIsRight", "SettledIsAsSpecified"),
-            in(
-                "plan.Housekeeping",
-                new CallReplaced("allowDisruption", "maxUnavailable#1", "halfOfThePods"))),
+            in("plan.Evictions", new CallReplaced("wanted", "maxUnavailable#1", "halfOfThePods"))),
         mutant(
             "the budget is not lowered before a joint configuration",
             "The smaller half loses its majority to a drain.",
@@ -118,7 +116,7 @@ final class PlannerMutants {
             "the budget forgets the voter that is being replaced",
             "Its successor's pod is ready, so that Kubernetes sees nothing missing.",
             killedBy("BudgetIsRight", "EvictionsKeepMajorities"),
-            in("plan.QuorumArithmetic", new Returns("succeeded", 0))),
+            in("plan.QuorumArithmetic", new Returns("succeeded", false))),
         mutant(
             "a leader is restarted as it is",
             "Writes wait for an election (coreos etcd-operator #1191).",

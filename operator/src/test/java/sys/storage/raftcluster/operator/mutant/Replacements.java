@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.mutant;
 
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
@@ -22,7 +23,7 @@ public final class Replacements {
   }
 
   /** By pods in place of voters. */
-  public static int halfOfThePods(Configuration configuration) {
+  public static int halfOfThePods(Configuration configuration, Set<MemberId> unnoticed) {
     return (configuration.members().size() - 1) / 2;
   }
 

@@ -25,13 +25,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import sys.storage.harness.model.Specs;
+import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.ClaimOwner;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
@@ -62,7 +66,7 @@ class KubernetesObjectsTest {
   private static HasMetadata statefulSet(String ownerUid) {
     HasMetadata set =
         new DesiredObjects(cluster(ownerUid), Optional.empty())
-            .build(ManagedObject.STATEFUL_SET, 3, 0);
+            .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
     set.getMetadata().setUid("set-of-" + ownerUid);
     set.getMetadata().setResourceVersion("1");
     return set;
@@ -226,7 +230,7 @@ class KubernetesObjectsTest {
     var service =
         (Service)
             new DesiredObjects(cluster("a"), Optional.empty())
-                .build(ManagedObject.CLIENT_SERVICE, 3, 0);
+                .build(ManagedObject.CLIENT_SERVICE, 3, DisruptionBudget.NONE);
     service.getMetadata().setResourceVersion("1");
     return service;
   }
@@ -283,9 +287,12 @@ class KubernetesObjectsTest {
     var budget =
         (PodDisruptionBudget)
             new DesiredObjects(cluster("a"), Optional.empty())
-                .build(ManagedObject.DISRUPTION_BUDGET, 3, 1);
+                .build(
+                    ManagedObject.DISRUPTION_BUDGET,
+                    3,
+                    DisruptionBudget.ofFirst(new Names("demo"), 3, 1));
     budget.getMetadata().setResourceVersion("1");
-    budget.getSpec().setMaxUnavailable(new IntOrString("50%"));
+    budget.getSpec().setMinAvailable(new IntOrString("50%"));
     ObservedWorkload workload =
         KubernetesObjects.of(
                 cluster("a"),
@@ -297,7 +304,7 @@ class KubernetesObjectsTest {
                 NOW)
             .workload();
     assertThat(workload.wrong()).containsKey(ManagedObject.DISRUPTION_BUDGET);
-    assertThat(workload.maxUnavailable()).isEmpty();
+    assertThat(workload.budget()).isEmpty();
   }
 
   /** What has an owner is deleted by the garbage collector, whatever the RaftCluster says. */
@@ -406,5 +413,47 @@ class KubernetesObjectsTest {
             new OperatorCaches(),
             NOW);
     assertThat(objects.pods().values()).extracting(ObservedPod::outdated).containsExactly(outdated);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CLIENT_SERVICE", "READ_SERVICE"})
+  void aServiceSelectsOnlyTheServingMember(ManagedObject which) {
+    RaftCluster cluster = cluster("a");
+    cluster.getMetadata().setAnnotations(Map.of(Annotations.SERVING_MEMBER, "demo-1"));
+
+    var service =
+        (Service)
+            new DesiredObjects(cluster, Optional.empty()).build(which, 3, DisruptionBudget.NONE);
+
+    assertThat(service.getSpec().getSelector())
+        .isEqualTo(Map.of(Labels.CLUSTER, "demo", "statefulset.kubernetes.io/pod-name", "demo-1"));
+  }
+
+  /** An annotation does not change the resource's generation, on which comparisons are cached. */
+  @Test
+  void theClientServiceIsWrongAsSoonAsAServingMemberIsNamed() {
+    RaftCluster cluster = cluster("a");
+    HasMetadata service =
+        new DesiredObjects(cluster, Optional.empty())
+            .build(ManagedObject.CLIENT_SERVICE, 3, DisruptionBudget.NONE);
+    service.getMetadata().setResourceVersion("1");
+    var memory = new OperatorCaches();
+    Supplier<Map<ManagedObject, String>> wrong =
+        () ->
+            KubernetesObjects.of(
+                    cluster,
+                    Map.of(ManagedObject.CLIENT_SERVICE, service),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    memory,
+                    NOW)
+                .workload()
+                .wrong();
+    assertThat(wrong.get()).doesNotContainKey(ManagedObject.CLIENT_SERVICE);
+
+    cluster.getMetadata().setAnnotations(Map.of(Annotations.SERVING_MEMBER, "demo-1"));
+
+    assertThat(wrong.get()).containsKey(ManagedObject.CLIENT_SERVICE);
   }
 }

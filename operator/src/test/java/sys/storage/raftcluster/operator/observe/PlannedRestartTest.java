@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** The restart with which the first member loads a backup. */
@@ -33,7 +34,8 @@ class PlannedRestartTest {
                 .formatted(backup),
             RaftCluster.class);
     HasMetadata set =
-        new DesiredObjects(cluster, Optional.empty()).build(ManagedObject.STATEFUL_SET, 1, 0);
+        new DesiredObjects(cluster, Optional.empty())
+            .build(ManagedObject.STATEFUL_SET, 1, DisruptionBudget.NONE);
     set.getMetadata().setUid("set");
     set.getMetadata().setResourceVersion("1");
     Pod pod =

@@ -89,7 +89,7 @@ class CopiesTest {
               assertThat(annotate.annotation()).isEqualTo(Annotations.FORCE_NEW_CLUSTER);
               assertThat(annotate.value()).contains(BOUND);
             });
-    assertThat(restored().forces(BOUND).plan())
+    assertThat(restored().forces(BOUND).formerDisks(0, 1, 2).servedBy(1).plan())
         .isInstanceOfSatisfying(
             Action.ForceNewCluster.class, it -> assertThat(it.newClusterId()).isEqualTo(NEW));
     holds(restored().forces("demo-1/" + new UUID(9, 9)), HoldReason.RECOVERY_REFUSED);
@@ -110,7 +110,7 @@ class CopiesTest {
   void theClusterOfItsOwnIsRecordedAndTheOtherCopiesAreGivenUp() {
     Scene founded = withCopies().voters(1).ledBy(1).inCluster(NEW).forces(BOUND);
     assertThat(founded.plan()).isEqualTo(new Action.RecordClusterId(Optional.of(NEW)));
-    assertThat(founded.recordedAs(NEW).maxUnavailable(0).plan())
+    assertThat(founded.recordedAs(NEW).formerDisks(0, 2).servedBy(1).plan())
         .isInstanceOfSatisfying(
             Action.DeleteClaim.class, claim -> assertThat(claim.uid()).isEqualTo("claim-uid-0"));
   }

@@ -26,13 +26,13 @@ class FirstRulesTest {
   @Test
   void aMissingObjectIsAppliedWithTheNumbersThatAreInForce() {
     assertThat(fiveToThree().wrong(ManagedObject.STATEFUL_SET).plan())
-        .isEqualTo(new Action.Apply(ManagedObject.STATEFUL_SET, 5, 1));
+        .isEqualTo(new Action.Apply(ManagedObject.STATEFUL_SET, 5, Plans.budget(5, 0)));
   }
 
   @Test
   void servicesComeBeforeTheStatefulSet() {
     assertThat(new Scene().wrong(ManagedObject.STATEFUL_SET, ManagedObject.PEER_SERVICE).plan())
-        .isEqualTo(new Action.Apply(ManagedObject.PEER_SERVICE, 3, 1));
+        .isEqualTo(new Action.Apply(ManagedObject.PEER_SERVICE, 3, Plans.budget(3, 0)));
   }
 
   @Test

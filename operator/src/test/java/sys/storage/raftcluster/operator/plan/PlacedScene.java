@@ -144,7 +144,13 @@ final class PlacedScene {
     DesiredState it = scene.desired();
     var requests =
         new AnnotationRequests(
-            it.requests().replaceMember(), Optional.empty(), false, Optional.empty(), recorded);
+            it.requests().replaceMember(),
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            recorded,
+            Optional.empty(),
+            Optional.empty());
     return new DesiredState(
         it.names(),
         it.replicas(),

@@ -3,6 +3,8 @@ package sys.storage.raftcluster.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.raftcluster.operator.plan.Scene.CLUSTER;
 
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
+
 /** What the tests of the planner have in common; each is one sentence for one of its rules. */
 final class Plans {
 
@@ -30,11 +32,11 @@ final class Plans {
 
   /** Five voters of which three are wanted. */
   static Scene fiveToThree() {
-    return new Scene()
-        .running(3)
-        .running(4)
-        .voters(0, 1, 2, 3, 4)
-        .statefulSetOf(5)
-        .maxUnavailable(1);
+    return new Scene().running(3).running(4).voters(0, 1, 2, 3, 4).statefulSetOf(5);
+  }
+
+  /** The budget of the first pods. */
+  static DisruptionBudget budget(int pods, int maxUnavailable) {
+    return DisruptionBudget.ofFirst(Wishes.NAMES, pods, maxUnavailable);
   }
 }

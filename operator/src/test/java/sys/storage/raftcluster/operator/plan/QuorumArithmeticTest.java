@@ -28,20 +28,23 @@ class QuorumArithmeticTest {
 
   @Test
   void oneOrTwoVotersDoNotStopADrainUnlessTheyAreBeingChanged() {
-    assertThat(QuorumArithmetic.maxUnavailable(Configuration.of(members(0)))).isEqualTo(1);
-    assertThat(QuorumArithmetic.maxUnavailable(Configuration.of(members(0, 1)))).isEqualTo(1);
-    assertThat(QuorumArithmetic.maxUnavailable(joint(members(0), members(0, 1, 2)))).isZero();
+    assertThat(QuorumArithmetic.maxUnavailable(Configuration.of(members(0)), Set.of()))
+        .isEqualTo(1);
+    assertThat(QuorumArithmetic.maxUnavailable(Configuration.of(members(0, 1)), Set.of()))
+        .isEqualTo(1);
+    assertThat(QuorumArithmetic.maxUnavailable(joint(members(0), members(0, 1, 2)), Set.of()))
+        .isZero();
   }
 
   @Test
   void whileJointTheSmallerHalfLimitsEvictions() {
-    assertThat(QuorumArithmetic.maxUnavailable(JOINT)).isEqualTo(1);
+    assertThat(QuorumArithmetic.maxUnavailable(JOINT, Set.of())).isEqualTo(1);
   }
 
   @Test
   void learnersDoNotCountInTheDisruptionBudget() {
     var withLearners = new Configuration(members(0, 1, 2), members(), members(3, 4), members());
-    assertThat(QuorumArithmetic.maxUnavailable(withLearners)).isEqualTo(1);
+    assertThat(QuorumArithmetic.maxUnavailable(withLearners, Set.of())).isEqualTo(1);
   }
 
   @Test
@@ -87,11 +90,13 @@ class QuorumArithmeticTest {
     var successor = new MemberId("demo-1", new UUID(1, 1));
     var incoming = members(0, 2);
     incoming.add(successor);
-    assertThat(QuorumArithmetic.maxUnavailable(joint(members(0, 1, 2), incoming))).isZero();
-    assertThat(QuorumArithmetic.maxUnavailable(Configuration.of(incoming))).isEqualTo(1);
+    assertThat(QuorumArithmetic.maxUnavailable(joint(members(0, 1, 2), incoming), Set.of()))
+        .isZero();
+    assertThat(QuorumArithmetic.maxUnavailable(Configuration.of(incoming), Set.of())).isEqualTo(1);
     var five = members(0, 2, 3, 4);
     five.add(successor);
-    assertThat(QuorumArithmetic.maxUnavailable(joint(members(0, 1, 2, 3, 4), five))).isEqualTo(1);
+    assertThat(QuorumArithmetic.maxUnavailable(joint(members(0, 1, 2, 3, 4), five), Set.of()))
+        .isEqualTo(1);
   }
 
   @Test

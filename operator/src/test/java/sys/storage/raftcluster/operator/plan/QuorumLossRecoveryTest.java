@@ -5,7 +5,6 @@ import static sys.storage.raftcluster.operator.plan.Plans.holds;
 import static sys.storage.raftcluster.operator.plan.Scene.CLUSTER;
 import static sys.storage.raftcluster.operator.plan.SceneObjects.member;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,14 @@ class QuorumLossRecoveryTest {
 
   /** demo-1 alone is left of three. */
   private static Scene oneIsLeft() {
-    return new Scene().leaderless().silentNode(0).notReady(0).silentNode(2).notReady(2);
+    return new Scene()
+        .leaderless()
+        .silentNode(0)
+        .notReady(0)
+        .silentNode(2)
+        .notReady(2)
+        .formerDisks(0, 1, 2)
+        .servedBy(1);
   }
 
   private static Scene oneIsGone() {
@@ -33,7 +39,16 @@ class QuorumLossRecoveryTest {
 
   /** demo-1 leads the new cluster, and the disks of the former one are still there. */
   private static Scene recovered() {
-    return new Scene().voters(1).ledBy(1).inCluster(NEW).recordedAs(NEW).maxUnavailable(0);
+    return alone().formerDisks(0, 2).servedBy(1);
+  }
+
+  private static Scene alone() {
+    return new Scene().voters(1).ledBy(1).inCluster(NEW).recordedAs(NEW);
+  }
+
+  /** The new cluster has three voters again. */
+  private static Scene regrown() {
+    return alone().voters(0, 1, 2).follows(NEW, 0, 2);
   }
 
   private static void annotates(Scene scene, Optional<String> value) {
@@ -89,21 +104,22 @@ class QuorumLossRecoveryTest {
   }
 
   @Test
-  void theOrderGoesWithTheLastOfThem() {
-    annotates(recovered().noPod(0).noClaim(0).noPod(2).noClaim(2).forces(BOUND), Optional.empty());
+  void theRecoveryEndsWhenAllVotersAreBack() {
+    holds(
+        alone().noPod(0).noClaim(0).noPod(2).noClaim(2).forces(BOUND), HoldReason.WAITING_FOR_PODS);
+    annotates(regrown().forces(BOUND.replace("claim-uid", "gone")), Optional.empty());
   }
 
   @Test
   void anOrderThatAFileBringsBackWasCarriedOut() {
-    assertThat(new Scene().inCluster(NEW).recordedAs(NEW).forces(REQUEST).plan())
-        .isInstanceOf(Action.Settled.class);
+    assertThat(regrown().forces(REQUEST).plan()).isInstanceOf(Action.Settled.class);
     holds(oneIsLeft().recordedAs(NEW).wentOnAlone(1, NEW).forces(REQUEST), HoldReason.NO_LEADER);
   }
 
   @Test
   void aClaimThatCameLaterIsNotTouched() {
     String former = REQUEST + "/" + new UUID(0, 1) + "/3.100/claim-uid-former";
-    annotates(recovered().forces(former), Optional.empty());
+    annotates(regrown().forces(former), Optional.empty());
   }
 
   @ParameterizedTest
@@ -174,21 +190,24 @@ class QuorumLossRecoveryTest {
     annotates(
         oneIsLeft().retainsStorage().forces(REQUEST),
         Optional.of(REQUEST + "/" + new UUID(0, 1) + "/3.100/-"));
-    annotates(recovered().retainsStorage().forces(BOUND), Optional.empty());
+    holds(
+        recovered().retainsStorage().forces(BOUND).silentNode(0).silentNode(2),
+        HoldReason.FOREIGN_DATA,
+        "delete the claims data-demo-0, data-demo-2");
   }
 
   @Test
-  void theEventsAskTheUserToDeleteRetainedClaims() {
-    assertThat(
-            List.of(
-                oneIsLeft().retainsStorage().forces(REQUEST).plan(),
-                recovered().retainsStorage().forces(BOUND).plan()))
-        .map(action -> ((Action.Annotate) action).text())
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .contains("delete the claims and pods of the other members yourself")
-                    .doesNotContain("remain", "are deleted"));
+  void thePodOfARetainedClaimIsDeletedOnceTheUserHasDeletedTheClaim() {
+    assertThat(recovered().retainsStorage().forces(BOUND).claimDeletedUnderPod(2).plan())
+        .isInstanceOfSatisfying(
+            Action.DeletePod.class, it -> assertThat(it.uid()).isEqualTo("pod-uid-2"));
+  }
+
+  @Test
+  void theFirstEventAsksTheUserToDeleteRetainedClaims() {
+    assertThat(((Action.Annotate) oneIsLeft().retainsStorage().forces(REQUEST).plan()).text())
+        .contains("delete the claims and pods of the other members yourself")
+        .doesNotContain("remain", "are deleted");
   }
 
   @Test

@@ -179,7 +179,7 @@ class ReplacementTest {
 
   @Test
   void oneAtATime() {
-    var five = fiveToThree().wanted(5).maxUnavailable(2).notHeard(member(3));
+    var five = fiveToThree().wanted(5).notHeard(member(3));
     holds(
         five.blank(3, successor(3))
             .replaces(DISK_2)

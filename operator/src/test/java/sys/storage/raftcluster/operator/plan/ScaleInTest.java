@@ -36,14 +36,13 @@ class ScaleInTest {
 
   @Test
   void evictionsAreLimitedBeforeTheJointChange() {
-    assertThat(fiveToThree().maxUnavailable(2).plan()).isEqualTo(new Action.LimitDisruption(1));
+    assertThat(fiveToThree().maxUnavailable(2).plan())
+        .isEqualTo(new Action.LimitDisruption(Plans.budget(5, 1)));
   }
 
   @Test
   void itIsRefusedWhenTheRestWouldHaveNoHealthyMajority() {
-    holds(
-        fiveToThree().maxUnavailable(2).notHeard(member(1)).notHeard(member(2)),
-        HoldReason.SCALE_IN_REFUSED);
+    holds(fiveToThree().notHeard(member(1)).notHeard(member(2)), HoldReason.SCALE_IN_REFUSED);
   }
 
   @Test

@@ -36,6 +36,7 @@ import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.observe.Readiness;
 import sys.storage.raftcluster.operator.observe.RecordedStatus;
 import sys.storage.raftcluster.operator.plan.SceneObjects.Mark;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -60,7 +61,7 @@ final class Scene extends Wishes {
   private boolean hasLeader = true;
   private boolean committed = true;
   private int replicas = 3;
-  private int maxUnavailable = 1;
+  private Optional<DisruptionBudget> budget = Optional.empty();
   private boolean born = true;
   private boolean growthRefused;
   private final SortedSet<String> former = new TreeSet<>();
@@ -127,6 +128,21 @@ final class Scene extends Wishes {
     return this;
   }
 
+  /** The member is in this state, and its release supports this feature level. */
+  Scene ofLevel(int ordinal, String state, int level) {
+    nodes.put(
+        ordinal,
+        new LookupResult.Value<>(
+            SceneObjects.voter(
+                member(ordinal),
+                state,
+                CLUSTER,
+                100,
+                Optional.of(new NodeStatus.FeatureLevel(level, level)),
+                Optional.empty())));
+    return this;
+  }
+
   Scene silentNode(int ordinal) {
     nodes.put(ordinal, new LookupResult.Unreachable<>("connection refused"));
     silent.add(member(ordinal));
@@ -168,6 +184,14 @@ final class Scene extends Wishes {
         cluster,
         NodeStatus.LEADER,
         ConfigurationView.of(101, true, Configuration.of(members(ordinal))));
+  }
+
+  /** The members follow the leader of this cluster. */
+  Scene follows(UUID cluster, int... ordinals) {
+    for (int ordinal : ordinals) {
+      node(ordinal, member(ordinal), NodeStatus.ACTIVE, Optional.of(cluster));
+    }
+    return this;
   }
 
   /** The leader leads this cluster. */
@@ -359,8 +383,14 @@ final class Scene extends Wishes {
     return this;
   }
 
+  /** The budget protects all pods of the StatefulSet. */
   Scene maxUnavailable(int count) {
-    maxUnavailable = count;
+    return budget(Plans.budget(replicas, count));
+  }
+
+  /** Without a call of this method, the scene has no budget that the planner could change. */
+  Scene budget(DisruptionBudget present) {
+    budget = Optional.of(present);
     return this;
   }
 
@@ -383,7 +413,7 @@ final class Scene extends Wishes {
         new RecordedStatus(recordedId, born, lastStart, shown, growthRefused, Set.of()),
         new ObservedWorkload(
             Optional.of(replicas),
-            Optional.of(maxUnavailable),
+            budget,
             Optional.empty(),
             Map.of(),
             differing,

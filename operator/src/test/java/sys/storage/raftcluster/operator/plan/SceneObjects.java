@@ -84,11 +84,28 @@ final class SceneObjects {
 
   /** What a node says that has a copy of the disk of a voter in the namespace default. */
   static NodeStatus copy(MemberId id, UUID cluster, long lastIndex) {
+    return voter(
+        id,
+        NodeStatus.COPY,
+        cluster,
+        lastIndex,
+        Optional.empty(),
+        Optional.of(new NodeStatus.Copy("default", "staging")));
+  }
+
+  /** What one of three voters says. */
+  static NodeStatus voter(
+      MemberId id,
+      String state,
+      UUID cluster,
+      long lastIndex,
+      Optional<NodeStatus.FeatureLevel> level,
+      Optional<NodeStatus.Copy> copy) {
     return new NodeStatus(
         Member.of(id),
-        NodeStatus.COPY,
+        state,
         Optional.of(cluster),
-        NodeStatus.COPY,
+        state,
         3,
         Optional.empty(),
         ConfigurationView.of(10, true, Configuration.of(members(0, 1, 2))),
@@ -103,10 +120,10 @@ final class SceneObjects {
         List.of(),
         "safe",
         List.of(),
+        level,
         Optional.empty(),
         Optional.empty(),
-        Optional.empty(),
-        Optional.of(new NodeStatus.Copy("default", "staging")));
+        copy);
   }
 
   /** What is not as usual about a claim. */

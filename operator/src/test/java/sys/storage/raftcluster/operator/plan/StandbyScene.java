@@ -123,7 +123,7 @@ final class StandbyScene {
         seen.recorded(),
         new ObservedWorkload(
             it.replicas(),
-            it.maxUnavailable(),
+            it.budget(),
             it.notCreated(),
             it.versions(),
             it.wrong(),

@@ -144,7 +144,8 @@ class UnsafeModesTest {
 
   @Test
   void theDisruptionBudgetIsLimitedBeforeTheFirstList() {
-    assertThat(fiveToThree().maxUnavailable(2).plan()).isEqualTo(new Action.LimitDisruption(1));
+    assertThat(fiveToThree().maxUnavailable(2).plan())
+        .isEqualTo(new Action.LimitDisruption(Plans.budget(5, 1)));
   }
 
   @Test
@@ -190,7 +191,7 @@ class UnsafeModesTest {
 
   @Test
   void aListThatNoMajorityCouldFollowIsNotGivenOut() {
-    holds(fiveToThree().maxUnavailable(2).silentNode(1).silentNode(2), HoldReason.SCALE_IN_REFUSED);
+    holds(fiveToThree().silentNode(1).silentNode(2), HoldReason.SCALE_IN_REFUSED);
   }
 
   @Test

@@ -33,7 +33,7 @@ class WipedDiskTest {
             .shows(ReconfigStep.CATCH_UP);
     assertThat(scene.maxUnavailable(1).plan())
         .as("the old half has lost one already")
-        .isEqualTo(new Action.LimitDisruption(0));
+        .isEqualTo(new Action.LimitDisruption(Plans.budget(3, 0)));
     assertThat(scene.maxUnavailable(0).plan())
         .isEqualTo(new Action.EnterJoint(LEADER, next, false));
   }

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.plan;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -17,6 +18,8 @@ abstract class Wishes {
   private boolean retain;
   private boolean restores;
   private AnnotationRequests requests = AnnotationRequests.NONE;
+  private Optional<String> formerDisks = Optional.empty();
+  private Optional<String> servingMember = Optional.empty();
 
   abstract Scene itself();
 
@@ -36,6 +39,20 @@ abstract class Wishes {
     requests =
         new AnnotationRequests(
             requests.replaceMember(), Optional.empty(), false, Optional.of(request));
+    return itself();
+  }
+
+  /** The operator has listed the claims of these ordinals. */
+  Scene formerDisks(int... ordinals) {
+    formerDisks =
+        Optional.of(
+            String.join(
+                ",", IntStream.of(ordinals).mapToObj(it -> SceneObjects.claim(it).uid()).toList()));
+    return itself();
+  }
+
+  Scene servedBy(int ordinal) {
+    servingMember = Optional.of(NAMES.pod(ordinal));
     return itself();
   }
 
@@ -86,6 +103,13 @@ abstract class Wishes {
         paused,
         retain,
         restores,
-        requests);
+        new AnnotationRequests(
+            requests.replaceMember(),
+            requests.replacement(),
+            requests.declared(),
+            requests.forceNewCluster(),
+            requests.healing(),
+            formerDisks,
+            servingMember));
   }
 }

@@ -174,7 +174,7 @@ class BackupPodsTest {
   void theMembersOfANeighbourAreNotOurReadReplicas() {
     HasMetadata set =
         new DesiredObjects(cluster("demo-read", ""), Optional.empty())
-            .build(ManagedObject.STATEFUL_SET, 3, 0);
+            .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
     assertThat(Ownership.isForeign(cluster("demo", ""), set)).isTrue();
     set.getMetadata().setOwnerReferences(List.of());
     assertThat(Ownership.isForeign(cluster("demo", ""), set)).as("orphaned").isTrue();

@@ -64,7 +64,7 @@ class DesiredObjectsTest {
     var set =
         (StatefulSet)
             new DesiredObjects(cluster(), Optional.empty(), tls)
-                .build(ManagedObject.STATEFUL_SET, 3, 0);
+                .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
     return set.getSpec().getTemplate().getMetadata().getLabels();
   }
 
@@ -84,9 +84,11 @@ class DesiredObjectsTest {
     RaftCluster plain = cluster();
     plain.setSpec(yaml.unmarshal("{\"image\":\"x\"}", RaftClusterSpec.class));
     HasMetadata found =
-        new DesiredObjects(labelled, Optional.empty()).build(ManagedObject.STATEFUL_SET, 3, 0);
+        new DesiredObjects(labelled, Optional.empty())
+            .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
     HasMetadata wanted =
-        new DesiredObjects(plain, Optional.empty()).build(ManagedObject.STATEFUL_SET, 3, 0);
+        new DesiredObjects(plain, Optional.empty())
+            .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
     assertThat(Drift.between(wanted, found)).isPresent();
   }
 
@@ -95,7 +97,8 @@ class DesiredObjectsTest {
     RaftCluster later = cluster();
     later.getMetadata().setGeneration(2L);
     HasMetadata wanted =
-        new DesiredObjects(later, Optional.empty()).build(ManagedObject.STATEFUL_SET, 3, 0);
+        new DesiredObjects(later, Optional.empty())
+            .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
     assertThat(Drift.between(wanted, build(ManagedObject.STATEFUL_SET, 3, 0))).isPresent();
     assertThat(digest(wanted)).isEqualTo(digest(build(ManagedObject.STATEFUL_SET, 3, 0)));
   }
@@ -154,7 +157,10 @@ class DesiredObjectsTest {
 
   private static HasMetadata build(ManagedObject managedObject, int replicas, int maxUnavailable) {
     return new DesiredObjects(cluster(), Optional.empty())
-        .build(managedObject, replicas, maxUnavailable);
+        .build(
+            managedObject,
+            replicas,
+            DisruptionBudget.ofFirst(new Names("demo"), replicas, maxUnavailable));
   }
 
   private static String digest(HasMetadata object) {

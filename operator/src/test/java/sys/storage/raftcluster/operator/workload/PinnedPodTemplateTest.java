@@ -100,7 +100,7 @@ class PinnedPodTemplateTest {
     var set =
         (StatefulSet)
             new DesiredObjects(cluster(1, "local/pause:1"), Optional.of(earlier), true)
-                .build(ManagedObject.STATEFUL_SET, 3, 0);
+                .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
     assertThat(TlsMount.isIn(template(set).getSpec(), new Names("demo"))).isTrue();
   }
 
@@ -120,12 +120,14 @@ class PinnedPodTemplateTest {
 
   private static StatefulSet write(RaftCluster cluster) {
     return (StatefulSet)
-        new DesiredObjects(cluster, Optional.empty()).build(ManagedObject.STATEFUL_SET, 3, 0);
+        new DesiredObjects(cluster, Optional.empty())
+            .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
   }
 
   private static StatefulSet write(RaftCluster cluster, StatefulSet existing) {
     return (StatefulSet)
-        new DesiredObjects(cluster, Optional.of(existing)).build(ManagedObject.STATEFUL_SET, 3, 0);
+        new DesiredObjects(cluster, Optional.of(existing))
+            .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
   }
 
   private RaftCluster cluster(long generation, String image) {

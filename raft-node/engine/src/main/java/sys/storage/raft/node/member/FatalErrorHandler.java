@@ -1,6 +1,5 @@
 package sys.storage.raft.node.member;
 
-
 /** Ends the process when continuing could lose acknowledged writes. Any thread may call it. */
 public interface FatalErrorHandler {
 

@@ -31,6 +31,7 @@ import sys.storage.raftcluster.operator.metrics.OperatorMetrics;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.report.PassResult;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** Generates {@code docs/metrics.md} from what a running leader and the operator export. */
@@ -149,7 +150,7 @@ final class MetricsPageTest {
     var metrics = new OperatorMetrics();
     metrics.record(
         new PassResult(
-            new Action.Apply(ManagedObject.STATEFUL_SET, 3, 1),
+            new Action.Apply(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE),
             new Outcome.Failed("KubernetesRefuses", "forbidden"),
             Duration.ZERO),
         1);

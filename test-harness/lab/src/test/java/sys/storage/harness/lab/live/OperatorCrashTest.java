@@ -133,7 +133,7 @@ class OperatorCrashTest {
             pods.look();
             return isDone(story)
                 && test.atRest(story.after())
-                && maxUnavailable() == (story.after() - 1) / 2
+                && minAvailable() == story.after() - (story.after() - 1) / 2
                 && test.members().stream()
                     .allMatch(member -> TestCluster.incarnation(member).isPresent())
                 && (story.steps().isEmpty() || steps.ended());
@@ -203,7 +203,7 @@ class OperatorCrashTest {
     };
   }
 
-  private int maxUnavailable() {
+  private int minAvailable() {
     return kubernetes
         .policy()
         .v1()
@@ -212,7 +212,7 @@ class OperatorCrashTest {
         .withName(test.cluster().name())
         .get()
         .getSpec()
-        .getMaxUnavailable()
+        .getMinAvailable()
         .getIntVal();
   }
 

@@ -11,6 +11,7 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** The API server across the network: a call, or its answer, may be lost. */
@@ -112,12 +113,12 @@ final class RemoteWrites implements KubernetesWrites {
       RaftCluster owner,
       ManagedObject managedObject,
       int replicas,
-      int maxUnavailable,
+      DisruptionBudget budget,
       Optional<String> version) {
     if (version.isEmpty() && call(() -> kubernetes.has(managedObject))) {
       throw new KubernetesClientException("the object has been created", CONFLICT, null);
     }
-    write(() -> kubernetes.apply(owner, managedObject, replicas, maxUnavailable, version));
+    write(() -> kubernetes.apply(owner, managedObject, replicas, budget, version));
   }
 
   @Override

@@ -28,6 +28,7 @@ import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.Readiness;
+import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -59,7 +60,7 @@ public final class SimulatedKubernetes {
   private final RareWatch rare;
   private final Refusals refusals;
   private Optional<Integer> replicas = Optional.empty();
-  private Optional<Integer> maxUnavailable = Optional.empty();
+  private Optional<DisruptionBudget> budget = Optional.empty();
   private KubernetesObjects cached;
   private boolean cacheFrozen;
   private long version = 1;
@@ -197,7 +198,7 @@ public final class SimulatedKubernetes {
       RaftCluster read,
       ManagedObject managedObject,
       int wantedReplicas,
-      int wantedUnavailable,
+      DisruptionBudget wantedBudget,
       Optional<String> pieceVersion) {
     if (pieceVersion.isPresent()
         && !pieceVersion.equals(Optional.ofNullable(pieces.get(managedObject)))) {
@@ -207,7 +208,7 @@ public final class SimulatedKubernetes {
     switch (managedObject) {
       case ADMIN_SECRET, PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE -> {}
       case READ_REPLICAS -> readers.scale(read.getSpec().readReplicas());
-      case DISRUPTION_BUDGET -> maxUnavailable = Optional.of(wantedUnavailable);
+      case DISRUPTION_BUDGET -> budget = Optional.of(wantedBudget);
       case STATEFUL_SET -> {
         // A late creation stops a process as a crash would: the claim remains, and the operator
         // brings the pod back. Creation is the only write that has no resource version to check.
@@ -366,7 +367,7 @@ public final class SimulatedKubernetes {
     return new KubernetesObjects(
         new ObservedWorkload(
             replicas,
-            maxUnavailable,
+            budget,
             Optional.empty(),
             pieces,
             wrong,
