@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The machine below a cluster of one node: its components, and the processes and networks of its
- * pods. {@code E2E_MACHINE} names a directory with the commands {@code kube-proc}, {@code
+ * The machine below a local Kubernetes cluster: its components, and the processes and networks of
+ * its pods. {@code E2E_MACHINE} names a directory with the commands {@code kube-proc}, {@code
  * kube-partition} and {@code kube-heal}; without it such tests are skipped.
  */
 final class Machine {
@@ -61,6 +61,11 @@ final class Machine {
 
   void cutFromApi(Pod pod) {
     run("kube-partition", path(pod), "--", "@api");
+  }
+
+  /** Changes the Kubernetes nodes with {@code kube-node}; see docs/testing.md. */
+  void node(String action, List<String> arguments) {
+    run("kube-node", Stream.concat(Stream.of(action), arguments.stream()).toArray(String[]::new));
   }
 
   /** Ends all cuts. */

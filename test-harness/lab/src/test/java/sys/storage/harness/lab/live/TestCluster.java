@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import sys.storage.harness.lab.check.FinalState;
+import sys.storage.harness.lab.check.Judgement;
 import sys.storage.harness.lab.cluster.Cluster;
 import sys.storage.harness.lab.cluster.MemberView;
 import sys.storage.harness.lab.cluster.Members;
@@ -82,8 +83,7 @@ final class TestCluster implements AutoCloseable {
     this.members = new Members(cluster, reach, laboratory.processes());
     this.http = HttpClient.newBuilder().sslContext(members.tls()).build();
     try {
-      this.history =
-          new HistoryRecorder(laboratory.home().directory().resolve(name + "-history.jsonl"));
+      this.history = new HistoryRecorder(historyFile());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot record a history", e);
     }
@@ -211,7 +211,11 @@ final class TestCluster implements AutoCloseable {
   }
 
   FollowingLoad startLoad() {
-    return new FollowingLoad(LOAD, history, members);
+    return startLoad(LOAD);
+  }
+
+  FollowingLoad startLoad(LoadOptions options) {
+    return new FollowingLoad(options, history, members);
   }
 
   /** Waits until clients have been acknowledged {@code writes} more writes than now. */
@@ -359,6 +363,17 @@ final class TestCluster implements AutoCloseable {
     FinalJudgement.of(members, history, LOAD.keys(), reference).assertNothingLost(othersWrote);
   }
 
+  private Path historyFile() {
+    return laboratory.home().directory().resolve(cluster.name() + "-history.jsonl");
+  }
+
+  /** Ends the history, and gives it to the linearizability checker. */
+  void assertLinearizable() throws IOException {
+    history.close();
+    Judgement judgement = Judgement.of(historyFile());
+    assertThat(judgement.clean()).as("%s", judgement.verdict()).isTrue();
+  }
+
   /** Deletes it, and waits until its pods are gone. */
   void delete() {
     cluster.delete();
@@ -384,7 +399,7 @@ final class TestCluster implements AutoCloseable {
     return cluster.isReady(replicas);
   }
 
-  private boolean ready(int replicas) {
+  boolean ready(int replicas) {
     RaftCluster resource = cluster.resource().orElseThrow();
     RaftClusterStatus status = resource.getStatus();
     return observed(resource)
