@@ -296,7 +296,7 @@ public final class Situation {
         ordinal,
         answer instanceof LookupResult.Unreachable<NodeStatus>(String why)
             ? why
-            : "its pod does not exist");
+            : answer == null ? "its pod does not exist" : "its pod is terminating");
   }
 
   /**

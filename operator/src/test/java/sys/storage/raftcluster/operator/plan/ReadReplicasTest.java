@@ -231,4 +231,13 @@ class ReadReplicasTest {
     var removed = says(replica(0), NodeStatus.REMOVED, Optional.of(Scene.CLUSTER));
     assertThat(plan(1, new Scene(), removed)).isInstanceOf(Action.DeletePod.class);
   }
+
+  @Test
+  void aSilentReplicaOfAFormerClusterIsDeletedBeforeTheServicesSelectAllPodsAgain() {
+    var silent = new ObservedReplica(pod(0), new LookupResult.Unreachable<>("no route"));
+
+    assertThat(plan(1, new Scene().formerDisks("read-uid-0").servedBy(0), silent))
+        .isInstanceOfSatisfying(
+            Action.DeletePod.class, it -> assertThat(it.uid()).isEqualTo("read-uid-0"));
+  }
 }

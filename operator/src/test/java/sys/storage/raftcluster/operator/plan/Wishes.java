@@ -44,10 +44,13 @@ abstract class Wishes {
 
   /** The operator has listed the claims of these ordinals. */
   Scene formerDisks(int... ordinals) {
-    formerDisks =
-        Optional.of(
-            String.join(
-                ",", IntStream.of(ordinals).mapToObj(it -> SceneObjects.claim(it).uid()).toList()));
+    return formerDisks(
+        String.join(
+            ",", IntStream.of(ordinals).mapToObj(it -> SceneObjects.claim(it).uid()).toList()));
+  }
+
+  Scene formerDisks(String uids) {
+    formerDisks = Optional.of(uids);
     return itself();
   }
 
