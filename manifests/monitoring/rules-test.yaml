@@ -5,6 +5,7 @@ tests:
   - name: a healthy cluster of three alerts nobody
     interval: 1m
     input_series:
+      - {series: 'raftcluster_operator_pass_seconds_count{namespace="o"}', values: '0+30x90'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-0"}', values: '1x90'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-1"}', values: '1x90'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-2"}', values: '1x90'}
@@ -30,6 +31,7 @@ tests:
   - name: two of three members are gone
     interval: 1m
     input_series:
+      - {series: 'raftcluster_operator_pass_seconds_count{namespace="o"}', values: '0+30x90'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-0"}', values: '1x20'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-1"}', values: '1x9 0x11'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-2"}', values: '1x9 0x11'}
@@ -47,6 +49,7 @@ tests:
   - name: all members are gone
     interval: 1m
     input_series:
+      - {series: 'raftcluster_operator_pass_seconds_count{namespace="o"}', values: '0+30x90'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-0"}', values: '1x9 0x51'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-1"}', values: '1x9 0x51'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-2"}', values: '1x9 0x51'}
@@ -59,6 +62,7 @@ tests:
   - name: scaling from five to one alerts nobody
     interval: 1m
     input_series:
+      - {series: 'raftcluster_operator_pass_seconds_count{namespace="o"}', values: '0+30x90'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-0"}', values: '1x20'}
       - {series: 'up{namespace="n", raftcluster="demo", pod="demo-4"}', values: '1x9 stale'}
       - {series: 'raft_voters{namespace="n", raftcluster="demo", pod="demo-0"}', values: '5x9 1x10'}
@@ -146,3 +150,65 @@ tests:
           - {labels: '{alertname="RaftStandbyLags", raftcluster="late"}', value: 1}
           - {labels: '{alertname="RaftStandbyLags", raftcluster="empty"}', value: 1}
           - {labels: '{alertname="RaftFenced", raftcluster="former"}', value: 1}
+  - name: a voter is cut off, returns and then vanishes, while a read replica runs
+    interval: 1m
+    input_series:
+      - {series: 'raft_voters{namespace="n", raftcluster="demo", pod="demo-0"}', values: '3x40'}
+      - {series: 'raft_is_leader{namespace="n", raftcluster="demo", pod="demo-0"}', values: '1x40'}
+      - {series: 'etcd_server_is_learner{namespace="n", raftcluster="demo", pod="demo-0"}', values: '0x40'}
+      - {series: 'etcd_server_has_leader{namespace="n", raftcluster="demo", pod="demo-0"}', values: '1x40'}
+      - {series: 'etcd_server_is_learner{namespace="n", raftcluster="demo", pod="demo-1"}', values: '0x40'}
+      - {series: 'etcd_server_has_leader{namespace="n", raftcluster="demo", pod="demo-1"}', values: '1x40'}
+      - {series: 'etcd_server_is_learner{namespace="n", raftcluster="demo", pod="demo-2"}', values: '0x29 stale'}
+      - {series: 'etcd_server_has_leader{namespace="n", raftcluster="demo", pod="demo-2"}', values: '1x9 0x9 1x9 stale'}
+      - {series: 'etcd_server_is_learner{namespace="n", raftcluster="demo", pod="demo-read-0"}', values: '1x40'}
+      - {series: 'etcd_server_has_leader{namespace="n", raftcluster="demo", pod="demo-read-0"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 13m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 16m
+        exp_samples:
+          - {labels: '{alertname="RaftVoterMissing"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 29m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 36m
+        exp_samples:
+          - {labels: '{alertname="RaftVoterMissing"}', value: 1}
+  - name: a majority shares a Kubernetes node, and then a zone
+    interval: 1m
+    input_series:
+      - {series: 'raftcluster_majority_on_one_node{namespace="n", raftcluster="demo"}', values: '1x69 0x70'}
+      - {series: 'raftcluster_majority_in_one_zone{namespace="n", raftcluster="demo"}', values: '0x69 1x70'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - {labels: '{alertname="RaftMajorityOnOneNode"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 135m
+        exp_samples:
+          - {labels: '{alertname="RaftMajorityInOneZone"}', value: 1}
+  - name: the operator stops working, and then vanishes
+    interval: 1m
+    input_series:
+      - {series: 'up{namespace="n", raftcluster="demo", pod="demo-0"}', values: '1x50'}
+      - {series: 'raftcluster_operator_pass_seconds_count{namespace="o"}', values: '0+30x10 300x19 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 21m
+        exp_samples:
+          - {labels: '{alertname="RaftOperatorMissing"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 50m
+        exp_samples:
+          - {labels: '{alertname="RaftOperatorMissing"}', value: 1}

@@ -29,6 +29,33 @@ spec:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has {{ $value }} voters, and at least half of them are not responding"
             runbook: docs/troubleshooting.md#raftquorumlost
             runbook_url: docs/troubleshooting.md#raftquorumlost
+        - alert: RaftVoterMissing
+          # Counts the voters that are present, because a pending pod is not a scrape target.
+          expr: >-
+            max by (namespace, raftcluster) (raft_voters and raft_is_leader == 1)
+            - count by (namespace, raftcluster) (etcd_server_is_learner == 0 and etcd_server_has_leader == 1) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has lacked {{ $value }} of its voters for five minutes"
+            runbook: docs/troubleshooting.md#raftvotermissing
+            runbook_url: docs/troubleshooting.md#raftvotermissing
+        - alert: RaftMajorityOnOneNode
+          expr: max by (namespace, raftcluster) (raftcluster_majority_on_one_node) == 1
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} would lose its quorum with one Kubernetes node"
+            runbook: docs/troubleshooting.md#raftmajorityononenode
+            runbook_url: docs/troubleshooting.md#raftmajorityononenode
+        - alert: RaftMajorityInOneZone
+          expr: max by (namespace, raftcluster) (raftcluster_majority_in_one_zone) == 1
+          for: 1h
+          labels: {severity: warning}
+          annotations:
+            summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} would lose its quorum with one zone"
+            runbook: docs/troubleshooting.md#raftmajorityinonezone
+            runbook_url: docs/troubleshooting.md#raftmajorityinonezone
         - alert: RaftMemberLags
           expr: max by (namespace, raftcluster, peer) (raft_peer_lag) > 10000
           for: 10m
@@ -98,6 +125,17 @@ spec:
             summary: "{{ $labels.pod }} in {{ $labels.namespace }} has detected a violation of a safety invariant"
             runbook: docs/troubleshooting.md#raftimpossiblestate
             runbook_url: docs/troubleshooting.md#raftimpossiblestate
+        - alert: RaftOperatorMissing
+          # Counts passes, because a standby that never takes over is up too.
+          expr: >-
+            count(up{raftcluster!=""})
+            unless sum(rate(raftcluster_operator_pass_seconds_count[5m])) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "No operator is working, so the status of every RaftCluster may be outdated"
+            runbook: docs/troubleshooting.md#raftoperatormissing
+            runbook_url: docs/troubleshooting.md#raftoperatormissing
         - alert: RaftOperatorFails
           expr: sum by (namespace, action) (increase(raftcluster_operator_actions_total{outcome="failed"}[5m])) > 0
           for: 10m

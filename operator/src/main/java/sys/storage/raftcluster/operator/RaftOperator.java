@@ -155,7 +155,7 @@ public final class RaftOperator implements AutoCloseable {
             options.namespaces(),
             writes::publishAbout,
             members,
-            metrics.backups(),
+            metrics.clusters(),
             Clock.systemUTC()),
         overrider -> {
           configure(overrider, ScheduledBackups.NAME, options);

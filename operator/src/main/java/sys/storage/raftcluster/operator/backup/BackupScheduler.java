@@ -18,7 +18,8 @@ import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupSpec;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
+import sys.storage.raftcluster.operator.report.ClusterGauges;
+import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
@@ -26,7 +27,7 @@ import sys.storage.raftcluster.operator.workload.BackupPods;
  * RaftBackup's name contains its due time, so each is created only once.
  */
 record BackupScheduler(
-    KubernetesClient client, BackupWrites writes, BackupGauges figures, InstantSource clock) {
+    KubernetesClient client, BackupWrites writes, ClusterGauges figures, InstantSource clock) {
 
   /**
    * Annotation with the time up to which the schedule has been processed. Backups that are

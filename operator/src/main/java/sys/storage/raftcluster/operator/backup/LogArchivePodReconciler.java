@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import sys.storage.raftcluster.api.BackupSpec;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
 import sys.storage.raftcluster.operator.observe.MemberReports;
+import sys.storage.raftcluster.operator.report.ClusterGauges;
+import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.WantedPod;
 
@@ -24,7 +25,7 @@ final class LogArchivePodReconciler {
   private final PodLifecycle pods;
   private final BackupWrites writes;
   private final MemberReports members;
-  private final BackupGauges figures;
+  private final ClusterGauges figures;
   private final InstantSource clock;
 
   /** When this process began to work. It may have waited for the Lease before. */
@@ -35,7 +36,7 @@ final class LogArchivePodReconciler {
       PodLifecycle pods,
       BackupWrites writes,
       MemberReports members,
-      BackupGauges figures,
+      ClusterGauges figures,
       InstantSource clock) {
     this.pods = pods;
     this.writes = writes;

@@ -15,8 +15,9 @@ import sys.storage.raftcluster.api.BackupSpec;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
-import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.report.ClusterGauges;
+import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.WantedPod;
 
@@ -44,7 +45,7 @@ final class RestoreDrills {
   private final BackupWrites writes;
   private final Set<String> namespaces;
   private final BiConsumer<HasMetadata, ClusterEvent> events;
-  private final BackupGauges figures;
+  private final ClusterGauges figures;
   private final InstantSource clock;
 
   RestoreDrills(
@@ -52,7 +53,7 @@ final class RestoreDrills {
       BackupWrites writes,
       Set<String> namespaces,
       BiConsumer<HasMetadata, ClusterEvent> events,
-      BackupGauges figures,
+      ClusterGauges figures,
       InstantSource clock) {
     this.pods = pods;
     this.writes = writes;

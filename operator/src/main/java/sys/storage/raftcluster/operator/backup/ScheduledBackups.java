@@ -26,10 +26,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
 import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.report.ClusterGauges;
+import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /**
@@ -52,7 +53,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   private final RestoreDrills drills;
   private final LogArchivePodReconciler archive;
   private final RestoreReport restore;
-  private final BackupGauges figures;
+  private final ClusterGauges figures;
   private final InstantSource clock;
 
   /**
@@ -66,7 +67,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
       Set<String> namespaces,
       BiConsumer<HasMetadata, ClusterEvent> events,
       MemberReports members,
-      BackupGauges figures,
+      ClusterGauges figures,
       InstantSource clock) {
     var pods = new PodLifecycle(client, clock);
     this.client = client;

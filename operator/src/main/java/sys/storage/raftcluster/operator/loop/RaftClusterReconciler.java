@@ -122,6 +122,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
   public UpdateControl<RaftCluster> reconcile(RaftCluster cached, Context<RaftCluster> context)
       throws InterruptedException {
     long start = System.nanoTime();
+    metrics.recordPlacement(cached);
     Optional<PassResult> rest =
         mustReadAfresh(cached)
             ? Optional.empty()

@@ -1,13 +1,19 @@
 package sys.storage.raftcluster.operator.metrics;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.report.ActionDescriptions;
+import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
+import sys.storage.raftcluster.operator.report.FaultTolerance;
 import sys.storage.raftcluster.operator.report.PassResult;
 
 /** What the operator did, for Prometheus. Labels take a small fixed set of values. */
@@ -20,16 +26,29 @@ public final class OperatorMetrics {
           .description("Duration of one reconciliation of one cluster")
           .register(registry);
 
-  private final BackupMetrics backups = new BackupMetrics(registry, System::nanoTime);
+  private final ClusterMetrics clusters = new ClusterMetrics(registry, System::nanoTime);
 
   /** Returns the metrics in the Prometheus text format. */
   public String scrape() {
-    backups.forgetDeleted();
+    clusters.forgetDeleted();
     return registry.scrape();
   }
 
-  public BackupMetrics backups() {
-    return backups;
+  public ClusterMetrics clusters() {
+    return clusters;
+  }
+
+  /** Exports what the cluster's status says about the placement of its voters. */
+  public void recordPlacement(RaftCluster cluster) {
+    String reason =
+        Stream.ofNullable(cluster.getStatus())
+            .flatMap(status -> status.conditions().stream())
+            .filter(it -> it.getType().equals(RaftClusterStatus.FAULT_TOLERANT))
+            .map(Condition::getReason)
+            .findFirst()
+            .orElse("");
+    clusters.set(cluster, Figure.MAJORITY_ON_ONE_NODE, reason.equals(FaultTolerance.ONE_NODE));
+    clusters.set(cluster, Figure.MAJORITY_IN_ONE_ZONE, reason.equals(FaultTolerance.ONE_ZONE));
   }
 
   public void record(PassResult passed, long nanos) {

@@ -14,11 +14,11 @@ import sys.storage.raftcluster.operator.plan.Spread;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 
 /** Reports whether the quorum survives the loss of any one Kubernetes node, and of any one zone. */
-final class FaultTolerance {
+public final class FaultTolerance {
 
   private static final String TYPE = RaftClusterStatus.FAULT_TOLERANT;
-  private static final String ONE_NODE = "MajorityOnOneNode";
-  private static final String ONE_ZONE = "MajorityInOneZone";
+  public static final String ONE_NODE = "MajorityOnOneNode";
+  public static final String ONE_ZONE = "MajorityInOneZone";
 
   private FaultTolerance() {}
 

@@ -2,20 +2,20 @@ package sys.storage.raftcluster.operator.edits;
 
 import java.util.HashMap;
 import java.util.Map;
-import sys.storage.raftcluster.operator.backup.BackupGauges;
+import sys.storage.raftcluster.operator.report.ClusterGauges;
 
 /** Keeps the backup metrics under keys such as {@code demo VERIFIED}. */
-public final class RecordedGauges implements BackupGauges {
+public final class RecordedGauges implements ClusterGauges {
 
   public final Map<String, Long> values = new HashMap<>();
 
   @Override
-  public void set(String namespace, String cluster, BackupGauges.Figure figure, long value) {
+  public void set(String namespace, String cluster, ClusterGauges.Figure figure, long value) {
     values.put(cluster + " " + figure, value);
   }
 
   @Override
-  public void remove(String namespace, String cluster, BackupGauges.Figure figure) {
+  public void remove(String namespace, String cluster, ClusterGauges.Figure figure) {
     values.remove(cluster + " " + figure);
   }
 }

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,9 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.report.PassResult;
@@ -41,5 +45,25 @@ class OperatorMetricsTest {
           .allSatisfy(
               name -> assertThat(metrics.scrape()).containsPattern("(?m)^" + name + "[ {]"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MajorityOnOneNode, 1, 0", "MajorityInOneZone, 0, 1", "NodesUnreadable, 0, 0"})
+  void thePlacementFollowsTheCondition(String reason, int node, int zone) {
+    var metrics = new OperatorMetrics();
+    metrics.recordPlacement(
+        new KubernetesSerialization()
+            .unmarshal(
+                """
+    metadata: {name: demo, namespace: shop}
+    status: {conditions: [{type: FaultTolerant, reason: %s}]}
+    """
+                    .formatted(reason),
+                RaftCluster.class));
+    String labels = "{namespace=\"shop\",raftcluster=\"demo\"} ";
+    assertThat(metrics.scrape())
+        .contains(
+            "raftcluster_majority_on_one_node" + labels + node,
+            "raftcluster_majority_in_one_zone" + labels + zone);
   }
 }

@@ -26,10 +26,10 @@ import sys.storage.harness.lab.laboratory.LabHome;
 import sys.storage.harness.lab.laboratory.LocalMembers;
 import sys.storage.harness.lab.laboratory.LoopbackCertificate;
 import sys.storage.raft.client.tls.TlsMode;
-import sys.storage.raftcluster.operator.backup.BackupGauges;
 import sys.storage.raftcluster.operator.metrics.OperatorMetrics;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.report.ClusterGauges;
 import sys.storage.raftcluster.operator.report.PassResult;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -154,9 +154,9 @@ final class MetricsPageTest {
             new Outcome.Failed("KubernetesRefuses", "forbidden"),
             Duration.ZERO),
         1);
-    BackupGauges backups = metrics.backups();
-    Stream.of(BackupGauges.Figure.values())
-        .forEach(figure -> backups.set("default", "demo", figure, 1));
+    ClusterGauges clusters = metrics.clusters();
+    Stream.of(ClusterGauges.Figure.values())
+        .forEach(figure -> clusters.set("default", "demo", figure, 1));
     return metrics.scrape();
   }
 }

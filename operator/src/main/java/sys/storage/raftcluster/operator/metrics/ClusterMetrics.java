@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import sys.storage.raftcluster.operator.backup.BackupGauges;
-import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
+import sys.storage.raftcluster.operator.report.ClusterGauges;
+import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
 
-/** Exports the backup metrics of each cluster. Thread-safe. */
-final class BackupMetrics implements BackupGauges {
+/** Exports the metrics of each cluster. Thread-safe. */
+final class ClusterMetrics implements ClusterGauges {
 
   /**
    * A metric that is not updated for this long is removed. Its cluster must have been deleted,
@@ -32,7 +32,7 @@ final class BackupMetrics implements BackupGauges {
    *
    * @param nanos a monotonic clock
    */
-  BackupMetrics(MeterRegistry registry, LongSupplier nanos) {
+  ClusterMetrics(MeterRegistry registry, LongSupplier nanos) {
     this.registry = registry;
     this.nanos = nanos;
   }
@@ -65,7 +65,7 @@ final class BackupMetrics implements BackupGauges {
         new AtomicLong());
   }
 
-  /** Forgets a cluster that was deleted, so that no alert is raised for its backups. */
+  /** Forgets a cluster that was deleted, so that no alert is raised for it. */
   void forgetDeleted() {
     long now = nanos.getAsLong();
     known

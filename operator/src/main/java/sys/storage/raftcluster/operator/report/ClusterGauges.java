@@ -1,13 +1,13 @@
-package sys.storage.raftcluster.operator.backup;
+package sys.storage.raftcluster.operator.report;
 
 import java.time.Instant;
 import java.util.Optional;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** Receives the backup metrics that dashboards and alerts use. */
-public interface BackupGauges {
+/** Receives the metrics of each cluster that dashboards and alerts use. */
+public interface ClusterGauges {
 
-  /** The backup metrics of a RaftCluster. Times are in seconds since 1970. */
+  /** The metrics of a RaftCluster. Times are in seconds since 1970. */
   enum Figure {
     NEWEST_BACKUP(
         "raftcluster_newest_backup_timestamp_seconds",
@@ -25,7 +25,13 @@ public interface BackupGauges {
     VERIFIED(
         "raftcluster_backup_verified", "1 if the latest drill restored a backup, 0 if it did not"),
     LOG_ARCHIVED(
-        "raftcluster_log_archived", "1 if the archive of the log is current, 0 if it is not");
+        "raftcluster_log_archived", "1 if the archive of the log is current, 0 if it is not"),
+    MAJORITY_ON_ONE_NODE(
+        "raftcluster_majority_on_one_node",
+        "1 if the loss of one Kubernetes node would end the quorum because voters share it, else 0"),
+    MAJORITY_IN_ONE_ZONE(
+        "raftcluster_majority_in_one_zone",
+        "1 if the voters survive the loss of a Kubernetes node but not of a zone, else 0");
 
     private final String metric;
     private final String description;

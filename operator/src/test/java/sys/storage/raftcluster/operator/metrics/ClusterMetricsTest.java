@@ -6,15 +6,15 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import sys.storage.raftcluster.operator.backup.BackupGauges.Figure;
+import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
 
-class BackupMetricsTest {
+class ClusterMetricsTest {
 
   @Test
   void theBackupsOfADeletedClusterAreForgotten() {
     var registry = new SimpleMeterRegistry();
     var clock = new AtomicLong();
-    var backups = new BackupMetrics(registry, clock::get);
+    var backups = new ClusterMetrics(registry, clock::get);
     backups.set("default", "demo", Figure.NEWEST_BACKUP, 7);
     backups.set("default", "demo", Figure.NEWEST_BACKUP, 8);
     backups.set("default", "gone", Figure.NEWEST_BACKUP, 9);
