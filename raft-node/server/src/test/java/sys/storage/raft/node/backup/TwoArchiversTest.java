@@ -81,7 +81,7 @@ class TwoArchiversTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"VOLUME, 1", "VOLUME, 2", "VOLUME, 3", "BUCKET, 4"})
+  @CsvSource({"VOLUME, 1", "VOLUME, 2", "VOLUME, 28", "BUCKET, 4"})
   void everyRevisionCanBeRestored(Destination destination, long seed) throws Exception {
     var random = new SplittableRandom(seed);
     try (BackupStore store =
@@ -104,7 +104,7 @@ class TwoArchiversTest {
       var replaced = new LogArchiver(compactingMember(), freezing, clock, options);
       for (int round = 0; round < ROUNDS; round++) {
         write();
-        refusals = random.nextInt(4) == 0 ? 2 : 0;
+        refusals = random.nextInt(4) == 0 || round == ROUNDS / 2 ? 2 : 0;
         try {
           catchUp(replaced);
           merge(freezing);
