@@ -42,6 +42,7 @@ final class ConditionsTest {
           "NamespaceTerminating",
           "Always",
           "DeleteOptions",
+          "Pending",
           "PodScheduled",
           "Succeeded");
 
