@@ -172,10 +172,10 @@ test-checker: ## compare the checker with a brute-force search on small random h
 
 SEQUENCES ?= 100000
 .PHONY: test-planner
-test-planner: ## test the operator's decisions against a model of Raft and Kubernetes, under every kind of fault: SEQUENCES=n, PLANNER_SEED=x to repeat
+test-planner: ## test the operator's decisions against a model of Raft and Kubernetes, under every kind of fault: SEQUENCES=n on one node and n on several, PLANNER_SEED=x to repeat
 	@status=0; seed=$(or $(PLANNER_SEED),$(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); echo "test-planner: PLANNER_SEED=$$seed"; $(MAVEN) test-planner test -pl operator -am -Dtest=PlannerModelTest -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Djqwik.tries.default=$(SEQUENCES) -Dplanner.seed=$$seed || status=$$?; \
-	 grep -A 40 '^planner: ' target/test-planner.log | grep '^planner: \|^  [a-z].*[0-9]$$' || status=1; exit $$status
+	 grep -A 60 '^planner: ' target/test-planner.log | grep '^planner: \|^  [a-z].*[0-9]$$' || status=1; exit $$status
 
 EDITS_SEED ?= $(or $(SEED),$(shell od -An -N4 -tu4 /dev/urandom | tr -d ' '))
 .PHONY: test-edits

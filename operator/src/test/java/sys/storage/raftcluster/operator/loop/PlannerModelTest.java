@@ -6,6 +6,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -16,6 +18,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raftcluster.operator.model.Incident;
 import sys.storage.raftcluster.operator.model.Incidents;
+import sys.storage.raftcluster.operator.model.Layout;
 import sys.storage.raftcluster.operator.model.Rare;
 import sys.storage.raftcluster.operator.model.Sequence;
 
@@ -27,8 +30,8 @@ import sys.storage.raftcluster.operator.model.Sequence;
  */
 class PlannerModelTest {
 
-  /** So many sequences meet everything. */
-  private static final long ENOUGH = 2_000;
+  /** So many sequences, half of them for each property, meet everything. */
+  private static final long ENOUGH = 4_000;
 
   /** What the incidents are drawn from; jqwik's own seed, which is fixed, draws how many. */
   private static final long SEED = Long.getLong("planner.seed", TestSeed.VALUE);
@@ -40,7 +43,16 @@ class PlannerModelTest {
   @Property(seed = "1")
   void theRulesHoldAndAClusterThatIsLeftAloneSettles(
       @ForAll("incidents") List<Incident> incidents) {
-    var sequence = new Sequence();
+    play(new Sequence(), incidents);
+  }
+
+  @Property(seed = "1")
+  void theRulesHoldWhileNodesAndZonesFail(
+      @ForAll("layouts") Layout layout, @ForAll("incidentsOnNodes") List<Incident> incidents) {
+    play(Sequence.on(layout), incidents);
+  }
+
+  private static void play(Sequence sequence, List<Incident> incidents) {
     sequence.play(incidents);
     sequences++;
     passes += sequence.passes();
@@ -170,11 +182,26 @@ class PlannerModelTest {
 
   @Provide
   Arbitrary<List<Incident>> incidents() {
+    return lists(Incidents::any);
+  }
+
+  @Provide
+  Arbitrary<List<Incident>> incidentsOnNodes() {
+    return lists(Incidents::anyOnNodes);
+  }
+
+  @Provide
+  Arbitrary<Layout> layouts() {
+    return drawn(Layout::any);
+  }
+
+  private static Arbitrary<List<Incident>> lists(Function<RandomGenerator, Incident> draw) {
+    return drawn(draw).list().ofMinSize(Incidents.FEWEST).ofMaxSize(Incidents.MOST);
+  }
+
+  private static <T> Arbitrary<T> drawn(Function<RandomGenerator, T> draw) {
     return Arbitraries.randomValue(
-            random -> Incidents.any(new SplittableRandom(SEED ^ random.nextLong())))
-        .list()
-        .ofMinSize(Incidents.FEWEST)
-        .ofMaxSize(Incidents.MOST);
+        random -> draw.apply(new SplittableRandom(SEED ^ random.nextLong())));
   }
 
   @AfterContainer

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 
@@ -13,6 +14,9 @@ final class Disk {
   final MemberId id;
   boolean blank = true;
   boolean removed;
+
+  /** Whether the member has been told that its cluster was replaced. */
+  boolean fenced;
 
   /** The cluster that it belongs to; empty while blank. */
   Optional<UUID> clusterId = Optional.empty();
@@ -33,6 +37,13 @@ final class Disk {
 
   Disk(MemberId id) {
     this.id = id;
+  }
+
+  String state() {
+    if (fenced) {
+      return NodeStatus.FENCED;
+    }
+    return blank ? NodeStatus.BLANK : removed ? NodeStatus.REMOVED : NodeStatus.ACTIVE;
   }
 
   @Override

@@ -1,8 +1,6 @@
 package sys.storage.raftcluster.operator.model;
 
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.core.configuration.MemberId;
@@ -37,6 +35,7 @@ final class Disturbances {
     FakeClaim claim = world.claims.get(ordinal);
     if (claim != null
         && world.pods.containsKey(ordinal)
+        && !world.pods.get(ordinal).terminating
         && !claim.terminating
         && world.isSpare(claim)) {
       world.met(Rare.CLAIM_DELETED_UNDER_POD);
@@ -64,6 +63,7 @@ final class Disturbances {
   void scaleByHand(int replicas) {
     if (world.claims.tailMap(replicas).values().stream().noneMatch(claim -> claim.terminating)) {
       world.met(Rare.SCALED_BY_HAND);
+      world.rules.scaledByHand(replicas);
       world.scaleByHand(replicas);
     }
   }
@@ -71,37 +71,44 @@ final class Disturbances {
   /** As the eviction API does it: the pod goes if the budget still allows one. */
   void evict(int ordinal) {
     FakePod pod = world.pods.get(ordinal);
-    if (pod == null || world.claim(ordinal).terminating) {
+    if (pod == null || pod.terminating || world.claim(ordinal).terminating) {
       return;
     }
-    List<String> ready =
-        world.pods.keySet().stream().filter(this::isReady).map(world.names::pod).toList();
-    boolean allowed =
-        world
-            .pieces
-            .budget()
-            .filter(budget -> budget.pods().contains(world.names.pod(ordinal)))
-            .map(
-                budget ->
-                    ready.stream().filter(name -> budget.pods().contains(name)).count()
-                        > budget.minAvailable())
-            .orElse(true);
-    if (isReady(ordinal) && !allowed) {
-      world.met(Rare.EVICTION_REFUSED);
+    if (!budgetAllows(pod)) {
+      boolean early =
+          world.pods.values().stream()
+              .anyMatch(other -> other.seenUnavailable && !other.up && world.isAvailable(other));
+      world.met(early ? Rare.EVICTION_REFUSED_EARLY : Rare.EVICTION_REFUSED);
       return;
     }
     MemberId member = world.claim(ordinal).member;
-    Truth before = Truth.of(world, Set.of());
+    world.rules.evictionsKeepMajorities(member);
     world.met(world.isJoint() ? Rare.EVICTED_IN_JOINT : Rare.EVICTED);
     noteLeader(ordinal);
-    world.pods.remove(ordinal);
-    world.rules.evictionsKeepMajorities(member, before);
+    world.delete(pod);
     world.raft.tick();
   }
 
-  private boolean isReady(int ordinal) {
-    MemberId member = world.claim(ordinal).member;
-    return world.isLive(member) && world.raft.voters().contains(member);
+  /**
+   * A running pod that is not ready may go while the budget is met, although it may be a live
+   * voter's.
+   */
+  private boolean budgetAllows(FakePod pod) {
+    String name = world.names.pod(pod.ordinal);
+    if (!world.isReady(pod) && !world.isLive(world.claim(pod.ordinal).member)) {
+      return true;
+    }
+    return world
+        .pieces
+        .budget()
+        .filter(budget -> budget.pods().contains(name))
+        .map(
+            budget ->
+                world.readyPods().stream()
+                        .filter(other -> !other.equals(name) && budget.pods().contains(other))
+                        .count()
+                    >= budget.minAvailable())
+        .orElse(true);
   }
 
   private boolean leads(int ordinal) {

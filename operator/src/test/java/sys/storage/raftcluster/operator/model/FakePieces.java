@@ -1,9 +1,13 @@
 package sys.storage.raftcluster.operator.model;
 
+import io.fabric8.kubernetes.api.model.Service;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import sys.storage.harness.model.StoredResource;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
+import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /** The StatefulSet, the budget and the services, as the API server keeps them. */
@@ -11,7 +15,10 @@ final class FakePieces {
 
   /** As they are at one moment. */
   record Facts(
-      Optional<Integer> replicas, Map<ManagedObject, String> versions, long appliedGeneration) {
+      Optional<Integer> replicas,
+      Map<ManagedObject, String> versions,
+      long appliedGeneration,
+      Map<String, String> clientSelector) {
 
     Facts {
       versions = Map.copyOf(versions);
@@ -21,11 +28,12 @@ final class FakePieces {
   private final Map<ManagedObject, String> versions = new EnumMap<>(ManagedObject.class);
   private Optional<Integer> replicas = Optional.empty();
   private Optional<DisruptionBudget> budget = Optional.empty();
+  private Map<String, String> clientSelector = Map.of();
   private long appliedGeneration;
   private int version;
 
   Facts facts() {
-    return new Facts(replicas, versions, appliedGeneration);
+    return new Facts(replicas, versions, appliedGeneration, clientSelector);
   }
 
   /** Of the StatefulSet; 0 while there is none. */
@@ -44,6 +52,17 @@ final class FakePieces {
 
   void serviceIsWritten(ManagedObject service) {
     changed(service);
+  }
+
+  void clientServiceIsWritten(Service service) {
+    clientSelector = Map.copyOf(service.getSpec().getSelector());
+    changed(ManagedObject.CLIENT_SERVICE);
+  }
+
+  boolean clientServiceSelects(String pod) {
+    var labels = new HashMap<>(Labels.of(StoredResource.NAME));
+    labels.put("statefulset.kubernetes.io/pod-name", pod);
+    return labels.entrySet().containsAll(clientSelector.entrySet());
   }
 
   void budgetIsWritten(DisruptionBudget wantedBudget) {

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.model;
 
+import java.time.Instant;
 import java.util.Optional;
 import sys.storage.raft.client.admin.NodeStatus;
 
@@ -9,7 +10,22 @@ final class FakePod {
   final int ordinal;
   final String uid;
   final int revision;
+  final Instant created;
   boolean up;
+
+  /** Empty until the pod is scheduled. */
+  Optional<FakeNode> node = Optional.empty();
+
+  /** Whether the pod is deleted, and waits for its kubelet to stop it. */
+  boolean terminating;
+
+  /** The steps of a working kubelet for which Kubernetes still shows {@link #lastReadiness}. */
+  int reportsIn;
+
+  boolean lastReadiness;
+
+  /** Whether an operator has completed a pass in which it saw that the member is unavailable. */
+  boolean seenUnavailable;
 
   /** Whether its kubelet has seen it ready. */
   boolean hasServed;
@@ -26,9 +42,14 @@ final class FakePod {
   /** Why it cannot run, as Kubernetes reports it. */
   Optional<String> problem = Optional.empty();
 
-  FakePod(int ordinal, String uid, int revision) {
+  FakePod(int ordinal, String uid, int revision, Instant created) {
     this.ordinal = ordinal;
     this.uid = uid;
     this.revision = revision;
+    this.created = created;
+  }
+
+  boolean hasKubelet() {
+    return node.filter(FakeNode::works).isPresent();
   }
 }

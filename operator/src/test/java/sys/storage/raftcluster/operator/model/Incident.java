@@ -21,6 +21,8 @@ public sealed interface Incident {
    */
   record NewTemplate(boolean runs) implements Incident {}
 
+  record Healing(boolean on) implements Incident {}
+
   record Replace(int ordinal) implements Incident {}
 
   /** A person orders that the member goes on alone, and takes that back when it is refused. */
@@ -30,6 +32,8 @@ public sealed interface Incident {
   enum Others {
     AS_THEY_ARE,
     DOWN,
+    /** Their nodes are dead, and the operator has made passes until Kubernetes noticed. */
+    NODES_DEAD,
     /** A partition has left the member, the operator and the person on one side. */
     SPLIT_OFF
   }
@@ -62,6 +66,29 @@ public sealed interface Incident {
 
   /** All pods run, and all is heard. */
   record Recover() implements Incident {}
+
+  /** An incident of Kubernetes nodes. A choice selects one of the nodes that exist. */
+  sealed interface OfNodes extends Incident {}
+
+  record KillNode(int choice) implements OfNodes {}
+
+  /** Kills all nodes in the zone of the chosen one. */
+  record KillZone(int choice) implements OfNodes {}
+
+  record HangKubelet(int choice) implements OfNodes {}
+
+  /** Cordons the node, and evicts those of its pods that the budget allows. */
+  record DrainNode(int choice) implements OfNodes {}
+
+  /** Deletes the node with its local volumes, and adds one in the same zone. */
+  record ReplaceNode(int choice) implements OfNodes {}
+
+  record AddNode(int zone) implements OfNodes {}
+
+  /** Kubernetes keeps showing the pod's current readiness for so many steps. */
+  record LateReadiness(int ordinal, int steps) implements OfNodes {}
+
+  record NodesReadable(boolean readable) implements OfNodes {}
 
   // The operator's own eyes and hands.
 

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /** Which incidents occur, and how often. */
@@ -12,17 +13,19 @@ public final class Incidents {
 
   private static final int ORDINALS = 7;
   private static final List<CallFault> CALL_FAULTS = List.of(CallFault.values());
-  private static final List<Incident.Others> OTHERS = List.of(Incident.Others.values());
+  private static final List<Incident.Others> OTHERS =
+      List.of(Incident.Others.AS_THEY_ARE, Incident.Others.DOWN, Incident.Others.SPLIT_OFF);
   private static final int MOST_REPLICAS = 7;
 
   private Incidents() {}
 
   /** A cluster's life in incidents. */
-  public static List<Incident> list(RandomGenerator random) {
+  public static List<Incident> list(
+      RandomGenerator random, Function<RandomGenerator, Incident> draw) {
     int count = random.nextInt(FEWEST, MOST + 1);
     var incidents = new ArrayList<Incident>();
     for (int i = 0; i < count; i++) {
-      incidents.add(any(random));
+      incidents.add(draw.apply(random));
     }
     return incidents;
   }
@@ -32,6 +35,43 @@ public final class Incidents {
       case 0, 1, 2, 3, 4 -> new Incident.Passes(random.nextInt(1, 9));
       case 5, 6, 7, 8, 9, 10 -> sudden(random);
       default -> ofTheOperator(random);
+    };
+  }
+
+  /** Like {@link #any}, and Kubernetes nodes and zones fail too. */
+  public static Incident anyOnNodes(RandomGenerator random) {
+    return switch (random.nextInt(20)) {
+      case 0, 1, 2, 3, 4, 5 -> ofNodes(random);
+      case 6 -> new Incident.Meanwhile(random.nextInt(1, 7), ofNodes(random));
+      case 7, 8, 9, 10 -> new Incident.Passes(random.nextInt(1, 11));
+      case 11 -> aroundNodes(random);
+      case 12 -> new Incident.Recover();
+      default -> any(random);
+    };
+  }
+
+  private static Incident ofNodes(RandomGenerator random) {
+    int choice = random.nextInt(ORDINALS);
+    return switch (random.nextInt(18)) {
+      case 0, 1, 2 -> new Incident.KillNode(choice);
+      case 3 -> new Incident.KillZone(choice);
+      case 4, 5, 6 -> new Incident.HangKubelet(choice);
+      case 7, 8, 9 -> new Incident.DrainNode(choice);
+      case 10, 11 -> new Incident.Drain(choice / 2, random.nextInt(1, 4));
+      case 12, 13 -> new Incident.ReplaceNode(choice);
+      case 14 -> new Incident.AddNode(choice);
+      case 15, 16 -> new Incident.LateReadiness(choice / 2, random.nextInt(1, 9));
+      default -> new Incident.NodesReadable(random.nextInt(3) > 0);
+    };
+  }
+
+  /** What users do about failing nodes. */
+  private static Incident aroundNodes(RandomGenerator random) {
+    return switch (random.nextInt(4)) {
+      case 0 -> new Incident.Healing(random.nextBoolean());
+      case 1 -> new Incident.RetainStorage(true);
+      case 2 -> new Incident.Replace(random.nextInt(3));
+      default -> new Incident.ForceNewCluster(random.nextInt(3), Incident.Others.NODES_DEAD);
     };
   }
 

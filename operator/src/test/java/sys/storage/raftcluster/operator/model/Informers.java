@@ -1,22 +1,29 @@
 package sys.storage.raftcluster.operator.model;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import sys.storage.raft.client.admin.AdminSecrets;
-import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.observe.KubernetesNode;
 import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
+import sys.storage.raftcluster.operator.observe.ObservedTopology;
+import sys.storage.raftcluster.operator.observe.ObservedVolume;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.PodProblem;
 import sys.storage.raftcluster.operator.observe.PrimarySecret;
 import sys.storage.raftcluster.operator.observe.Readiness;
+import sys.storage.raftcluster.operator.workload.Labels;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -28,9 +35,19 @@ final class Informers {
   private final World world;
   private Optional<FakePieces.Facts> staleFacts = Optional.empty();
   private Optional<SortedMap<Integer, ObservedClaim>> staleClaims = Optional.empty();
+  private boolean nodesReadable;
 
   Informers(World world) {
     this.world = world;
+  }
+
+  /** Grants or revokes the permission to read Nodes and volumes. */
+  void showNodes(boolean readable) {
+    nodesReadable = readable;
+  }
+
+  boolean showsNodes() {
+    return nodesReadable;
   }
 
   void freezeWorkload() {
@@ -55,7 +72,41 @@ final class Informers {
   }
 
   KubernetesObjects objects() {
-    return new KubernetesObjects(workload(), pods(), staleClaims.orElseGet(this::claims));
+    return new KubernetesObjects(workload(), pods(), staleClaims.orElseGet(this::claims))
+        .with(nodesReadable ? topology() : ObservedTopology.UNKNOWN);
+  }
+
+  private ObservedTopology topology() {
+    var nodes = new HashMap<String, KubernetesNode>();
+    for (FakeNode node : world.nodes.all) {
+      nodes.put(
+          node.name,
+          new KubernetesNode(node.name, node.zone, node.ready, node.since, node.cordoned, true));
+    }
+    var podNodes = new HashMap<String, String>();
+    var unscheduled = new HashMap<String, Instant>();
+    for (FakePod pod : world.pods.values()) {
+      String name = world.names.pod(pod.ordinal);
+      pod.node.ifPresentOrElse(
+          node -> podNodes.put(name, node.name), () -> unscheduled.put(name, pod.created));
+    }
+    var volumes = new HashMap<String, ObservedVolume>();
+    for (FakeClaim claim : world.claims.values()) {
+      claim.origin.ifPresent(origin -> volumes.put(claim.uid, volume(claim, origin)));
+    }
+    return new ObservedTopology(Optional.empty(), nodes, podNodes, unscheduled, volumes);
+  }
+
+  private ObservedVolume volume(FakeClaim claim, FakeNode origin) {
+    FakeNodes nodes = world.nodes;
+    return new ObservedVolume(
+        FakeClaim.volume(claim.uid),
+        nodes.all.stream()
+            .filter(node -> nodes.canMount(node, claim))
+            .map(node -> node.name)
+            .collect(Collectors.toSet()),
+        nodes.layout.volumes() == Layout.Volumes.LOCAL,
+        nodes.place(origin));
   }
 
   private ObservedWorkload workload() {
@@ -79,6 +130,14 @@ final class Informers {
         .pieces
         .version(ManagedObject.DISRUPTION_BUDGET)
         .ifPresent(current -> versions.put(ManagedObject.DISRUPTION_BUDGET, current));
+    RaftCluster cluster = world.resource.read();
+    Optional<Map<String, String>> narrowed = Labels.servingMember(cluster);
+    // The operator bypasses its cache while the Service must exclude former members.
+    FakePieces.Facts service = narrowed.isPresent() ? world.pieces.facts() : facts;
+    versions.compute(ManagedObject.CLIENT_SERVICE, (key, _) -> service.versions().get(key));
+    if (!service.clientSelector().equals(narrowed.orElseGet(() -> Labels.voters(cluster)))) {
+      wrong.putIfAbsent(ManagedObject.CLIENT_SERVICE, "has another selector");
+    }
     return new ObservedWorkload(
         facts.replicas(),
         world.pieces.budget(),
@@ -91,26 +150,25 @@ final class Informers {
         Collections.emptySortedSet(),
         AdminSecrets.NONE,
         ObservedTls.PLAIN,
-        new ObservedPrimary(
-            PrimarySecret.access(world.resource.read(), Optional.empty()), Map.of()));
+        new ObservedPrimary(PrimarySecret.access(cluster, Optional.empty()), Map.of()));
   }
 
-  SortedMap<Integer, ObservedPod> pods() {
+  private SortedMap<Integer, ObservedPod> pods() {
     var pods = new TreeMap<Integer, ObservedPod>();
     world.pods.forEach((ordinal, pod) -> pods.put(ordinal, observed(pod)));
     return pods;
   }
 
   private ObservedPod observed(FakePod pod) {
-    MemberId member = world.claim(pod.ordinal).member;
+
     String name = world.names.pod(pod.ordinal);
     return new ObservedPod(
         name,
         pod.ordinal,
         pod.uid,
-        Optional.of(name),
-        readiness(pod, world.isServing(member)),
-        false,
+        pod.node.map(_ -> name),
+        readiness(pod, world.isReady(pod)),
+        pod.terminating,
         pod.revision < world.revision(),
         pod.problem.map(text -> new PodProblem(PodProblem.Kind.NODE_FAILS, text)));
   }
@@ -142,8 +200,10 @@ final class Informers {
                     claim.bytes,
                     false,
                     claim.owned,
-                    true,
-                    claim.terminating && world.pods.containsKey(ordinal),
+                    claim.origin.isPresent(),
+                    claim.terminating
+                        && world.pods.containsKey(ordinal)
+                        && !world.pods.get(ordinal).terminating,
                     false,
                     false)));
     return claims;

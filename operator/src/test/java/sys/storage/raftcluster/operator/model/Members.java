@@ -33,7 +33,8 @@ public final class Members {
     world.pods.values().removeIf(pod -> !pod.uid.equals(pods.get(pod.ordinal)));
     pods.forEach(
         (ordinal, uid) -> {
-          FakePod pod = world.pods.computeIfAbsent(ordinal, it -> new FakePod(it, uid, 1));
+          FakePod pod =
+              world.pods.computeIfAbsent(ordinal, it -> new FakePod(it, uid, 1, world.now));
           pod.up = true;
         });
     world.raft.tick();

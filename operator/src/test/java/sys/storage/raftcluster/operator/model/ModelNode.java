@@ -89,7 +89,7 @@ final class ModelNode implements AdminApi, StandbyApi {
       List<NodeStatus.Peer> peers) {
     return new NodeStatus(
         Member.of(disk.id),
-        disk.blank ? NodeStatus.BLANK : disk.removed ? NodeStatus.REMOVED : NodeStatus.ACTIVE,
+        disk.state(),
         disk.clusterId,
         role,
         raft.term,
@@ -106,7 +106,7 @@ final class ModelNode implements AdminApi, StandbyApi {
         peers,
         "safe",
         List.copyOf(disk.violations),
-        Optional.of(new NodeStatus.FeatureLevel(7, 7)),
+        Optional.of(new NodeStatus.FeatureLevel(7, 11)),
         Optional.empty(),
         Optional.ofNullable(world.tls.get(ordinal))
             .map(mode -> new NodeStatus.Tls(mode, "2027-01-01T00:00:00Z")),
@@ -267,6 +267,29 @@ final class ModelNode implements AdminApi, StandbyApi {
       world.rules.membersAreForced();
     }
     return new Answer.Ok<>(new AdminResult.NewCluster(done, request.newClusterId(), 100, 3));
+  }
+
+  @Override
+  public Answer<AdminResult.Changed> fence(AdminRequest.Fence request) {
+    FakePod pod = world.pods.get(ordinal);
+    if (pod == null || !pod.up) {
+      return new Answer.Unreachable<>("connection refused");
+    }
+    Disk disk = raft.disk(world.claim(ordinal).member);
+    if (!request.member().id().equals(disk.id)) {
+      return refused(Problem.WRONG_MEMBER);
+    }
+    if (!disk.clusterId.equals(Optional.of(request.clusterId()))) {
+      return refused(Problem.WRONG_CLUSTER);
+    }
+    world.rules.ordersCarryTheirEpoch(request.operatorEpoch());
+    world.rules.pausedIsLeftAlone("fence " + disk.id);
+    world.rules.onlyFormerMembersAreFenced(disk.id);
+    world.met(Rare.FORMER_MEMBER_FENCED);
+    boolean already = disk.fenced;
+    disk.fenced = true;
+    pod.belief = Optional.empty();
+    return changed(already);
   }
 
   @Override

@@ -1,14 +1,19 @@
 package sys.storage.raftcluster.operator.model;
 
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.act.KubernetesWrites;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
+import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
@@ -18,6 +23,7 @@ public final class ModelWrites implements KubernetesWrites {
   private final World world;
   private final List<ReconfigStep> shownSteps = new ArrayList<>();
   private final List<ClusterEvent> notices = new ArrayList<>();
+  private final Set<String> retainedVolumes = new HashSet<>();
   private int count;
 
   ModelWrites(World world) {
@@ -42,6 +48,7 @@ public final class ModelWrites implements KubernetesWrites {
   public RaftCluster writeStatus(RaftCluster read, RaftClusterStatus status) {
     world.resource.requireCurrent(read);
     count++;
+    world.rules.statusIsWritten(status);
     world.resource.report(status);
     if (shownSteps.isEmpty() || shownSteps.getLast() != status.currentReconfigStep()) {
       shownSteps.add(status.currentReconfigStep());
@@ -68,8 +75,13 @@ public final class ModelWrites implements KubernetesWrites {
     requireCurrent(read, world.pieces.version(managedObject));
     count++;
     switch (managedObject) {
-      case ADMIN_SECRET, PEER_SERVICE, CLIENT_SERVICE, READ_SERVICE, READ_REPLICAS ->
+      case ADMIN_SECRET, PEER_SERVICE, READ_SERVICE, READ_REPLICAS ->
           world.pieces.serviceIsWritten(managedObject);
+      case CLIENT_SERVICE ->
+          world.pieces.clientServiceIsWritten(
+              (Service)
+                  new DesiredObjects(owner, Optional.empty())
+                      .build(managedObject, wantedReplicas, wantedBudget));
       case DISRUPTION_BUDGET -> {
         world.pieces.budgetIsWritten(wantedBudget);
         world.rules.budgetIsWritten();
@@ -85,6 +97,22 @@ public final class ModelWrites implements KubernetesWrites {
   public void deletePod(RaftCluster owner, String name, String uid, Optional<String> keptClaim) {
     world.rules.pausedIsLeftAlone("delete " + name);
     keptClaim.ifPresent(this::requireStays);
+    stop(uid, world::delete);
+  }
+
+  @Override
+  public void forceDeletePod(RaftCluster owner, String name, String uid) {
+    world.rules.pausedIsLeftAlone("delete " + name);
+    stop(
+        uid,
+        pod -> {
+          world.met(Rare.FORCE_DELETED);
+          world.rules.disksHaveOneProcess(pod);
+          world.pods.remove(pod.ordinal);
+        });
+  }
+
+  private void stop(String uid, Consumer<FakePod> deletion) {
     count++;
     for (FakePod pod : List.copyOf(world.pods.values())) {
       if (pod.uid.equals(uid)) {
@@ -92,7 +120,7 @@ public final class ModelWrites implements KubernetesWrites {
           world.met(Rare.RESTARTED);
         }
         world.rules.restarts(pod);
-        world.pods.remove(pod.ordinal);
+        deletion.accept(pod);
       }
     }
   }
@@ -101,7 +129,9 @@ public final class ModelWrites implements KubernetesWrites {
   public void deleteClaim(RaftCluster owner, String name, String uid) {
     world.rules.pausedIsLeftAlone("delete " + name);
     world.rules.claimsGoByUid(name, uid);
-    world.rules.retainedClaimsStay(name);
+    if (!retainedVolumes.contains(FakeClaim.volume(uid))) {
+      world.rules.retainedClaimsStay(name);
+    }
     count++;
     for (FakeClaim claim : world.claims.values()) {
       if (claim.uid.equals(uid)) {
@@ -109,6 +139,14 @@ public final class ModelWrites implements KubernetesWrites {
         claim.terminate();
       }
     }
+  }
+
+  @Override
+  public void retainVolume(RaftCluster owner, String volume) {
+    world.rules.pausedIsLeftAlone("retain " + volume);
+    world.met(Rare.VOLUME_RETAINED);
+    count++;
+    retainedVolumes.add(volume);
   }
 
   @Override

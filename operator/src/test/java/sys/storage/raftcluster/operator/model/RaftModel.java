@@ -87,6 +87,21 @@ final class RaftModel {
     return disk(member).clusterId.filter(id -> !clusterId.equals(Optional.of(id))).isPresent();
   }
 
+  /** Whether the member and enough others of a replaced cluster are present to serve clients. */
+  boolean isInFormerQuorum(MemberId member, Predicate<MemberId> present) {
+    Disk disk = disk(member);
+    Predicate<MemberId> takesPart =
+        other ->
+            present.test(other)
+                && disk(other).clusterId.equals(disk.clusterId)
+                && !disk(other).fenced
+                && !disk(other).removed;
+    return isForeign(member)
+        && disk.own.isVoter(member)
+        && takesPart.test(member)
+        && Truth.active(disk.own).allMatch(voters -> majority(voters, takesPart));
+  }
+
   private void enter(Disk disk) {
     disk.blank = false;
     disk.clusterId = clusterId;

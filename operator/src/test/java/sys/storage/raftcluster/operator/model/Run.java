@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +14,13 @@ import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raftcluster.operator.act.ActionExecutor;
 import sys.storage.raftcluster.operator.loop.Reconciliation;
 import sys.storage.raftcluster.operator.observe.AdminClients;
+import sys.storage.raftcluster.operator.observe.KubernetesObjects;
 import sys.storage.raftcluster.operator.observe.NodeObserver;
 import sys.storage.raftcluster.operator.plan.Action;
+import sys.storage.raftcluster.operator.report.PassResult;
 
 /** The operator's real passes against the model, with a clock that moves one second a pass. */
 public final class Run {
-
-  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   public final World world;
   public final CallFaultInjector callFaults = new CallFaultInjector();
@@ -30,7 +29,6 @@ public final class Run {
   /** Raised when another operator takes over. */
   public long epoch = 1;
 
-  private Instant now = START;
   private int drawn;
 
   public Run(World world) {
@@ -43,7 +41,7 @@ public final class Run {
    * @return what it did; empty when a call fault ended the pass
    */
   public Optional<Action> pass() {
-    now = now.plus(Duration.ofSeconds(1));
+    world.now = world.now.plus(Duration.ofSeconds(1));
     long ownEpoch = epoch;
     world.newestEpoch = epoch;
     AdminClients nodes =
@@ -54,14 +52,15 @@ public final class Run {
             new NodeObserver(nodes, Runnable::run),
             new ActionExecutor(writes, nodes, () -> ownEpoch),
             writes,
-            Clock.fixed(now, ZoneOffset.UTC),
+            Clock.fixed(world.now, ZoneOffset.UTC),
             () -> new UUID(1, ++drawn));
     Optional<Action> action = Optional.empty();
-    var interrupted = world.rules.begin(ownEpoch);
+    KubernetesObjects objects = world.informers.objects();
+    var interrupted = world.rules.begin(ownEpoch, objects);
     try {
-      action =
-          Optional.of(
-              reconciliation.pass(world.resource.read(), world.informers.objects()).action());
+      PassResult result = reconciliation.pass(world.resource.read(), objects);
+      world.rules.completed(result.outcome());
+      action = Optional.of(result.action());
     } catch (CallFault.Killed | KubernetesClientException e) {
       // The next pass is another operator's, or the same one's next attempt.
       if (e instanceof CallFault.Killed) {

@@ -2,12 +2,17 @@ package sys.storage.raftcluster.operator.model;
 
 import static sys.storage.raftcluster.api.Annotations.REPLACE_MEMBER;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.observe.KubernetesObjects;
+import sys.storage.raftcluster.operator.observe.ObservedClaim;
+import sys.storage.raftcluster.operator.plan.Outcome;
 
 /**
  * What must hold whatever happens, one method for each rule and named like it; {@link #afterStep}
@@ -29,6 +34,9 @@ final class SafetyRules {
    */
   private boolean budgetIsExcused;
 
+  /** The former members whose pods the operator could not exclude from the Service in advance. */
+  private final Set<MemberId> unforeseen = new HashSet<>();
+
   private Optional<Acting> acting = Optional.empty();
 
   SafetyRules(World world) {
@@ -38,18 +46,71 @@ final class SafetyRules {
   // ---- Who acts --------------------------------------------------------------------------------
 
   /** An operator begins a pass; returns the one in whose midst it does so. */
-  Optional<Acting> begin(long epoch) {
+  Optional<Acting> begin(long epoch, KubernetesObjects objects) {
     Optional<Acting> before = acting;
-    acting =
-        Optional.of(
-            new Acting(epoch, world.spec(), world.annotation(REPLACE_MEMBER).orElse(""), truth()));
+    var operator =
+        new Acting(epoch, world.spec(), world.annotation(REPLACE_MEMBER).orElse(""), truth());
+    world.pods.values().stream().filter(pod -> !pod.up).forEach(operator.stopped::add);
+    world.claims.forEach(
+        (ordinal, claim) -> {
+          ObservedClaim shown = objects.claims().get(ordinal);
+          if (shown == null || !shown.uid().equals(claim.uid)) {
+            operator.hidden.add(claim.member);
+          } else if (shown.terminating()) {
+            operator.leaving.add(claim.member);
+          }
+        });
+    operator.leaderTerminates =
+        world.orderThatWasLost().isEmpty()
+            && world
+                .raft
+                .leader
+                .flatMap(world::podOf)
+                .filter(pod -> pod.up && pod.terminating && !world.silent.contains(pod.ordinal))
+                .isPresent();
+    acting = Optional.of(operator);
     looks();
     return before;
   }
 
   /** It asks a node how things are. */
   void looks() {
-    acting.ifPresent(operator -> operator.sawNoMajority |= !world.raft.hasMajority(world::isLive));
+    acting.ifPresent(
+        operator -> operator.sawNoMajority |= !world.raft.hasMajority(this::showsLife));
+  }
+
+  /** Whether the member lives, and the state of its pod is evidence of that. */
+  private boolean showsLife(MemberId member) {
+    return world.isLive(member)
+        && world.podOf(member).filter(pod -> pod.reportsIn == 0 && !pod.terminating).isPresent();
+  }
+
+  /** The operator has had its chance to close the budget for the failures that it saw. */
+  void completed(Outcome outcome) {
+    Acting operator = acting.orElseThrow();
+    terminatingLeadersAreFound(operator);
+    if (operator.spec.paused()
+        || isOfThePast()
+        || outcome instanceof Outcome.Failed
+        || outcome instanceof Outcome.TryAgain) {
+      return;
+    }
+    for (FakePod pod : world.pods.values()) {
+      MemberId member = world.claim(pod.ordinal).member;
+      pod.seenUnavailable =
+          operator.seen.isVoter(member)
+              && (operator.heardLeader
+                  ? !operator.seen.live().contains(member)
+                  : operator.stopped.contains(pod));
+    }
+  }
+
+  private static void terminatingLeadersAreFound(Acting operator) {
+    if (operator.leaderTerminates && !operator.heardLeader) {
+      throw new Broken(
+          "TerminatingLeadersAreFound",
+          operator.seen.leader().orElseThrow() + " leads, and was not asked to confirm that");
+    }
   }
 
   void resume(Optional<Acting> before) {
@@ -58,7 +119,11 @@ final class SafetyRules {
 
   /** It has just been told how things are. */
   void looked() {
-    acting.ifPresent(operator -> operator.seen = truth());
+    acting.ifPresent(
+        operator -> {
+          operator.seen = truth();
+          operator.heardLeader = true;
+        });
   }
 
   private Truth truth() {
@@ -207,7 +272,16 @@ final class SafetyRules {
     } else if (world.raft.configuration.contains(claim.member)
         && seen().configuration().contains(claim.member)
         && !mayBeGivenUp(claim)) {
-      throw new Broken("MembersKeepTheirClaims", "the claim of " + claim.member + " is deleted");
+      Acting healer =
+          acting
+              .filter(operator -> operator.spec.healing().asked())
+              .orElseThrow(
+                  () ->
+                      new Broken(
+                          "MembersKeepTheirClaims",
+                          "the claim of " + claim.member + " is deleted"));
+      world.met(seen().live().contains(claim.member) ? Rare.VOTER_MOVED : Rare.HEALED);
+      PlacementRules.healingKeepsMajorities(claim.member, seen(), healer.leaving);
     }
   }
 
@@ -218,8 +292,33 @@ final class SafetyRules {
     var others = new TreeSet<>(seen().sound());
     others.remove(member);
     return acting.filter(operator -> operator.order.equals(order)).isPresent()
-        && (!seen().isVoter(member)
-            || seen().active().allMatch(voters -> Truth.isMajority(voters, others)));
+        && (!seen().isVoter(member) || seen().isQuorum(others));
+  }
+
+  /** The process of a force-deleted pod may still run, so no later pod may get its disk. */
+  void disksHaveOneProcess(FakePod pod) {
+    FakeClaim claim = world.claim(pod.ordinal);
+    if (!claim.terminating && !acting.orElseThrow().hidden.contains(claim.member)) {
+      throw new Broken(
+          "DisksHaveOneProcess",
+          "the pod of " + claim.member + " is force-deleted, and its claim stays");
+    }
+  }
+
+  void onlyFormerMembersAreFenced(MemberId member) {
+    if (!world.raft.isForeign(member)) {
+      throw new Broken("OnlyFormerMembersAreFenced", member + " belongs to the current cluster");
+    }
+  }
+
+  void statusIsWritten(RaftClusterStatus status) {
+    for (Condition condition : status.conditions()) {
+      if (condition.getType().equals(RaftClusterStatus.FAULT_TOLERANT)
+          && condition.getStatus().equals("True")) {
+        world.met(Rare.FAULT_TOLERANT);
+        PlacementRules.faultToleranceIsTrue(condition, seen());
+      }
+    }
   }
 
   void storageOnlyGrows(FakeClaim claim, long bytes) {
@@ -254,6 +353,15 @@ final class SafetyRules {
   /** No operator can lower the budget before. */
   void membersAreForced() {
     budgetIsExcused = true;
+    unforeseen.addAll(acting.orElseThrow().hidden);
+  }
+
+  /** A user who scales the StatefulSet starts pods on retained disks without the operator. */
+  void scaledByHand(int replicas) {
+    world.claims.headMap(replicas).values().stream()
+        .map(claim -> claim.member)
+        .filter(member -> world.raft.isForeign(member) && world.podOf(member).isEmpty())
+        .forEach(unforeseen::add);
   }
 
   void scaleInKeepsMajority(SortedSet<MemberId> next) {
@@ -303,6 +411,26 @@ final class SafetyRules {
     if (world.raft.clusterId.isPresent()) {
       dataStaysOnMajorities();
       budgetIsRight();
+      serviceSelectsOneCluster();
+    }
+  }
+
+  /** A stopped pod counts too, because it may return at any moment while the operator is down. */
+  private void serviceSelectsOneCluster() {
+    for (FakePod pod : world.pods.values()) {
+      MemberId member = world.claim(pod.ordinal).member;
+      if (!pod.terminating
+          && !unforeseen.contains(member)
+          && world.raft.isInFormerQuorum(member, other -> world.podOf(other).isPresent())) {
+        if (world.pieces.clientServiceSelects(member.name())) {
+          throw new Broken(
+              "ServiceSelectsOneCluster",
+              "the Service selects %s, whose former cluster can form a quorum".formatted(member));
+        }
+        if (world.raft.isInFormerQuorum(member, world::isLive)) {
+          world.met(Rare.FORMER_QUORUM);
+        }
+      }
     }
   }
 
@@ -370,20 +498,31 @@ final class SafetyRules {
     return few ? 1 : Math.max(0, (voters.size() - 1) / 2 - (int) replaced);
   }
 
-  /** What the budget lets go is never one too many. */
-  void evictionsKeepMajorities(MemberId member, Truth before) {
+  /**
+   * No eviction ends a quorum whose danger the operator has seen. A failed voter counts as alive
+   * while its pod is ready and no pass has seen the failure. A terminating pod counts as gone.
+   */
+  void evictionsKeepMajorities(MemberId member) {
     if (budgetIsExcused || world.isScaledByHand()) {
       return;
     }
-    var left = new TreeSet<>(before.live());
+    Truth before = Truth.of(world, Set.of());
+    var alive = new TreeSet<MemberId>();
+    for (FakePod pod : world.pods.values()) {
+      MemberId other = world.claim(pod.ordinal).member;
+      if (!pod.terminating
+          && (world.isLive(other) || (world.isReady(pod) && !pod.seenUnavailable))) {
+        alive.add(other);
+      }
+    }
+    var left = new TreeSet<>(alive);
     left.remove(member);
     boolean changing = before.active().count() > 1;
     before
         .active()
         // One or two have none to spare, and must not stop a drain.
         .filter(voters -> changing || voters.size() > 2)
-        .filter(
-            voters -> Truth.isMajority(voters, before.live()) && !Truth.isMajority(voters, left))
+        .filter(voters -> Truth.isMajority(voters, alive) && !Truth.isMajority(voters, left))
         .findFirst()
         .ifPresent(
             voters -> {

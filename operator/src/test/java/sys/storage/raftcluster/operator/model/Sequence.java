@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import sys.storage.harness.model.Specs;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.Phase;
+import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 
@@ -20,20 +21,41 @@ import sys.storage.raftcluster.operator.plan.HoldReason;
 public final class Sequence {
 
   private static final int LIMIT = 250;
+  private static final int HEAL_AFTER_SECONDS = 3;
 
-  private final World world = new World(Specs.replicas(3));
-  private final Run run = new Run(world);
-  private final Disturbances disturbances = new Disturbances(world);
+  private final World world;
+  private final Run run;
+  private final Disturbances disturbances;
+  private final NodeDisturbances nodes;
   private int replicas = 3;
   private int gibibytes = 1;
   private boolean paused;
   private boolean retain;
+  private boolean healing;
   private int staleFor;
   private int passes;
 
+  /** Begins before the cluster exists, with an operator that may not read Nodes. */
   public Sequence() {
+    this(Layout.ONE_NODE);
+  }
+
+  private Sequence(Layout layout) {
+    world = new World(Specs.replicas(replicas), layout);
+    run = new Run(world);
+    disturbances = new Disturbances(world);
+    nodes = new NodeDisturbances(world, disturbances);
     world.startSteps = 1;
     world.raft.traffic = true;
+  }
+
+  /** Begins with three running voters, for which healing has just been turned on. */
+  public static Sequence on(Layout layout) {
+    var sequence = new Sequence(layout);
+    sequence.world.informers.showNodes(true);
+    sequence.settle();
+    sequence.strike(new Incident.Healing(true));
+    return sequence;
   }
 
   /**
@@ -50,6 +72,7 @@ public final class Sequence {
       specify();
     }
     settle();
+
     isAsSpecified();
     isQuiet();
   }
@@ -88,6 +111,11 @@ public final class Sequence {
         retain = now;
         specify();
       }
+      case Incident.Healing(boolean on) -> {
+        healing = on;
+        specify();
+      }
+      case Incident.OfNodes ofNodes -> nodes.strike(ofNodes);
       case Incident.NewTemplate(boolean runs) -> newTemplate(runs);
       case Incident.Replace(int ordinal) -> {
         world.met(Rare.REPLACED);
@@ -138,7 +166,8 @@ public final class Sequence {
     if (world.isJoint()) {
       world.met(Rare.SPECIFIED_IN_JOINT);
     }
-    world.specify(Specs.asked(replicas, gibibytes, paused, retain));
+    RaftClusterSpec spec = Specs.asked(replicas, gibibytes, paused, retain);
+    world.specify(healing ? Specs.healing(spec, HEAL_AFTER_SECONDS) : spec);
   }
 
   private void newTemplate(boolean runs) {
@@ -153,6 +182,10 @@ public final class Sequence {
     switch (others) {
       case AS_THEY_ARE -> {}
       case DOWN -> away.forEach(disturbances::crash);
+      case NODES_DEAD -> {
+        nodes.killAllBut(ordinal);
+        pass(FakeNodes.NOT_READY_AFTER);
+      }
       case SPLIT_OFF -> {
         disturbances.cutOff(ordinal);
         away.forEach(world::silence);
@@ -206,12 +239,31 @@ public final class Sequence {
     world.annotate(REPLACE_MEMBER, Optional.empty());
     world.annotate(FORCE_NEW_CLUSTER, world.orderThatWasLost());
     world.wipeForeign();
+    if (!healsByItself()) {
+      world.wipeAll(claim -> claim.destroyed);
+    }
     paused = false;
     retain = false;
     if (replicas < 3 && world.claims.values().stream().anyMatch(claim -> claim.terminating)) {
       replicas = 3; // such a disk is replaced first, and one or two voters cannot spare it
     }
     specify();
+  }
+
+  /**
+   * Whether healing has to replace a destroyed volume: all other voters must be able to recover.
+   */
+  private boolean healsByItself() {
+    return healing
+        && world.informers.showsNodes()
+        && world.voters().size() >= 3
+        && replicas >= world.voters().size()
+        && world.claims.values().stream().filter(claim -> claim.destroyed).count() == 1
+        && world.claims.values().stream().noneMatch(claim -> claim.terminating)
+        && world.claims.values().stream()
+            .map(claim -> claim.member)
+            .toList()
+            .containsAll(world.raft.voters());
   }
 
   private void fallAsleep() {
@@ -230,8 +282,9 @@ public final class Sequence {
 
   private void settle() {
     for (int i = 0; i < LIMIT; i++) {
+      boolean calm = isCalm();
       boolean nothingToDo = pass().filter(action -> action instanceof Action.Settled).isPresent();
-      if (nothingToDo && world.status().phase() == Phase.READY) {
+      if (nothingToDo && calm && world.status().phase() == Phase.READY) {
         return;
       }
     }
@@ -242,6 +295,21 @@ public final class Sequence {
                 LIMIT,
                 run.actions.subList(Math.max(0, run.actions.size() - 4), run.actions.size()),
                 world));
+  }
+
+  /**
+   * Whether time alone gives the operator no further reason to move a voter or to update the
+   * status.
+   */
+  private boolean isCalm() {
+    return world.nodes.layout.equals(Layout.ONE_NODE)
+        || (world.nodes.all.stream()
+                .allMatch(
+                    node ->
+                        node.ready
+                            && node.since.plusSeconds(HEAL_AFTER_SECONDS).isBefore(world.now))
+            && world.pods.values().stream().allMatch(pod -> pod.reportsIn == 0)
+            && world.raft.voters().stream().allMatch(world::holdsEverything));
   }
 
   private void isAsSpecified() {

@@ -1,9 +1,11 @@
 package sys.storage.raftcluster.operator.model;
 
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import sys.storage.raft.core.configuration.Configuration;
@@ -16,27 +18,32 @@ import sys.storage.raft.core.configuration.MemberId;
  * @param live members that hear and are heard
  * @param sound those of them that hold everything
  * @param restarted members whose pods the operator has taken and that are not sound again
+ * @param places the Kubernetes node of each live member
  */
 record Truth(
     Configuration configuration,
     Optional<MemberId> leader,
     Set<MemberId> live,
     Set<MemberId> sound,
-    Set<MemberId> restarted) {
+    Set<MemberId> restarted,
+    Map<MemberId, FakeNode> places) {
 
   static Truth of(World world, Set<MemberId> restarted) {
     Configuration configuration = world.raft.configuration;
     var live = new TreeSet<MemberId>();
+    var places = new TreeMap<MemberId, FakeNode>();
     var sound = new TreeSet<MemberId>();
     for (MemberId member : configuration.members()) {
       if (world.isLive(member)) {
         live.add(member);
+        world.podOf(member).flatMap(pod -> pod.node).ifPresent(node -> places.put(member, node));
         if (world.raft.disk(member).lag == 0) {
           sound.add(member);
         }
       }
     }
-    return new Truth(configuration, world.raft.leader, live, sound, new TreeSet<>(restarted));
+    return new Truth(
+        configuration, world.raft.leader, live, sound, new TreeSet<>(restarted), places);
   }
 
   boolean isVoter(MemberId member) {
@@ -50,6 +57,10 @@ record Truth(
   static Stream<SortedSet<MemberId>> active(Configuration configuration) {
     return Stream.of(configuration.voters(), configuration.outgoing())
         .filter(voters -> !voters.isEmpty());
+  }
+
+  boolean isQuorum(Collection<MemberId> those) {
+    return active().allMatch(voters -> isMajority(voters, those));
   }
 
   static boolean isMajority(Collection<MemberId> voters, Collection<MemberId> those) {

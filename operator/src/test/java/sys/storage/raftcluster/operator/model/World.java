@@ -2,6 +2,8 @@ package sys.storage.raftcluster.operator.model;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Instant;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +13,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sys.storage.harness.model.StoredResource;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 import sys.storage.raftcluster.api.RaftClusterStatus;
-import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.Names;
 
@@ -31,6 +33,7 @@ public final class World {
   final SortedMap<Integer, FakeClaim> claims = new TreeMap<>();
   final StoredResource resource;
   public final StandbyModel standby = new StandbyModel();
+  final FakeNodes nodes;
   final FakePieces pieces = new FakePieces();
   final Informers informers = new Informers(this);
   final SafetyRules rules = new SafetyRules(this);
@@ -51,11 +54,18 @@ public final class World {
   /** Of the operators that have acted. */
   long newestEpoch;
 
+  Instant now = Instant.parse("2026-01-01T00:00:00Z");
+
   private final Map<Rare, Integer> met = new EnumMap<>(Rare.class);
   private int revision = 1;
   private long serial;
 
   public World(RaftClusterSpec spec) {
+    this(spec, Layout.ONE_NODE);
+  }
+
+  World(RaftClusterSpec spec, Layout layout) {
+    nodes = new FakeNodes(this, layout);
     resource = new StoredResource(spec);
   }
 
@@ -63,36 +73,60 @@ public final class World {
 
   /** Controllers, kubelets and Raft do what they have to. */
   public void settle() {
-    boolean stopped = pods.keySet().removeIf(ordinal -> ordinal >= pieces.replicas());
-    if (stopped && pods.isEmpty() && spec().replicas() == 0) {
+    boolean hadPods = !pods.isEmpty();
+    nodes.tick();
+    List.copyOf(pods.values()).stream()
+        .filter(pod -> pod.terminating || pod.ordinal >= pieces.replicas())
+        .forEach(this::delete);
+    if (hadPods && pods.isEmpty() && spec().replicas() == 0) {
       met(Rare.HIBERNATED);
     }
     claims
         .entrySet()
-        .removeIf(entry -> entry.getValue().terminating && !pods.containsKey(entry.getKey()));
-    for (FakePod pod : pods.values()) {
-      if (pod.startsIn > 0 && --pod.startsIn == 0) {
-        run(pod);
-      }
-    }
+        .removeIf(entry -> entry.getValue().terminating && !isScheduled(entry.getKey()));
+    pods.values().stream().filter(FakePod::hasKubelet).forEach(this::runKubelet);
     for (int ordinal = 0; ordinal < pieces.replicas(); ordinal++) {
       FakeClaim claim = claims.get(ordinal);
       if (claim == null) {
         claims.put(ordinal, newClaim(ordinal));
       }
       if (!pods.containsKey(ordinal) && !claim(ordinal).terminating) {
-        start(ordinal);
+        pods.put(ordinal, new FakePod(ordinal, "pod-" + ++serial, revision, now));
       }
+      Optional.ofNullable(pods.get(ordinal))
+          .filter(pod -> pod.node.isEmpty())
+          .ifPresent(this::start);
     }
     raft.tick();
   }
 
-  private void start(int ordinal) {
-    var pod = new FakePod(ordinal, "pod-" + ++serial, revision);
-    pods.put(ordinal, pod);
+  /** Only a scheduled pod keeps its deleted claim in existence. */
+  private boolean isScheduled(int ordinal) {
+    return pods.containsKey(ordinal) && pods.get(ordinal).node.isPresent();
+  }
+
+  private void start(FakePod pod) {
+    nodes.schedule(pod);
     pod.startsIn = startSteps;
-    if (startSteps == 0) {
+    if (startSteps == 0 && pod.hasKubelet()) {
       run(pod);
+    }
+  }
+
+  private void runKubelet(FakePod pod) {
+    pod.reportsIn = Math.max(0, pod.reportsIn - 1);
+    if (pod.startsIn > 0 && --pod.startsIn == 0) {
+      run(pod);
+    }
+  }
+
+  /** Deletes a pod gracefully: a scheduled pod stays until its kubelet has stopped it. */
+  void delete(FakePod pod) {
+    if (pod.node.isEmpty() || pod.hasKubelet()) {
+      pods.remove(pod.ordinal);
+    } else if (!pod.terminating) {
+      met(pod.up ? Rare.RUNS_WHILE_TERMINATING : Rare.STAYS_TERMINATING);
+      pod.terminating = true;
     }
   }
 
@@ -125,11 +159,30 @@ public final class World {
     return claim;
   }
 
-  boolean isLive(MemberId member) {
+  /** The pod that has the member's disk. */
+  Optional<FakePod> podOf(MemberId member) {
     int ordinal = names.ordinal(member.name()).orElse(-1);
-    FakePod pod = pods.get(ordinal);
     FakeClaim claim = claims.get(ordinal);
-    return pod != null && pod.up && !pod.cutOff && claim != null && claim.member.equals(member);
+    return Optional.ofNullable(pods.get(ordinal))
+        .filter(_ -> claim != null && claim.member.equals(member));
+  }
+
+  boolean isLive(MemberId member) {
+    return podOf(member).filter(pod -> pod.up && !pod.cutOff).isPresent();
+  }
+
+  /** The pod's readiness as Kubernetes shows it, which may be out of date. */
+  boolean isReady(FakePod pod) {
+    MemberId member = claim(pod.ordinal).member;
+    return pod.node.filter(node -> node.ready).isPresent()
+        && (pod.reportsIn > 0
+            ? pod.lastReadiness
+            : isServing(member) || raft.isInFormerQuorum(member, this::isLive));
+  }
+
+  /** Whether the disruption controller counts the pod as healthy. */
+  boolean isAvailable(FakePod pod) {
+    return isReady(pod) && !pod.terminating;
   }
 
   /** As its readiness probe sees it: a voter that knows a leader. */
@@ -139,7 +192,8 @@ public final class World {
 
   /** Whether the member's disk still exists. */
   boolean isIntact(MemberId member) {
-    return claims.values().stream().anyMatch(claim -> claim.member.equals(member));
+    return claims.values().stream()
+        .anyMatch(claim -> claim.member.equals(member) && !claim.destroyed);
   }
 
   /** Whether all that was acknowledged is on the member's disk. */
@@ -149,10 +203,15 @@ public final class World {
 
   /** Whether the others could do without this disk, whatever is on its way out already. */
   boolean isSpare(FakeClaim claim) {
-    return !raft.voters().contains(claim.member)
+    return areSpare(List.of(claim));
+  }
+
+  boolean areSpare(List<FakeClaim> lost) {
+    List<MemberId> members = lost.stream().map(claim -> claim.member).toList();
+    return Collections.disjoint(raft.voters(), members)
         || raft.hasMajority(
             other ->
-                !other.equals(claim.member)
+                !members.contains(other)
                     && holdsEverything(other)
                     && claims.values().stream()
                         .noneMatch(it -> it.terminating && it.member.equals(other)));
@@ -200,9 +259,9 @@ public final class World {
   }
 
   public Set<String> readyPods() {
-    return informers.pods().values().stream()
-        .filter(ObservedPod::ready)
-        .map(ObservedPod::name)
+    return pods.values().stream()
+        .filter(this::isAvailable)
+        .map(pod -> names.pod(pod.ordinal))
         .collect(Collectors.toSet());
   }
 
@@ -242,10 +301,17 @@ public final class World {
     unschedulable.clear();
     silent.clear();
     informers.catchUp();
+    for (FakeNode node : nodes.all) {
+      node.state = FakeNode.State.WORKING;
+      node.cordoned = false;
+    }
     for (FakePod pod : pods.values()) {
       pod.cutOff = false;
       pod.belief = Optional.empty();
-      if (pod.startsIn == 0 && !hopeless.contains(pod.revision)) {
+      if (pod.hasKubelet()
+          && !pod.terminating
+          && pod.startsIn == 0
+          && !hopeless.contains(pod.revision)) {
         pod.up = true;
         pod.problem = Optional.empty();
       }
@@ -319,8 +385,12 @@ public final class World {
 
   /** Somebody deletes what is left of a cluster that one member has gone on without. */
   void wipeForeign() {
+    wipeAll(claim -> raft.isForeign(claim.member));
+  }
+
+  void wipeAll(Predicate<FakeClaim> unwanted) {
     List.copyOf(claims.entrySet()).stream()
-        .filter(entry -> raft.isForeign(entry.getValue().member))
+        .filter(entry -> unwanted.test(entry.getValue()))
         .forEach(
             entry -> {
               pods.remove(entry.getKey());

@@ -40,6 +40,56 @@ final class PlannerMutants {
             in("plan.StandbyTransition", new Returns("isFencingPending", false))));
   }
 
+  /** The mutants that failing Kubernetes nodes and zones reveal. */
+  static List<Mutant> ofNodes() {
+    return List.of(
+        mutant(
+            "the budget trusts the readiness of pods",
+            "The pod of a dead node stays ready, so a drain takes the second of three voters.",
+            killedBy("EvictionsKeepMajorities"),
+            in("plan.Evictions", new Returns("countsAsAvailable", false))),
+        mutant(
+            "a new cluster is forced while the Service selects all pods",
+            "The former majority may return before the operator's next pass.",
+            killedBy("ServiceSelectsOneCluster"),
+            in("plan.FormerMembers", new Returns("exclude", Optional.empty()))),
+        mutant(
+            "the Service selects all pods as soon as the new cluster has a leader",
+            "The former members still have their disks.",
+            killedBy("ServiceSelectsOneCluster"),
+            in("plan.FormerMembers", new Returns("mayRun", false))),
+        mutant(
+            "a leader in a terminating pod is ignored",
+            "Its kubelet may hang, and no change is possible without a leader.",
+            killedBy("TerminatingLeadersAreFound"),
+            in("observe.NodeObserver", new CallGives("usable", "isLeader", false))),
+        mutant(
+            "the condition on placement ignores zones",
+            "Two voters on different nodes may fail with one zone.",
+            killedBy("FaultToleranceIsTrue"),
+            in("plan.Spread", new CallsInstead("survives", "fullestZone", "fullestNode"))),
+        mutant(
+            "the condition on placement counts silent voters",
+            "A cluster that has lost one of three voters survives no further loss.",
+            killedBy("FaultToleranceIsTrue"),
+            in("plan.Spread", new CallGives("of", "contains", true))),
+        mutant(
+            "healing does not ask for a majority",
+            "The other one of two voters is healthy, but cannot replace its peer.",
+            killedBy("HealingKeepsMajorities"),
+            in("plan.Healing", new CallGives("othersAreHealthy", "holds", true))),
+        mutant(
+            "healing ignores the health of the other voters",
+            "The disk that it gives up may be needed for the next majority.",
+            killedBy("HealingKeepsMajorities", "HealingWaitsForAllOthers"),
+            in("plan.Healing", new Returns("isHealthy", true))),
+        mutant(
+            "healing deletes a volume although storage is to be retained",
+            "The user has asked to keep every disk.",
+            killedBy("RetainedClaimsStay"),
+            in("plan.Healing", new CallGives("giveUp", "retainStorage", false))));
+  }
+
   static List<Mutant> all() {
     return List.of(
         mutant(

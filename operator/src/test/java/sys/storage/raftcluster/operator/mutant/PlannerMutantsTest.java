@@ -28,6 +28,17 @@ class PlannerMutantsTest {
     kill(mutant, PlannerSeed.class, new PlannerSeed());
   }
 
+  static Stream<Mutant> nodeMutants() {
+    return PlannerMutants.ofNodes().stream();
+  }
+
+  @Tag("mutants")
+  @ParameterizedTest
+  @MethodSource("nodeMutants")
+  void breaksTheNodeRuleThatItIsAbout(Mutant mutant) {
+    kill(mutant, NodesSeed.class, new NodesSeed());
+  }
+
   static Stream<Mutant> standbyMutants() {
     return PlannerMutants.ofStandbys().stream();
   }

@@ -20,8 +20,13 @@ public final class PlannerSeed implements LongFunction<Map<String, String>> {
 
   @Override
   public Map<String, String> apply(long seed) {
+    return verdict(
+        () -> new Sequence().play(Incidents.list(new SplittableRandom(seed), Incidents::any)));
+  }
+
+  static Map<String, String> verdict(Runnable sequence) {
     try {
-      new Sequence().play(Incidents.list(new SplittableRandom(seed)));
+      sequence.run();
       return Map.of();
     } catch (Broken broken) {
       return Map.of(KILLER, broken.rule(), TEXT, String.valueOf(broken.getMessage()));
