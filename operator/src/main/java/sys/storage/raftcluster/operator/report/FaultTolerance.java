@@ -23,6 +23,9 @@ public final class FaultTolerance {
   private FaultTolerance() {}
 
   static Condition condition(ReportInputs it) {
+    if (it.desired().replicas() == 0) {
+      return Conditions.condition(it, TYPE, tooFew(it));
+    }
     Optional<String> unreadable = it.seen().topology().unreadable();
     if (unreadable.isPresent()) {
       return Conditions.unknown(
@@ -75,8 +78,7 @@ public final class FaultTolerance {
               "the quorum survives the loss of any one Kubernetes node, and of any one zone");
     }
     if (QuorumArithmetic.maxUnavailable(voters.size()) == 0) {
-      return new Verdict(
-          false, "TooFewVoters", "the quorum needs every voter: set spec.replicas to at least 3");
+      return tooFew(it);
     }
     Spread all = Spread.of(it.seen(), voters, voters);
     if (all.excess(all.fullestNode()) > 0) {
@@ -96,6 +98,17 @@ public final class FaultTolerance {
         "VotersUnavailable",
         "the loss of a Kubernetes node or zone can end the quorum: bring back or replace "
             + missing);
+  }
+
+  private static Verdict tooFew(ReportInputs it) {
+    int wanted = it.desired().replicas();
+    return new Verdict(
+        false,
+        "TooFewVoters",
+        "the cluster cannot spare a voter: "
+            + (wanted < 3
+                ? "set spec.replicas to at least 3"
+                : "the Progressing condition says why it has fewer than " + wanted));
   }
 
   private static String crowded(
