@@ -1,5 +1,7 @@
 package sys.storage.raftcluster.operator.model;
 
+import java.util.List;
+
 /** What happens between two passes of the operator, or in the middle of one. */
 public sealed interface Incident {
 
@@ -66,6 +68,9 @@ public sealed interface Incident {
 
   /** All pods run, and all is heard. */
   record Recover() implements Incident {}
+
+  /** Incidents that matter only in close succession, which chance alone rarely produces. */
+  record Series(List<Incident> incidents) implements Incident {}
 
   /** An incident of Kubernetes nodes. A choice selects one of the nodes that exist. */
   sealed interface OfNodes extends Incident {}

@@ -46,6 +46,7 @@ public final class Incidents {
       case 7, 8, 9, 10 -> new Incident.Passes(random.nextInt(1, 11));
       case 11 -> aroundNodes(random);
       case 12 -> new Incident.Recover();
+      case 13 -> series(random);
       default -> any(random);
     };
   }
@@ -63,6 +64,21 @@ public final class Incidents {
       case 15, 16 -> new Incident.LateReadiness(choice / 2, random.nextInt(1, 9));
       default -> new Incident.NodesReadable(random.nextInt(3) > 0);
     };
+  }
+
+  /** A drain before Kubernetes has noticed a dead node, or a node that dies after a resize. */
+  private static Incident series(RandomGenerator random) {
+    var death = new Incident.KillNode(random.nextInt(ORDINALS));
+    return new Incident.Series(
+        random.nextBoolean()
+            ? List.of(
+                death,
+                new Incident.Passes(random.nextInt(1, FakeNodes.NOT_READY_AFTER)),
+                new Incident.Drain(0, ORDINALS))
+            : List.of(
+                new Incident.Replicas(random.nextInt(2, 6)),
+                new Incident.Passes(random.nextInt(4, 17)),
+                death));
   }
 
   /** What users do about failing nodes. */

@@ -115,6 +115,7 @@ public final class Sequence {
         healing = on;
         specify();
       }
+      case Incident.Series(List<Incident> incidents) -> incidents.forEach(this::strike);
       case Incident.OfNodes ofNodes -> nodes.strike(ofNodes);
       case Incident.NewTemplate(boolean runs) -> newTemplate(runs);
       case Incident.Replace(int ordinal) -> {
