@@ -25,6 +25,7 @@ final class ChangePreconditions {
       Situation situation, SortedSet<MemberId> next, Collection<MemberId> others) {
     var healthy = new TreeSet<>(situation.live());
     next.stream().filter(others::contains).forEach(healthy::add);
+    healthy.removeIf(member -> MemberPodLifecycle.isLosingItsDisk(situation.seen(), member));
     if (QuorumArithmetic.holds(next, healthy)) {
       return Optional.empty();
     }

@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.plan;
 import java.util.Optional;
 import java.util.OptionalInt;
 import sys.storage.raft.core.configuration.Configuration;
+import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
@@ -60,6 +61,17 @@ final class MemberPodLifecycle {
         .asOptional()
         .map(leader -> leader.configuration().configuration().learners())
         .flatMap(learners -> Situation.named(learners, pod.name()))
+        .isPresent();
+  }
+
+  /**
+   * Whether pod and claim are both terminating. The member may still answer, but cannot be kept.
+   */
+  static boolean isLosingItsDisk(Observation seen, MemberId member) {
+    return seen.podOf(member)
+        .filter(ObservedPod::terminating)
+        .map(pod -> seen.claims().get(pod.ordinal()))
+        .filter(ObservedClaim::terminating)
         .isPresent();
   }
 

@@ -59,6 +59,20 @@ class PlannerModelTest {
     sequence.world().met().forEach((rare, times) -> MET.merge(rare, times, Integer::sum));
   }
 
+  /** Under a hung kubelet, a voter that is being replaced still answers the leader. */
+  @Example
+  void aScaleInDoesNotCountOnAVoterThatIsLosingItsDisk() {
+    Sequence.on(new Layout(5, 3, Layout.Volumes.ZONAL, false))
+        .play(
+            List.of(
+                new Incident.Passes(5),
+                new Incident.Replicas(2),
+                new Incident.DrainNode(0),
+                new Incident.NodesReadable(true),
+                new Incident.HangKubelet(0),
+                new Incident.Passes(4)));
+  }
+
   /** A voter whose claim was deleted under its pod would lose its disk with the pod. */
   @Example
   void aClusterThatSleepsKeepsItsDisks() {
