@@ -29,6 +29,8 @@ import sys.storage.harness.kubernetes.store.ObjectKey;
 public final class StatefulSetController implements Controller {
   private static final WriteOptions WRITE = WriteOptions.by("kube-controller-manager");
 
+  private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
   private final ResourceApi api;
   private final ResourceType sets;
   private final ResourceType pods;
@@ -98,6 +100,7 @@ public final class StatefulSetController implements Controller {
     int end = start + spec.path("replicas").asInt();
 
     claims.adopt(set, owned);
+    owned.values().forEach(this::restoreNameLabel);
     owned.values().stream()
         .filter(pod -> !Meta.isDeleting(pod) && !Json.at(pod, "spec").has("nodeName"))
         .forEach(pod -> claims.ensure(set, Meta.name(pod)));
@@ -162,6 +165,23 @@ public final class StatefulSetController implements Controller {
     }
   }
 
+  /** The real controller restores this label too, so selectors can rely on the label. */
+  private void restoreNameLabel(ObjectNode pod) {
+    String name = Meta.name(pod);
+    if (!Meta.isDeleting(pod) && !name.equals(Meta.labels(pod).get(POD_NAME))) {
+      api.modify(
+          pods,
+          Meta.namespace(pod),
+          name,
+          Part.MAIN,
+          object -> {
+            Json.child(Json.child(object, "metadata"), "labels").put(POD_NAME, name);
+            return object;
+          },
+          WRITE);
+    }
+  }
+
   private static boolean isFinished(ObjectNode pod) {
     String phase = Json.text(pod, "status", "phase");
     return phase.equals("Failed") || phase.equals("Succeeded");
@@ -199,7 +219,7 @@ public final class StatefulSetController implements Controller {
         Json.child(template, "metadata").retain("labels", "annotations", "finalizers");
     metadata.put("name", podName).put("namespace", Meta.namespace(set));
     Json.child(metadata, "labels")
-        .put("statefulset.kubernetes.io/pod-name", podName)
+        .put(POD_NAME, podName)
         .put("apps.kubernetes.io/pod-index", Integer.toString(ordinal))
         .put("controller-revision-hash", revision.name());
     metadata.putArray("ownerReferences").add(Meta.controllerReference(set));
