@@ -1,18 +1,16 @@
 package sys.storage.raft.node.etcd;
 
 import com.google.protobuf.ByteString;
-import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import sys.storage.raft.etcd.api.SnapshotResponse;
 import sys.storage.raft.node.export.BackupSnapshotTaker;
 import sys.storage.raft.node.export.ExportedSnapshot;
 import sys.storage.raft.node.member.MemberView;
+import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.store.Store;
@@ -38,8 +36,9 @@ final class SnapshotStreamTask implements BlockingCallRunner.Work {
 
   /** Leaves at least half of the current call's time for the transfer. */
   private static Duration patience() {
-    return Optional.ofNullable(Context.current().getDeadline())
-        .map(deadline -> Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS) / 2))
+    return ApiCall.current()
+        .timeLeft()
+        .map(time -> time.dividedBy(2))
         .filter(half -> half.compareTo(BackupSnapshotTaker.PATIENCE) < 0)
         .orElse(BackupSnapshotTaker.PATIENCE);
   }

@@ -16,6 +16,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.util.concurrent.EventExecutor;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -78,6 +79,11 @@ public abstract class ApiCall extends ServerCall<Message, Message> {
     this.memory = memory;
     this.loop = loop;
     this.logEntry = new CallLogEntry(method.getMethodDescriptor());
+  }
+
+  /** Returns the time until the client's deadline, if any. Only for the call's event loop. */
+  public final Optional<Duration> timeLeft() {
+    return deadline.map(timer -> Duration.ofNanos(timer.getDelay(TimeUnit.NANOSECONDS)));
   }
 
   /** Returns the call that the current context belongs to. */
