@@ -17,7 +17,7 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.state.ClusterSecret;
 import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.ReplicatedSettings;
 
 /**
@@ -43,7 +43,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
   private static final int FIRST = 1;
 
   private final RaftNode node;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final HistoryLimits limits;
   private final PeerReports reports;
   private final Duration interval;
@@ -58,7 +58,7 @@ public final class FeatureLevelUpgrader implements AutoCloseable {
    */
   public FeatureLevelUpgrader(
       RaftNode node,
-      KeyValueState state,
+      ReadableState state,
       HistoryLimits limits,
       PeerReports reports,
       Duration interval) {

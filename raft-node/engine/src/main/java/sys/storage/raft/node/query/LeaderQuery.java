@@ -3,8 +3,8 @@ package sys.storage.raft.node.query;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangeQuery;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Key;
 
@@ -44,7 +44,7 @@ public sealed interface LeaderQuery {
    */
   record SameUsersAndMembers(long accountsRevision, boolean authEnabled, long configurationIndex)
       implements LeaderQuery {
-    public static SameUsersAndMembers as(MemberView member, KeyValueState state) {
+    public static SameUsersAndMembers as(MemberView member, ReadableState state) {
       Accounts accounts = state.rights().accounts();
       return new SameUsersAndMembers(
           accounts.revision(), accounts.enabled(), member.status().configurationIndex());

@@ -9,14 +9,14 @@ import sys.storage.raft.etcd.api.LeaseLeasesResponse;
 import sys.storage.raft.etcd.api.LeaseStatus;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveResponse;
 import sys.storage.raft.node.lease.Lessor;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 
 /** Describes leases with their remaining time. The responses have no header. May block. */
-record LeaseReports(KeyValueState state, Lessor lessor) {
+record LeaseReports(ReadableState state, Lessor lessor) {
   private static final int MAX_KEYS = 100_000;
   private static final int KEYS_PER_READ = 256;
 

@@ -26,9 +26,9 @@ import sys.storage.raft.node.memory.ResponseBuilder;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.EtcdTxnReader;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangePage;
 import sys.storage.raft.node.state.RangeQuery;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
@@ -46,11 +46,11 @@ public final class QueryExecutor implements Queries {
   private static final RetryableRefusal OUTDATED =
       new RetryableRefusal(RetryableRefusal.Why.NOT_LEADING, "this member lags behind the leader");
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final MemoryAccount account;
   private final ResponseBuilder responses;
 
-  public QueryExecutor(KeyValueState state, MemoryAccount account) {
+  public QueryExecutor(ReadableState state, MemoryAccount account) {
     this.state = state;
     this.account = account;
     this.responses = new ResponseBuilder(account, account::newReservation);

@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -46,7 +46,7 @@ public final class CommittedLogReader {
    * @param newId supplies a random UUID
    */
   public static Optional<StandbyCommand> recordOfCall(
-      KeyValueState state, long term, Optional<UUID> standby, Supplier<UUID> newId) {
+      ReadableState state, long term, Optional<UUID> standby, Supplier<UUID> newId) {
     Lineage lineage = state.lineage();
     if (!lineage.standing().acceptsWrites()) {
       return Optional.empty();
@@ -70,7 +70,7 @@ public final class CommittedLogReader {
    * @param confirmed see {@link PrimaryLogPage#confirmed}
    */
   public static PrimaryLogPage read(
-      KeyValueState state, Log log, UUID epoch, long after, boolean confirmed) {
+      ReadableState state, Log log, UUID epoch, long after, boolean confirmed) {
     long revision = state.revision();
     StateHash hash = state.hash();
     // Stop at the applied index, so that only committed entries are sent (rule 26 in
@@ -96,7 +96,7 @@ public final class CommittedLogReader {
   }
 
   private static Optional<List<Entry>> entries(
-      KeyValueState state, Log log, UUID epoch, long after, long last) {
+      ReadableState state, Log log, UUID epoch, long after, long last) {
     return after != ReplicationPosition.UNKNOWN && isCurrent(epoch, state.lineage())
         ? log.read(after + 1, last, PAGE_BYTES)
         : Optional.empty();

@@ -2,7 +2,7 @@ package sys.storage.raft.node.standby;
 
 import java.io.IOException;
 import java.util.UUID;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /** What a {@link StandbyReplicator} needs from the member on which it runs. */
@@ -10,7 +10,7 @@ public interface LocalClusterAccess {
 
   UUID id();
 
-  KeyValueState state();
+  ReadableState state();
 
   /**
    * Proposes a command, and waits until this member has executed it.

@@ -10,14 +10,14 @@ import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 import sys.storage.raft.node.store.Store;
 
 /** The cluster as a running member sees it. Thread-safe. */
 public record MemberClusterAccess(
-    RaftNode node, KeyValueState state, Store store, Levels levels, long memoryLimitBytes)
+    RaftNode node, ReadableState state, Store store, Levels levels, long memoryLimitBytes)
     implements LocalClusterAccess {
 
   /** See {@link LocalClusterAccess#supports}. */

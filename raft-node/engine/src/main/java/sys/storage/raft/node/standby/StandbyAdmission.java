@@ -7,7 +7,7 @@ import sys.storage.raft.node.member.Admission;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.lineage.Lineage;
 
 /** Refuses the requests of clients that the cluster's role does not allow. Thread-safe. */
@@ -19,7 +19,7 @@ public final class StandbyAdmission implements Admission {
           "the cluster has just restarted, and checks whether a standby has taken over");
 
   private final RaftNode node;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final StoredPrimaryAccess access;
   private final FencingGracePeriod hold = new FencingGracePeriod(System.nanoTime());
 
@@ -29,7 +29,7 @@ public final class StandbyAdmission implements Admission {
    */
   private volatile long recoveredIndex;
 
-  public StandbyAdmission(RaftNode node, KeyValueState state, StoredPrimaryAccess access) {
+  public StandbyAdmission(RaftNode node, ReadableState state, StoredPrimaryAccess access) {
     this.node = node;
     this.state = state;
     this.access = access;

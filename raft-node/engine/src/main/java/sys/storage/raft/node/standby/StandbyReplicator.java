@@ -9,7 +9,7 @@ import java.util.UUID;
 import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.node.remedy.Remedy;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
@@ -39,7 +39,7 @@ public final class StandbyReplicator implements AutoCloseable {
   private static final Duration RETRY_TOO_LARGE = Duration.ofMinutes(1);
 
   private final LocalClusterAccess cluster;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final ReplicationLag delay = new ReplicationLag();
   private Optional<PrimarySnapshotLoader> load = Optional.empty();
   private Optional<PromotionAttempt> takeover = Optional.empty();

@@ -100,7 +100,7 @@ public final class EtcdCommandCost {
   }
 
   /** Returns the estimate if that is possible quickly and without blocking. */
-  public Optional<Long> bytesAtOnce(KeyValueState state) {
+  public Optional<Long> bytesAtOnce(ReadableState state) {
     if (reads.isEmpty()) {
       return Optional.of(0L);
     }
@@ -108,7 +108,7 @@ public final class EtcdCommandCost {
   }
 
   /** Returns the estimate, which is at most the limit for one command. May block. */
-  public long bytes(KeyValueState state) {
+  public long bytes(ReadableState state) {
     long bytes = 0;
     for (int i = 0; i < reads.size() && bytes < MOST; i++) {
       bytes += bytes(state, reads.get(i));
@@ -117,7 +117,7 @@ public final class EtcdCommandCost {
   }
 
   /** Looks at one slice only. A range that is longer counts as the largest possible. */
-  private static long bytes(KeyValueState state, Read read) {
+  private static long bytes(ReadableState state, Read read) {
     try {
       KeyRange range = EtcdRangeReader.range(read.key(), read.end());
       Keyspace.Slice slice =

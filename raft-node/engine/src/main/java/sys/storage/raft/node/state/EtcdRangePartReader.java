@@ -31,7 +31,7 @@ public final class EtcdRangePartReader implements AutoCloseable {
    *
    * @param request must ask for ascending key order, and have no revision filter
    */
-  public EtcdRangePartReader(KeyValueState state, RangeRequest request) throws EtcdFailure {
+  public EtcdRangePartReader(ReadableState state, RangeRequest request) throws EtcdFailure {
 
     this.request = request;
     this.range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());

@@ -75,7 +75,7 @@ public final class EtcdRangeReader {
    *
    * @throws MemoryExhaustedException if that wait takes too long
    */
-  public static Encoded read(KeyValueState state, RangeRequest request, ResponseBuilder responses)
+  public static Encoded read(ReadableState state, RangeRequest request, ResponseBuilder responses)
       throws EtcdFailure {
     Optional<Encoded> small = readOneSlice(state, request, responses.account(), Integer.MAX_VALUE);
     if (small.isPresent()) {
@@ -96,7 +96,7 @@ public final class EtcdRangeReader {
 
   /** Reads one small key without ever waiting, or returns empty. An event loop may call this. */
   public static Optional<Encoded> readAtOnce(
-      KeyValueState state, RangeRequest request, MemoryAccount account) throws EtcdFailure {
+      ReadableState state, RangeRequest request, MemoryAccount account) throws EtcdFailure {
     return isOneLookup(request)
         ? state.readAtOnce(() -> readOneSlice(state, request, account, MemoryPool.SMALL_BYTES))
         : Optional.empty();
@@ -112,7 +112,7 @@ public final class EtcdRangeReader {
    * This is safe because the thread never waits while it holds the slice.
    */
   private static Optional<Encoded> readOneSlice(
-      KeyValueState state, RangeRequest request, MemoryAccount account, int maxBytes)
+      ReadableState state, RangeRequest request, MemoryAccount account, int maxBytes)
       throws EtcdFailure {
     KeyRange range = range(request.getKey(), request.getRangeEnd());
     StateReadResult.Found<Keyspace.Slice> read =
@@ -143,7 +143,7 @@ public final class EtcdRangeReader {
    * @return the first key after that part; empty if the whole range fits into the part
    */
   public static Optional<ByteString> keyBehind(
-      KeyValueState state, ByteString key, ByteString end, int bytes) throws EtcdFailure {
+      ReadableState state, ByteString key, ByteString end, int bytes) throws EtcdFailure {
     KeyRange range = range(key, end);
     long left = bytes;
     Optional<Key> after = Optional.empty();

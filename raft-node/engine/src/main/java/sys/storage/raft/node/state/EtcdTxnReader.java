@@ -40,7 +40,7 @@ public final class EtcdTxnReader implements AutoCloseable {
 
   private static final int FEW_LOOKUPS = 8;
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final PinnedRevision newest;
   private final List<PinnedRevision> older = new ArrayList<>(0);
   private final ResponseHeader header;
@@ -49,7 +49,7 @@ public final class EtcdTxnReader implements AutoCloseable {
 
   private record Loaded(List<Read> reads, int encodedBytes) {}
 
-  private EtcdTxnReader(KeyValueState state) throws EtcdFailure {
+  private EtcdTxnReader(ReadableState state) throws EtcdFailure {
     this.state = state;
     this.newest = EtcdRangeReader.found(state.pin(OptionalLong.empty()));
     this.header = EtcdRangeReader.header(newest.revision() + EtcdRangeReader.FIRST_REVISION);
@@ -89,7 +89,7 @@ public final class EtcdTxnReader implements AutoCloseable {
    * @throws MemoryExhaustedException if that wait takes too long
    */
   public static Encoded read(
-      KeyValueState state, TxnRequest txn, Caller caller, ResponseBuilder responses)
+      ReadableState state, TxnRequest txn, Caller caller, ResponseBuilder responses)
       throws EtcdFailure {
     CommandAuthorizer.checkReads(txn, caller, state.rights());
     try (var reader = new EtcdTxnReader(state)) {
@@ -99,7 +99,7 @@ public final class EtcdTxnReader implements AutoCloseable {
 
   /** Reads a few small keys without ever waiting, or returns empty. An event loop may call this. */
   public static Optional<Encoded> readAtOnce(
-      KeyValueState state, TxnRequest txn, Caller caller, MemoryAccount account)
+      ReadableState state, TxnRequest txn, Caller caller, MemoryAccount account)
       throws EtcdFailure {
     if (!isFewLookups(txn)) {
       return Optional.empty();
@@ -159,7 +159,7 @@ public final class EtcdTxnReader implements AutoCloseable {
       boolean succeeded, List<Read> reads, MemoryAccount account, int maxBytes) throws EtcdFailure {
     // No reservation covers the loaded keys, so the thread must not wait for the lock between
     // reads.
-    Optional<Loaded> loaded = state.read(_ -> load(reads, maxBytes));
+    Optional<Loaded> loaded = state.read(() -> load(reads, maxBytes));
     if (loaded.isEmpty()) {
       return Optional.empty();
     }

@@ -33,7 +33,7 @@ import sys.storage.raft.node.state.lineage.Lineage;
  *
  * <p>An event loop may call only the methods that never block; see {@link StateLock}.
  */
-public final class KeyValueState implements StateMachine, AutoCloseable {
+public final class KeyValueState implements StateMachine, ReadableState, AutoCloseable {
 
   private final StateLock lock = new StateLock();
   private final LongReads longReads = new LongReads();
@@ -165,7 +165,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
             executor.secret());
   }
 
-  /** The secret part of the key that signs tokens. Never blocks. */
+  @Override
   public ClusterSecret secret() {
     return summary.secret();
   }
@@ -266,7 +266,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     }
   }
 
-  private <T> T read(Supplier<T> read) {
+  @Override
+  public <T> T read(Supplier<T> read) {
     lock.lockRead();
     try {
       return read.get();
@@ -280,21 +281,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
    *
    * @param isLong whether the slice is part of a {@linkplain LongReads long read}
    */
-  <T> T readSlice(boolean isLong, Function<Keyspace, T> slice) {
-    return isLong ? longReads.inTurn(() -> read(slice)) : read(slice);
+  private <T> T readSlice(boolean isLong, Function<Keyspace, T> slice) {
+    Supplier<T> ofKeyspace = () -> slice.apply(keyspace);
+    return isLong ? longReads.inTurn(() -> read(ofKeyspace)) : read(ofKeyspace);
   }
 
-  <T> T read(Function<Keyspace, T> read) {
-    return read(() -> read.apply(keyspace));
-  }
-
-  /** Reads of this state, which may decline to give a result. */
-  @FunctionalInterface
-  public interface Reads<T, E extends Exception> {
-    Optional<T> run() throws E;
-  }
-
-  /** Runs reads of this state, or returns empty if they would have to wait for a command. */
+  @Override
   public <T, E extends Exception> Optional<T> readAtOnce(Reads<T, E> reads) throws E {
     if (!lock.tryLockRead()) {
       return Optional.empty();
@@ -321,7 +313,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return summary.featureLevel();
   }
 
-  /** The history limits from the log, or this member's own limits until the log sets them. */
+  @Override
   public HistoryLimits historyLimits() {
     return read(() -> keyspace.compactor().reach().limits());
   }
@@ -331,30 +323,26 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return summary.revision();
   }
 
-  /** The cluster's role and epochs, as of the last applied entry. Never blocks. */
+  @Override
   public Lineage lineage() {
     return summary.lineage();
   }
 
-  /** The oldest revision that can be read. Never blocks. */
+  @Override
   public long oldestRevision() {
     return summary.oldestRevision();
   }
 
-  /** Number of keys. Never blocks. */
+  @Override
   public long size() {
     return summary.size();
   }
 
-  /** The number of puts that this process has executed. Never blocks. */
+  @Override
   public long puts() {
     return summary.puts();
   }
 
-  /**
-   * The off-heap memory of keys, values and history. Excludes the history that is kept only for
-   * {@link HistoryPins}, because that history gives way to new data. Never blocks.
-   */
   @Override
   public long memoryBytes() {
     return summary.memoryBytes();
@@ -380,35 +368,32 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return new StateHash(now.hash(), now.appliedIndex());
   }
 
-  /**
-   * The hash of the keys at the newest revision. Never blocks. Below {@link
-   * FeatureLevel#HASHES_BY_REVISION}, the hash covers the whole state, as on members of earlier
-   * releases.
-   */
+  @Override
   public RevisionHash revisionHash() {
     Summary now = summary;
     boolean keysOnly = FeatureLevel.HASHES_BY_REVISION.isActiveAt(now.featureLevel());
     return new RevisionHash(keysOnly ? now.keysHash() : now.hash(), now.revision());
   }
 
-  /** Computes the hash of the keys at a revision, by reading all of them. */
+  @Override
   public RevisionHash revisionHash(long revision) throws EtcdFailure {
     try (PinnedRevision pinned = EtcdRangeReader.found(pin(OptionalLong.of(revision)))) {
       return new RevisionHash(pinned.keysHash(), revision);
     }
   }
 
-  /** Reads a key at the newest revision. */
+  @Override
   public StateReadResult.Found<Optional<KeyValue>> get(Key key) {
     return read(
         () -> new StateReadResult.Found<>(keyspace.get(key), keyspace.revision(), applied.index()));
   }
 
+  @Override
   public StateReadResult<Optional<KeyValue>> get(Key key, long revision) {
     return read(() -> at(revision, () -> keyspace.get(key, revision)));
   }
 
-  /** Reads one page of keys, in key order. A page ends early at {@link RangePage#MAX_BYTES}. */
+  @Override
   public StateReadResult<RangePage> range(RangeQuery query) {
     return RangeReader.read(query, this::slice);
   }
@@ -419,8 +404,8 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return slice(range, query.after(), query.revision(), query.limit());
   }
 
-  /** Reads the slice of a range that follows {@code after}, by default at the newest revision. */
-  StateReadResult<Keyspace.Slice> slice(
+  @Override
+  public StateReadResult<Keyspace.Slice> slice(
       KeyRange range, Optional<Key> after, OptionalLong revision, int limit) {
     return readSlice(
         after.isPresent(),
@@ -430,12 +415,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
         });
   }
 
-  /** Keeps a revision readable, by default the newest one. The caller must close the result. */
-  StateReadResult<PinnedRevision> pin(OptionalLong revision) {
+  @Override
+  public StateReadResult<PinnedRevision> pin(OptionalLong revision) {
     return read(
         () -> {
           long at = revision.orElse(keyspace.revision());
-          return at(at, () -> new PinnedRevision(this, at, pins.add(at + 1)));
+          return at(at, () -> new PinnedRevision(this::readSlice, at, pins.add(at + 1)));
         });
   }
 
@@ -450,17 +435,12 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     return new StateReadResult.Found<>(read.get(), revision, applied.index());
   }
 
-  /** The oldest revision from which a new watch can start. */
+  @Override
   public long firstWatched() {
     return read(() -> keyspace.compactor().firstWatched());
   }
 
-  /**
-   * Keeps the changes from a revision on for a watch, which must close the pin.
-   *
-   * @param from empty for the next revision
-   * @return a released pin if the revision is already compacted
-   */
+  @Override
   public HistoryPins.Pin pinChanges(OptionalLong from) {
     return read(
         () -> {
@@ -469,11 +449,7 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
         });
   }
 
-  /**
-   * Returns a batch of the changes in a range; see {@link ChangeReader#read}.
-   *
-   * @param pin lets the reader see compacted changes that were kept for it
-   */
+  @Override
   public ChangesResult changes(
       KeyRange range, ChangePosition from, int maxBytes, boolean withBefore, HistoryPins.Pin pin) {
     return readSlice(
@@ -489,24 +465,22 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
         });
   }
 
-  /** See {@link ChangeSubscriptions#add}. The caller must close the result. */
+  @Override
   public ChangeSubscriptions.Subscription subscribe(Runnable wake) {
     return subscriptions.add(wake);
   }
 
-  /**
-   * Returns the last {@linkplain SkippedRevisions skipped revision}, if the history begins there.
-   */
+  @Override
   public OptionalLong lastSkipped() {
     return read(() -> keyspace.history().passed());
   }
 
-  /** The permissions of callers, as of the last applied entry. Never blocks. */
+  @Override
   public PermissionChecker rights() {
     return summary.rights();
   }
 
-  /** Requires that the caller has permission for all keys that are attached to a lease. */
+  @Override
   public void requireKeysOfLease(PermissionChecker.Use use, Caller caller, long id)
       throws EtcdFailure {
     lock.lockRead();
@@ -517,30 +491,27 @@ public final class KeyValueState implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Returns the granted TTL of each lease in seconds, by lease id. */
+  @Override
   public SortedMap<Long, Long> leases() {
     return read(() -> keyspace.leases().granted());
   }
 
-  /**
-   * Returns the granted TTL of a lease in seconds, or empty if the lease does not exist. Never
-   * blocks, because Raft's event loop completes a renewal, and must not wait for a long command.
-   */
+  @Override
   public OptionalLong secondsOfLease(long id) {
     return summary.leases().secondsOf(id);
   }
 
-  /** Returns the next {@code limit} keys that are attached to a lease, in key order. */
+  @Override
   public List<Key> keysOfLease(long id, Optional<Key> after, int limit) {
     return read(() -> keyspace.leases().keysOf(id, after, limit));
   }
 
-  /** Returns the number of leases. Never blocks. */
+  @Override
   public int leaseCount() {
     return summary.leaseCount();
   }
 
-  /** Waits until the state reaches a revision. Returns false if the timeout elapses first. */
+  @Override
   public boolean awaitRevision(long revision, Duration timeout) throws InterruptedException {
     return signal.await(revision, timeout);
   }

@@ -13,11 +13,16 @@ import sys.storage.raft.node.state.command.KeyValue;
  */
 final class PinnedRevision implements RangeSource, AutoCloseable {
 
-  private final KeyValueState state;
+  /** Gives access to the keyspace under the state's lock. */
+  interface Slices {
+    <T> T readSlice(boolean isLong, Function<Keyspace, T> slice);
+  }
+
+  private final Slices state;
   private final long revision;
   private final HistoryPins.Pin pin;
 
-  PinnedRevision(KeyValueState state, long revision, HistoryPins.Pin pin) {
+  PinnedRevision(Slices state, long revision, HistoryPins.Pin pin) {
     this.state = state;
     this.revision = revision;
     this.pin = pin;

@@ -18,7 +18,7 @@ import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.ChangePosition;
 import sys.storage.raft.node.state.ChangesResult;
 import sys.storage.raft.node.state.HistoryPins.Pin;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
@@ -33,7 +33,7 @@ public final class LargeRevisions {
 
   private static final int BUFFER_BYTES = 16 << 10;
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final MemoryAccount account;
   private final int pieceBytes;
   private final Map<Subject, Events> inUse = new HashMap<>();
@@ -44,7 +44,7 @@ public final class LargeRevisions {
    * @param pieceBytes the size of a batch of events, and of a fragment. The last event of a
    *     fragment may exceed it
    */
-  public LargeRevisions(KeyValueState state, MemoryAccount account, int pieceBytes) {
+  public LargeRevisions(ReadableState state, MemoryAccount account, int pieceBytes) {
     this.state = state;
     this.account = account;
     this.pieceBytes = pieceBytes;

@@ -23,8 +23,8 @@ import sys.storage.raft.node.state.ChangesResult;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.HistoryPins.Pin;
 import sys.storage.raft.node.state.KeyRange;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangeIndex;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.SkippedRevisions;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -46,7 +46,7 @@ public final class WatchMultiplexer implements AutoCloseable {
   /** A revision of 16 digits that was rounded to 14 digits is too low by at most this much. */
   private static final long MAX_ROUNDING = 100;
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final WatchResponseSink client;
   private final LargeRevisions largeRevisions;
   private final MemoryAccount account;
@@ -72,7 +72,7 @@ public final class WatchMultiplexer implements AutoCloseable {
    *     apply thread
    */
   public WatchMultiplexer(
-      KeyValueState state,
+      ReadableState state,
       WatchResponseSink client,
       LargeRevisions largeRevisions,
       MemoryAccount account,

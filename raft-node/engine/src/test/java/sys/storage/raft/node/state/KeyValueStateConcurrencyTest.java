@@ -181,7 +181,7 @@ final class KeyValueStateConcurrencyTest {
                 target.state.restore(snapshot);
                 return true;
               });
-      var size = new FutureTask<>(() -> target.state.read(Keyspace::size));
+      var size = new FutureTask<>(() -> target.state.read(target.state::size));
       var index = new FutureTask<>(() -> target.state.get(Key.of("k")).appliedIndex());
       try (written) {
         await().until(() -> isLocked(target.state));

@@ -17,7 +17,7 @@ import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standbylink.StandbyRoutes;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.stream.StreamRoute;
 import sys.storage.raft.node.stream.StreamRouter;
@@ -70,7 +70,7 @@ public final class ApiPort implements AutoCloseable {
       String bindAddress,
       int portNumber) {
     NodeView node = cluster.store().node();
-    KeyValueState state = cluster.state();
+    ReadableState state = cluster.state();
     Store store = cluster.store();
     var router = new LeaderRouter(node, state, addresses, relay, store, new BlockingStore(store));
     watch = new WatchRoute(router, account);

@@ -31,7 +31,7 @@ import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
@@ -213,7 +213,7 @@ final class FastPathExchange {
   }
 
   private void readState() {
-    KeyValueState state = route.state();
+    ReadableState state = route.state();
     state
         .readAtOnce(() -> Optional.of(state.get(key)))
         .ifPresentOrElse(this::answer, this::readAfterCommand);

@@ -14,7 +14,7 @@ import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
@@ -36,7 +36,7 @@ final class FastPathKvHandler extends FastPathHandler {
   private static final int COPIES = 3;
 
   private final NodeView node;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final MemoryPool memory;
   private final ShutdownDrain drain;
   private final NodeMetrics metrics;
@@ -45,7 +45,7 @@ final class FastPathKvHandler extends FastPathHandler {
 
   FastPathKvHandler(
       NodeView node,
-      KeyValueState state,
+      ReadableState state,
       MemoryPool memory,
       ShutdownDrain drain,
       NodeMetrics metrics,
@@ -68,7 +68,7 @@ final class FastPathKvHandler extends FastPathHandler {
     return users;
   }
 
-  KeyValueState state() {
+  ReadableState state() {
     return state;
   }
 

@@ -8,9 +8,9 @@ import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.query.PageCodec;
 import sys.storage.raft.node.query.QueryExecutor;
 import sys.storage.raft.node.query.QueryRequest;
-import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.RangePage;
 import sys.storage.raft.node.state.RangeQuery;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -27,7 +27,7 @@ sealed interface KeyReader {
   long revisionOf(Key key) throws RefusedException;
 
   /** Reads this member's state. */
-  record Local(Context ctx, KeyValueState state) implements KeyReader {
+  record Local(Context ctx, ReadableState state) implements KeyReader {
     @Override
     public StateReadResult.Found<Optional<KeyValue>> get(Key key) {
       RequestAuth.of(ctx).requireRead(ctx, key);

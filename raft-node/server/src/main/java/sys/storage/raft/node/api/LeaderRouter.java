@@ -24,7 +24,7 @@ import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -48,7 +48,7 @@ final class LeaderRouter {
   private static final byte[] NO_BODY = new byte[0];
 
   private final NodeView node;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final PeerAddresses addresses;
   private final RequestRelay relay;
   private final Store store;
@@ -60,7 +60,7 @@ final class LeaderRouter {
    */
   LeaderRouter(
       NodeView node,
-      KeyValueState state,
+      ReadableState state,
       PeerAddresses addresses,
       RequestRelay relay,
       Store store,
@@ -279,7 +279,7 @@ final class LeaderRouter {
   }
 
   /** Returns the local state machine, which is empty until the node joins a cluster. */
-  KeyValueState state() {
+  ReadableState state() {
     return state;
   }
 

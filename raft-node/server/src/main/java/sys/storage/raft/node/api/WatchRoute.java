@@ -28,7 +28,7 @@ import sys.storage.raft.node.state.ChangePosition;
 import sys.storage.raft.node.state.ChangesResult;
 import sys.storage.raft.node.state.HistoryPins.Pin;
 import sys.storage.raft.node.state.KeyRange;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 
@@ -94,7 +94,7 @@ final class WatchRoute {
     RequestAuth.of(ctx).requireRead(ctx, prefix);
     // This call throws if the member was removed, because a removed member sees no more changes.
     var unused = router.member();
-    KeyValueState state = router.state();
+    ReadableState state = router.state();
     OptionalLong wanted = from(ctx);
     try (Pin pin = state.pinChanges(wanted)) {
       if (pin.isReleased() && wanted.orElse(Long.MAX_VALUE) <= state.revision()) {
@@ -150,7 +150,7 @@ final class WatchRoute {
   /** The events of one watch. */
   private final class Feed {
 
-    private final KeyValueState state = router.state();
+    private final ReadableState state = router.state();
     private final KeyRange range;
     private final Runnable requireRead;
     private final OutputStream out;

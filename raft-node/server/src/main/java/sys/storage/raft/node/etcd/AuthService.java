@@ -47,7 +47,7 @@ import sys.storage.raft.etcd.api.AuthenticateResponse;
 import sys.storage.raft.etcd.api.Permission;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.User;
@@ -68,7 +68,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
           .setRangeEnd(ByteString.copyFrom(new byte[1]))
           .build();
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final CommandSubmitter commands;
   private final LinearizableQueryExecutor queries;
   private final CallerAuthenticator authenticator;
@@ -76,7 +76,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   private final SecureRandom random = new SecureRandom();
 
   AuthService(
-      KeyValueState state,
+      ReadableState state,
       CommandSubmitter commands,
       LinearizableQueryExecutor queries,
       CallerAuthenticator authenticator,

@@ -17,7 +17,7 @@ import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LockGrpc;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.WatchGrpc;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
 /**
@@ -45,10 +45,10 @@ final class AuthorizationInterceptor implements ServerInterceptor {
           MaintenanceGrpc.getStatusMethod(),
           MaintenanceGrpc.getAlarmMethod());
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final CallerAuthenticator authenticator;
 
-  AuthorizationInterceptor(KeyValueState state, CallerAuthenticator authenticator) {
+  AuthorizationInterceptor(ReadableState state, CallerAuthenticator authenticator) {
     this.state = state;
     this.authenticator = authenticator;
   }

@@ -8,7 +8,7 @@ import sys.storage.raft.etcd.api.AuthenticateRequest;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.rpc.CallMemory;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PasswordHashes;
 import sys.storage.raft.node.state.command.Caller;
@@ -17,11 +17,11 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 /** Gives the password fields of the current call the meaning that they have in etcd. */
 final class CallPasswords {
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final CallerAuthenticator authenticator;
   private final Passwords passwords;
 
-  CallPasswords(KeyValueState state, CallerAuthenticator authenticator, Passwords passwords) {
+  CallPasswords(ReadableState state, CallerAuthenticator authenticator, Passwords passwords) {
     this.state = state;
     this.authenticator = authenticator;
     this.passwords = passwords;

@@ -10,7 +10,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import sys.storage.raft.node.rpc.ApiCall;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.command.Caller;
@@ -59,14 +59,14 @@ final class CallerAuthenticator implements ServerInterceptor {
     }
   }
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final Tokens tokens;
   private final Optional<OptionalTlsNegotiator> tls;
 
   /**
    * @param tls provides the client certificates; empty if the port accepts only plain text
    */
-  CallerAuthenticator(KeyValueState state, Optional<OptionalTlsNegotiator> tls) {
+  CallerAuthenticator(ReadableState state, Optional<OptionalTlsNegotiator> tls) {
     this.state = state;
     this.tokens = new Tokens(() -> state.secret().keyPrefix());
     this.tls = tls;

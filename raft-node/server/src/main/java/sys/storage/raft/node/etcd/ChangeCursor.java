@@ -9,7 +9,7 @@ import sys.storage.raft.node.state.ChangeSubscriptions;
 import sys.storage.raft.node.state.ChangesResult;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.KeyRange;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 
 /**
  * Reads the changes of a key range from this member's state, one at a time, and blocks until there
@@ -17,7 +17,7 @@ import sys.storage.raft.node.state.KeyValueState;
  */
 final class ChangeCursor implements AutoCloseable {
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final KeyRange range;
   private final CallWaiter waiter;
   private final ChangeSubscriptions.Subscription subscription;
@@ -26,7 +26,7 @@ final class ChangeCursor implements AutoCloseable {
   /**
    * @param after the header of a read. The cursor starts at the revision that follows that read
    */
-  ChangeCursor(KeyValueState state, KeyRange range, ResponseHeader after, CallWaiter waiter) {
+  ChangeCursor(ReadableState state, KeyRange range, ResponseHeader after, CallWaiter waiter) {
     this.state = state;
     this.range = range;
     this.waiter = waiter;

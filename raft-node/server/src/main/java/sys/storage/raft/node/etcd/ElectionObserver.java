@@ -7,7 +7,7 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
@@ -17,7 +17,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
  */
 final class ElectionObserver implements BlockingCallRunner.Work {
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final QueueKeys keys;
   private final CallerAuthenticator authenticator;
   private final ByteString name;
@@ -31,7 +31,7 @@ final class ElectionObserver implements BlockingCallRunner.Work {
   private ResponseHeader header = ResponseHeader.getDefaultInstance();
 
   ElectionObserver(
-      KeyValueState state,
+      ReadableState state,
       QueueKeys keys,
       CallerAuthenticator authenticator,
       ByteString name,

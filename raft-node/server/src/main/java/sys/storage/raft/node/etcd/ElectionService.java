@@ -14,7 +14,7 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResignRequest;
 import sys.storage.raft.etcd.api.ResignResponse;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 
 /**
  * Runs elections among clients, which are unrelated to Raft's elections. The first client in a
@@ -22,13 +22,13 @@ import sys.storage.raft.node.state.KeyValueState;
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final LockQueue queue;
   private final QueueKeys keys;
   private final CallerAuthenticator authenticator;
 
   ElectionService(
-      KeyValueState state, LockQueue queue, QueueKeys keys, CallerAuthenticator authenticator) {
+      ReadableState state, LockQueue queue, QueueKeys keys, CallerAuthenticator authenticator) {
     this.state = state;
     this.queue = queue;
     this.keys = keys;

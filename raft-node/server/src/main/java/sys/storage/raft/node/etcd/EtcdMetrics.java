@@ -10,7 +10,7 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 
 /** Exports those of etcd's metrics that mean the same here, for tools that monitor etcd. */
 final class EtcdMetrics {
@@ -23,7 +23,7 @@ final class EtcdMetrics {
     this.node = node;
   }
 
-  static void register(MeterRegistry registry, NodeView node, KeyValueState state) {
+  static void register(MeterRegistry registry, NodeView node, ReadableState state) {
     var metrics = new EtcdMetrics(registry, node);
     metrics.ofRaft();
     metrics.ofStore(state);
@@ -56,7 +56,7 @@ final class EtcdMetrics {
         .register(registry);
   }
 
-  private void ofStore(KeyValueState state) {
+  private void ofStore(ReadableState state) {
     total("etcd.mvcc.put", "Puts of any API that this member has executed", _ -> state.puts());
     gauge(
         "etcd.server.quota.backend.bytes",

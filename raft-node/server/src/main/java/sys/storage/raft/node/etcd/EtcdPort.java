@@ -20,7 +20,7 @@ import sys.storage.raft.node.http.ClientQuota;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.NodeMetrics;
 import sys.storage.raft.node.telemetry.RequestMetrics;
@@ -57,7 +57,7 @@ public final class EtcdPort implements AutoCloseable {
    * @throws IOException if the port is required at the start and cannot be opened
    */
   public static EtcdPort open(
-      KeyValueState state,
+      ReadableState state,
       PeerAddresses addresses,
       Store store,
       ClusterAlarms alarms,

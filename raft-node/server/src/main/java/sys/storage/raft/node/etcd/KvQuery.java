@@ -11,7 +11,7 @@ import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.EtcdRangeReader.Encoded;
 import sys.storage.raft.node.state.EtcdTxnReader;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
@@ -25,7 +25,7 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
   /** Returns the same read as a query for the leader. */
   abstract LeaderQuery forLeader(Q request);
 
-  static KvQuery<RangeRequest> ofRanges(KeyValueState state, CallerAuthenticator authenticator) {
+  static KvQuery<RangeRequest> ofRanges(ReadableState state, CallerAuthenticator authenticator) {
     return new KvQuery<>() {
       @Override
       LeaderQuery forLeader(RangeRequest request) {
@@ -53,7 +53,7 @@ abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {
   }
 
   static KvQuery<TxnRequest> ofTransactions(
-      KeyValueState state, CallerAuthenticator authenticator) {
+      ReadableState state, CallerAuthenticator authenticator) {
     return new KvQuery<>() {
       @Override
       LeaderQuery forLeader(TxnRequest request) {

@@ -27,7 +27,7 @@ import sys.storage.raft.node.state.EtcdCommandCost;
 import sys.storage.raft.node.state.EtcdRangeOrder;
 import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.EtcdTxnReader;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
@@ -50,7 +50,7 @@ final class KvService extends KVGrpc.KVImplBase {
   private static final MethodDescriptor<CompactionRequest, EncodedResponse> COMPACT =
       EncodedResponse.forwarding(KVGrpc.getCompactMethod());
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final LocalMember self;
   private final CommandSubmitter commands;
   private final LinearizableQueryExecutor queries;
@@ -60,7 +60,7 @@ final class KvService extends KVGrpc.KVImplBase {
   private final KvQuery<TxnRequest> transactions;
 
   KvService(
-      KeyValueState state,
+      ReadableState state,
       LocalMember self,
       CommandSubmitter commands,
       LinearizableQueryExecutor queries,

@@ -27,7 +27,7 @@ import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.query.QueryRequest;
 import sys.storage.raft.node.rpc.CallMemory;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
@@ -53,7 +53,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private static final MethodDescriptor<LeaseLeasesRequest, EncodedResponse> LIST =
       EncodedResponse.forwarding(LeaseGrpc.getLeaseLeasesMethod());
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final EtcdRequestRouter router;
   private final CallerAuthenticator authenticator;
   private final Store store;
@@ -66,7 +66,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
    * @param eventLoop the thread that reads the clients' requests
    */
   LeaseService(
-      KeyValueState state,
+      ReadableState state,
       EtcdRequestRouter router,
       CommandSubmitter commands,
       Store store,

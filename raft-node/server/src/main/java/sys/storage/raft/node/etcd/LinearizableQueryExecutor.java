@@ -11,7 +11,7 @@ import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.query.QueryRequest;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
@@ -22,7 +22,7 @@ import sys.storage.raft.node.store.Store;
  */
 final class LinearizableQueryExecutor {
   private final LocalMember self;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final EtcdRequestRouter router;
   private final Store store;
   private final CallerAuthenticator authenticator;
@@ -33,7 +33,7 @@ final class LinearizableQueryExecutor {
    */
   LinearizableQueryExecutor(
       LocalMember self,
-      KeyValueState state,
+      ReadableState state,
       EtcdRequestRouter router,
       Store store,
       CallerAuthenticator authenticator,

@@ -30,7 +30,7 @@ import sys.storage.raft.node.admin.Alarm;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.RevisionHash;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.store.Store;
@@ -43,14 +43,14 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   private static final String STORAGE_VERSION = "3.7";
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final LocalMember self;
   private final Store store;
   private final ClusterAlarms alarms;
   private final CallerAuthenticator authenticator;
 
   MaintenanceService(
-      KeyValueState state,
+      ReadableState state,
       LocalMember self,
       Store store,
       ClusterAlarms alarms,

@@ -11,7 +11,7 @@ import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.DeleteRangeResponse;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
 
@@ -29,14 +29,14 @@ final class RangeDeleter {
    */
   private static final int PART_BYTES = 4 << 20;
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final Function<DeleteRangeRequest, CompletableFuture<EncodedResponse>> command;
 
   /**
    * @param command deletes a range with one command
    */
   RangeDeleter(
-      KeyValueState state,
+      ReadableState state,
       Function<DeleteRangeRequest, CompletableFuture<EncodedResponse>> command) {
     this.state = state;
     this.command = command;

@@ -6,7 +6,7 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RangeStreamResponse;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.EtcdRangePartReader;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
 
@@ -14,7 +14,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 final class RangeStreamTask implements BlockingCallRunner.Work {
 
   private final KvService keys;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final MemberView member;
   private final CallerAuthenticator authenticator;
 
@@ -23,7 +23,7 @@ final class RangeStreamTask implements BlockingCallRunner.Work {
 
   RangeStreamTask(
       KvService keys,
-      KeyValueState state,
+      ReadableState state,
       MemberView member,
       CallerAuthenticator authenticator,
       RangeRequest request,

@@ -8,7 +8,7 @@ import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.memory.MemoryAccount;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.threads.SharedThread;
 import sys.storage.raft.node.watch.LargeRevisions;
 import sys.storage.raft.node.watch.WatchMultiplexer;
@@ -19,7 +19,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
   /** The size of the events in one response, unless a single revision is larger. */
   private static final int PIECE_BYTES = 64 << 10;
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final MemoryAccount account;
   private final LargeRevisions largeRevisions;
   private final LocalMember self;
@@ -28,7 +28,7 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
 
   WatchService(
-      KeyValueState state,
+      ReadableState state,
       LocalMember self,
       CallerAuthenticator authenticator,
       MemoryAccount account) {

@@ -23,7 +23,7 @@ import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.rpc.CallMemory;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
@@ -51,7 +51,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
 
   private static final long PROGRESS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final MemberView member;
   private final ServerCallStreamObserver<WatchResponse> out;
   private final ApiCall call = ApiCall.current();
@@ -81,7 +81,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, WatchResponseSi
   private boolean hadTurn;
 
   WatchStream(
-      KeyValueState state,
+      ReadableState state,
       MemberView member,
       ServerCallStreamObserver<WatchResponse> out,
       CallerAuthenticator authenticator,

@@ -19,7 +19,7 @@ import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.query.KeyPermissions;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.Tokens;
@@ -38,11 +38,11 @@ public final class RequestAuth {
   private static final String ATTRIBUTE = RequestAuth.class.getName();
   private static final String LOGIN_ATTRIBUTE = RequestLogin.class.getName();
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final Passwords passwords;
   private final Tokens tokens;
 
-  public RequestAuth(KeyValueState state, Passwords passwords) {
+  public RequestAuth(ReadableState state, Passwords passwords) {
     this.state = state;
     this.tokens = new Tokens(() -> state.secret().keyPrefix());
     this.passwords = passwords;

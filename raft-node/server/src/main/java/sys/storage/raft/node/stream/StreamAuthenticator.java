@@ -3,7 +3,7 @@ package sys.storage.raft.node.stream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.Optional;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
@@ -17,7 +17,7 @@ import sys.storage.raft.node.state.command.Key;
  */
 final class StreamAuthenticator {
 
-  private final KeyValueState state;
+  private final ReadableState state;
   private final Login login;
 
   /** The result of the last verification. It is replaced atomically. */
@@ -48,7 +48,7 @@ final class StreamAuthenticator {
    * @param state holds the user's permissions
    * @throws EtcdFailure if the login is invalid
    */
-  StreamAuthenticator(KeyValueState state, Login login) throws EtcdFailure {
+  StreamAuthenticator(ReadableState state, Login login) throws EtcdFailure {
     this.state = state;
     this.login = login;
     this.known = new Verification(state.rights(), login.caller(), Optional.empty());

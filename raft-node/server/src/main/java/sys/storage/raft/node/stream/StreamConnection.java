@@ -34,7 +34,7 @@ import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Share;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
@@ -68,7 +68,7 @@ final class StreamConnection {
   private static final byte[] NOTHING = new byte[0];
 
   private final NodeView node;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final StreamRouter router;
   private final PeerAddresses addresses;
   private final MemoryAccount memory;
@@ -90,7 +90,7 @@ final class StreamConnection {
 
   StreamConnection(
       NodeView node,
-      KeyValueState state,
+      ReadableState state,
       StreamRouter router,
       PeerAddresses addresses,
       MemoryAccount memory,

@@ -14,7 +14,7 @@ import sys.storage.raft.node.http.RequestLogin;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.transport.PeerAddresses;
@@ -30,7 +30,7 @@ public final class StreamRoute {
   private static final Duration IDLE = Duration.ofMinutes(5);
 
   private final NodeView node;
-  private final KeyValueState state;
+  private final ReadableState state;
   private final StreamRouter.Forwarding forwarding;
   private final PeerAddresses addresses;
   private final MemoryAccount memory;
@@ -40,7 +40,7 @@ public final class StreamRoute {
 
   public StreamRoute(
       NodeView node,
-      KeyValueState state,
+      ReadableState state,
       StreamRouter.Forwarding forwarding,
       PeerAddresses addresses,
       MemoryAccount memory,

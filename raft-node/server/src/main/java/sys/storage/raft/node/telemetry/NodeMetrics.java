@@ -30,7 +30,7 @@ import sys.storage.raft.node.member.MemberLoad;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
-import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.transport.TransportCounters;
 
 /** The metrics of one member. Gauges are evaluated at each scrape. Thread-safe. */
@@ -70,7 +70,7 @@ public final class NodeMetrics {
   private final Counter refusedMessages;
   private final MultiGauge peerLag;
 
-  public NodeMetrics(RaftNode node, KeyValueState state, SafetyMode mode) {
+  public NodeMetrics(RaftNode node, ReadableState state, SafetyMode mode) {
     this.node = node;
     Gauge.builder("raft.unsafe", () -> mode == SafetyMode.SAFE ? 0 : 1)
         .description("1 if this member was started in an unsafe mode")
@@ -163,7 +163,7 @@ public final class NodeMetrics {
     };
   }
 
-  private void loadGauges(KeyValueState state) {
+  private void loadGauges(ReadableState state) {
     load("raft.queue.depth", "Events queued for the Raft core", MemberLoad::mailbox);
     load("raft.pending.requests", "Requests without an answer", MemberLoad::pendingRequests);
     load("raft.queued.writes", "Batches queued for the disk", MemberLoad::queuedWrites);
