@@ -28,7 +28,7 @@ import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.remedy.Remedy;
-import sys.storage.raft.node.state.LongReads;
+import sys.storage.raft.node.state.read.LongReads;
 import sys.storage.raft.node.telemetry.LogSetup;
 
 /** The {@code raft-node} command, which runs one member. */

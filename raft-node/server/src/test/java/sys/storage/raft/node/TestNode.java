@@ -24,7 +24,7 @@ import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
-import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 import sys.storage.raft.node.telemetry.LogSetup;
 import sys.storage.raft.node.testing.PeerProxy;

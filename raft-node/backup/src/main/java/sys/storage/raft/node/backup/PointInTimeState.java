@@ -18,8 +18,8 @@ import sys.storage.raft.node.export.LogMark;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
-import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.history.HistoryLimits;
 
 /**
  * The state of a cluster at a point in the past. The state is built by replaying the archived log

@@ -25,10 +25,10 @@ import sys.storage.raft.node.member.ReadResult;
 import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.snapshot.SnapshotStore;
-import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.SnapshotBodyStart;
-import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.format.SnapshotBodyStart;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.storage.WriteResult;
 
 /**

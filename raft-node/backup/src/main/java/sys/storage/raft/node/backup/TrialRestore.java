@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.node.backup.store.BackupStore;
-import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.read.StateHash;
 
 /**
  * Verifies a backup before it is needed. The backup is restored into a temporary member, by the

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
-import sys.storage.raft.node.state.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 
 /** Verifies a backup by restoring it into a temporary member. */
 @Command(

@@ -15,10 +15,10 @@ import sys.storage.raft.core.Role;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
-import sys.storage.raft.node.state.ClusterSecret;
-import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.ReadableState;
-import sys.storage.raft.node.state.ReplicatedSettings;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.settings.ClusterSecret;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
  * Raises the cluster's feature level, so that a rolling update to a new release completes

@@ -14,7 +14,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
-import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.read.StateHash;
 
 /**
  * Detects members whose state has diverged. The leader asks the other members for their state

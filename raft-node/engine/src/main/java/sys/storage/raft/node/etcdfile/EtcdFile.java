@@ -18,9 +18,9 @@ import sys.storage.raft.etcd.api.AlarmType;
 import sys.storage.raft.etcd.api.Lease;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.ProgressListener;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.ImportedState;
 import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.format.ImportedState;
 
 /**
  * Reads the data of etcd 3.4 or later. The file is either written by {@code etcdctl snapshot save}

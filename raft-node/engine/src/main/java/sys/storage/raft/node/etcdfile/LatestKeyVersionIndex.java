@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import sys.storage.raft.node.snapshot.ProgressListener;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.ImportedState;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.format.ImportedState;
 import sys.storage.raft.node.state.offheap.KeyTree;
 
 /**

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.OpenSnapshotFile;
-import sys.storage.raft.node.state.ClusterSecret;
-import sys.storage.raft.node.state.SnapshotBodyStart;
+import sys.storage.raft.node.state.format.SnapshotBodyStart;
+import sys.storage.raft.node.state.settings.ClusterSecret;
 
 /**
  * A snapshot as it leaves the cluster: for a backup, for {@code etcdctl snapshot save} or for a

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
-import sys.storage.raft.node.state.ReplicatedSettings;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /** Reads a member's committed log for the archive. The simulator runs this class too. */
 public final class LogPageReader {

@@ -10,12 +10,12 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raft.etcd.api.LeaseGrantRequest;
 import sys.storage.raft.etcd.api.LeaseRevokeRequest;
 import sys.storage.raft.node.member.RaftMember;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** The leases of a {@link ReadableState}, which commands of the etcd API grant and revoke. */
 public record StoredLeases(ReadableState state) implements Lessor.Leases {

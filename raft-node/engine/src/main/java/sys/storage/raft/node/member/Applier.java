@@ -13,8 +13,8 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.ApplyResult;
-import sys.storage.raft.node.state.EtcdCommandCost;
 import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.state.etcd.EtcdCommandCost;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.storage.NodeStorage;
 

@@ -6,7 +6,7 @@ import java.util.UUID;
 import sys.storage.raft.core.CoreOptions;
 import sys.storage.raft.core.SafetyMode;
 import sys.storage.raft.node.memory.ProcessLimits;
-import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 
 /**

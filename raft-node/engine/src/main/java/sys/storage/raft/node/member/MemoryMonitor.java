@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.member.RetryableRefusal.Why;
 import sys.storage.raft.node.remedy.Remedy;
-import sys.storage.raft.node.state.MemoryLimit;
 import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.state.settings.MemoryLimit;
 
 /**
  * Tells {@link CapacityCheck} how much more data fits into the state's memory. The limit must be

@@ -21,9 +21,9 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.SnapshotInput;
-import sys.storage.raft.node.state.MemoryLimit;
-import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.state.settings.MemoryLimit;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**

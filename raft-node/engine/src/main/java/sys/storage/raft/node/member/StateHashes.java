@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.read.StateHash;
 
 /**
  * Hashes of the state at fixed indexes, which must be equal on all members. Comparing them is the

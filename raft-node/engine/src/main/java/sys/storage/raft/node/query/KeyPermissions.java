@@ -3,11 +3,11 @@ package sys.storage.raft.node.query;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.Optional;
-import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 
 /** Checks the permission for a read of the HTTP API. */
 public final class KeyPermissions {

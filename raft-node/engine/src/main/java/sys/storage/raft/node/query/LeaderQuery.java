@@ -3,10 +3,10 @@ package sys.storage.raft.node.query;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.state.RangeQuery;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** A read that the leader answers. Each query states the content of its reply. */
 public sealed interface LeaderQuery {

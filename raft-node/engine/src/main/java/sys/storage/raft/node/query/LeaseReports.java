@@ -9,11 +9,11 @@ import sys.storage.raft.etcd.api.LeaseLeasesResponse;
 import sys.storage.raft.etcd.api.LeaseStatus;
 import sys.storage.raft.etcd.api.LeaseTimeToLiveResponse;
 import sys.storage.raft.node.lease.Lessor;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** Describes leases with their remaining time. The responses have no header. May block. */
 record LeaseReports(ReadableState state, Lessor lessor) {

@@ -6,9 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.OptionalLong;
-import sys.storage.raft.node.state.RangePage;
-import sys.storage.raft.node.state.RangeQuery;
-import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.ByteReader;
 import sys.storage.raft.node.state.command.ByteWriter;
 import sys.storage.raft.node.state.command.EtcdCommand;
@@ -16,6 +13,9 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.StateReadResult;
 
 /** Encodes the HTTP API's request for a page, and the leader's reply. */
 public final class PageCodec {

@@ -24,18 +24,18 @@ import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.ResponseBuilder;
 import sys.storage.raft.node.memory.Share;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.EtcdTxnReader;
-import sys.storage.raft.node.state.RangePage;
-import sys.storage.raft.node.state.RangeQuery;
-import sys.storage.raft.node.state.ReadableState;
-import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdTxnReader;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.StateReadResult;
 import sys.storage.raft.node.store.Queries;
 
 /** Answers each {@link LeaderQuery} on a thread of its own. Thread-safe. */

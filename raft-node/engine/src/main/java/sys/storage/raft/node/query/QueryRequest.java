@@ -5,13 +5,13 @@ import java.nio.ByteBuffer;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.node.memory.MemoryPool;
-import sys.storage.raft.node.state.RangeQuery;
 import sys.storage.raft.node.state.command.ByteReader;
 import sys.storage.raft.node.state.command.ByteWriter;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.read.RangeQuery;
 
 /**
  * A query with its caller. The binary form is that of {@link CommandWithCaller}, whose command is

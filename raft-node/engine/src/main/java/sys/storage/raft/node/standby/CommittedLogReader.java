@@ -6,12 +6,12 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.state.ReadableState;
-import sys.storage.raft.node.state.ReplicatedSettings;
-import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.StateHash;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
  * Reads a member's committed log for a standby. The member does not delay log compaction for

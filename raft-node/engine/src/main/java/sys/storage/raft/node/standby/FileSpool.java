@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sys.storage.raft.node.state.StandbyStorage;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /** Buffers a snapshot that arrives from the primary in a temporary file. */
 final class FileSpool implements StandbyStorage.Spool {

@@ -2,8 +2,8 @@ package sys.storage.raft.node.standby;
 
 import java.io.IOException;
 import java.util.UUID;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** What a {@link StandbyReplicator} needs from the member on which it runs. */
 public interface LocalClusterAccess {

@@ -10,9 +10,9 @@ import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.member.CommandResult;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 
 /** The cluster as a running member sees it. Thread-safe. */

@@ -5,9 +5,9 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
+import sys.storage.raft.node.state.read.StateHash;
 
 /**
  * The primary's response to a standby's request for log entries.

@@ -7,8 +7,8 @@ import sys.storage.raft.node.member.Admission;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.RetryableRefusal;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** Refuses the requests of clients that the cluster's role does not allow. Thread-safe. */
 public final class StandbyAdmission implements Admission {

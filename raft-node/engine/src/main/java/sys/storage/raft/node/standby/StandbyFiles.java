@@ -26,9 +26,9 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.client.admin.StandbyStatus.Diverged;
 import sys.storage.raft.node.disk.PrivateFiles;
 import sys.storage.raft.node.memory.Spool;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.DivergedWrites;
-import sys.storage.raft.node.state.StandbyStorage;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.standby.DivergedWrites;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /**
  * A standby's files in the data directory. They are not part of snapshots, so the credentials never

@@ -9,11 +9,11 @@ import java.util.UUID;
 import sys.storage.raft.client.admin.PromotionMode;
 import sys.storage.raft.client.admin.StandbyStatus.Copying;
 import sys.storage.raft.node.remedy.Remedy;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.lineage.ClusterRole;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * The work of a standby's leader: it copies the primary's log, loads a snapshot if the entries that

@@ -18,11 +18,38 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.changes.ChangePosition;
+import sys.storage.raft.node.state.changes.ChangeReader;
+import sys.storage.raft.node.state.changes.ChangeSubscriptions;
+import sys.storage.raft.node.state.changes.ChangesResult;
+import sys.storage.raft.node.state.changes.RevisionSignal;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.execution.EntryExecutor;
+import sys.storage.raft.node.state.execution.StoredData;
+import sys.storage.raft.node.state.format.SnapshotBody;
+import sys.storage.raft.node.state.history.History;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.keyspace.HistoryCompactor;
+import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.keyspace.Leases;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.read.LongReads;
+import sys.storage.raft.node.state.read.PinnedRevision;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.RangeReader;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.RevisionHash;
+import sys.storage.raft.node.state.read.StateHash;
+import sys.storage.raft.node.state.read.StateReadResult;
+import sys.storage.raft.node.state.settings.ClusterSecret;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /**
  * The replicated state machine.
@@ -281,7 +308,7 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
    *
    * @param isLong whether the slice is part of a {@linkplain LongReads long read}
    */
-  private <T> T readSlice(boolean isLong, Function<Keyspace, T> slice) {
+  <T> T readSlice(boolean isLong, Function<Keyspace, T> slice) {
     Supplier<T> ofKeyspace = () -> slice.apply(keyspace);
     return isLong ? longReads.inTurn(() -> read(ofKeyspace)) : read(ofKeyspace);
   }

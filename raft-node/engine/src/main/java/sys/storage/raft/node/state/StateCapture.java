@@ -9,8 +9,19 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotCursor;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.execution.EntryExecutor;
+import sys.storage.raft.node.state.format.SnapshotBody;
+import sys.storage.raft.node.state.history.History;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.keyspace.HistoryCompactor;
+import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.read.StateHash;
+import sys.storage.raft.node.state.settings.ClusterSecret;
+import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
 
 /**
  * A point-in-time view of the state, which is written to a snapshot while the state machine keeps

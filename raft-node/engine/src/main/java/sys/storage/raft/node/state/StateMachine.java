@@ -8,6 +8,7 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
 import sys.storage.raft.node.snapshot.SnapshotCursor;
 import sys.storage.raft.node.snapshot.SnapshotInput;
+import sys.storage.raft.node.state.read.StateHash;
 
 /**
  * Executes committed entries. One thread applies entries and restores snapshots. Any thread may

@@ -20,11 +20,11 @@ import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.Share;
-import sys.storage.raft.node.state.EtcdRangeReader;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 
 /**
  * Does the leader's part of a request. The leader's own clients and the other members reach the

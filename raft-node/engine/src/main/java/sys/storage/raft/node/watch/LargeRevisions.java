@@ -14,12 +14,12 @@ import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.ResponseBuilder;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.ChangePosition;
-import sys.storage.raft.node.state.ChangesResult;
-import sys.storage.raft.node.state.HistoryPins.Pin;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.changes.ChangePosition;
+import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.history.HistoryPins.Pin;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Encodes the events of revisions that are too large for one piece. The events are encoded once for

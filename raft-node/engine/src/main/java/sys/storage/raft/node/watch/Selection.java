@@ -3,11 +3,11 @@ package sys.storage.raft.node.watch;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.Optional;
 import sys.storage.raft.etcd.api.Event;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.history.ChangeEvent;
 
 /**
  * The events that a watch wants. Watches with equal selections get the same bytes.

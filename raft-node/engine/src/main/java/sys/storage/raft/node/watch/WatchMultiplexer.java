@@ -16,19 +16,19 @@ import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.Share;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.ChangePosition;
-import sys.storage.raft.node.state.ChangeSubscriptions;
-import sys.storage.raft.node.state.ChangesResult;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.HistoryPins.Pin;
-import sys.storage.raft.node.state.KeyRange;
-import sys.storage.raft.node.state.RangeIndex;
-import sys.storage.raft.node.state.ReadableState;
-import sys.storage.raft.node.state.SkippedRevisions;
 import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.changes.ChangePosition;
+import sys.storage.raft.node.state.changes.ChangeSubscriptions;
+import sys.storage.raft.node.state.changes.ChangesResult;
+import sys.storage.raft.node.state.changes.RangeIndex;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.history.HistoryPins.Pin;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.settings.SkippedRevisions;
 
 /**
  * The watches of one client stream. A new watch first reads the past events that it needs,

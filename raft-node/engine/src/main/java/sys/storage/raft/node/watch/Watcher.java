@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 import sys.storage.raft.etcd.api.WatchCreateRequest;
 import sys.storage.raft.etcd.api.WatchCreateRequest.FilterType;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.history.ChangeEvent;
 
 /** One watch on a stream: its key range and filters, and its position in the history. */
 final class Watcher {

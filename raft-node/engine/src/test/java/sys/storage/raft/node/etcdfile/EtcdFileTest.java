@@ -16,12 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.node.snapshot.ProgressListener;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.ImportedState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PasswordHashes;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.format.ImportedState;
 
 class EtcdFileTest {
 

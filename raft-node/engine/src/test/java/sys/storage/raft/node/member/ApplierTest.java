@@ -17,15 +17,15 @@ import sys.storage.raft.core.Bootstrap;
 import sys.storage.raft.core.Effects;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.directory.DataDirectory;
-import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.StorageOptions;
 

@@ -17,15 +17,15 @@ import sys.storage.harness.disk.MemoryDisk;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.snapshot.OpenSnapshotFile;
 import sys.storage.raft.node.snapshot.SnapshotStore;
-import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StandbyStorage;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 class MemorySnapshotsTest {
 

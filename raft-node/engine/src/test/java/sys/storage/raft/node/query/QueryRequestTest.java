@@ -10,15 +10,15 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.TxnRequest;
-import sys.storage.raft.node.state.RangePage;
-import sys.storage.raft.node.state.RangeQuery;
-import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.StateReadResult;
 
 class QueryRequestTest {
   private static final Key KEY = Key.of(new byte[] {'k', 0, -1});

@@ -14,7 +14,16 @@ import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.CommandCodec;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.Operation;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.read.PinnedRevision;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.StateReadResult;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 class HistoryPinsTest {
 

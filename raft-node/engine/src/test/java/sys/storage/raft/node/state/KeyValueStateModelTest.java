@@ -16,10 +16,20 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.state.changes.ChangePosition;
+import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.StateHash;
+import sys.storage.raft.node.state.read.StateReadResult;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /** The state machine against a map for each revision. */
 final class KeyValueStateModelTest {

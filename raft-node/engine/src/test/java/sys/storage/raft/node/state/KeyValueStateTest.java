@@ -20,6 +20,7 @@ import sys.storage.raft.core.configuration.ConfigurationEntry;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
+import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.Condition;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
@@ -32,6 +33,11 @@ import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
 import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.StateReadResult;
 
 final class KeyValueStateTest {
 

@@ -8,8 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.lineage.EpochHistory;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 class RecoveredEpochTest {
 

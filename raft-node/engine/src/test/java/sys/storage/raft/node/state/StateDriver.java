@@ -20,23 +20,25 @@ import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /** Feeds a state machine as the apply thread does. */
-final class StateDriver implements AutoCloseable {
+public final class StateDriver implements AutoCloseable {
 
-  final KeyValueState state;
+  public final KeyValueState state;
 
-  StateDriver(HistoryLimits options) {
+  public StateDriver(HistoryLimits options) {
     state = new KeyValueState(options);
   }
 
-  static StateDriver keepingAll() {
+  public static StateDriver keepingAll() {
     return new StateDriver(HistoryLimits.DEFAULTS);
   }
 
-  Outcome apply(Command command) {
+  public Outcome apply(Command command) {
     return applyAt(command, state.appliedIndex() + 1);
   }
 
@@ -47,7 +49,7 @@ final class StateDriver implements AutoCloseable {
     return OutcomeCodec.decode(state.apply(List.of(entry)).getFirst().reply());
   }
 
-  Outcome apply(Operation... operations) {
+  public Outcome apply(Operation... operations) {
     return apply(new Command(Optional.empty(), List.of(), List.of(operations)));
   }
 
@@ -55,29 +57,29 @@ final class StateDriver implements AutoCloseable {
     return apply(new Command(Optional.empty(), List.of(condition), List.of(operations)));
   }
 
-  Outcome applyOnce(UUID client, long sequence, Operation... operations) {
+  public Outcome applyOnce(UUID client, long sequence, Operation... operations) {
     var session = Optional.of(new ClientSequence(client, sequence));
     return apply(new Command(session, List.of(), List.of(operations)));
   }
 
-  void goOnBy(ReplicatedSettings rules) {
+  public void goOnBy(ReplicatedSettings rules) {
     long index = state.appliedIndex() + 1;
     var unused =
         state.apply(
             List.of(Entry.create(index, 1, index, Entry.Kind.FEATURE_LEVEL, rules.encode())));
   }
 
-  void apply(StandbyCommand command) {
+  public void apply(StandbyCommand command) {
     long index = state.appliedIndex() + 1;
     var entry = Entry.create(index, 1, index, Entry.Kind.COMMAND, StandbyCodec.encode(command));
     var unused = state.apply(List.of(entry));
   }
 
-  static Operation put(String key, String value) {
+  public static Operation put(String key, String value) {
     return new Operation.Put(Key.of(key), Value.of(value));
   }
 
-  static Operation delete(String key) {
+  public static Operation delete(String key) {
     return new Operation.Delete(Key.of(key));
   }
 
@@ -86,13 +88,13 @@ final class StateDriver implements AutoCloseable {
   }
 
   /** What a snapshot file would hold now. */
-  byte[] snapshot() throws IOException {
+  public byte[] snapshot() throws IOException {
     try (StateCapture capture = state.capture()) {
       return write(capture);
     }
   }
 
-  static byte[] write(StateCapture capture) throws IOException {
+  public static byte[] write(StateCapture capture) throws IOException {
     var bytes = new ByteArrayOutputStream();
     capture.writeTo(new DataOutputStream(bytes));
     return bytes.toByteArray();
@@ -102,7 +104,7 @@ final class StateDriver implements AutoCloseable {
     return new SnapshotInput(metadata, new DataInputStream(new ByteArrayInputStream(body)));
   }
 
-  static StateDriver restored(HistoryLimits options, SnapshotMetadata metadata, byte[] body)
+  public static StateDriver restored(HistoryLimits options, SnapshotMetadata metadata, byte[] body)
       throws IOException {
     var driver = new StateDriver(options);
     try (SnapshotInput input = input(metadata, body)) {
@@ -114,5 +116,10 @@ final class StateDriver implements AutoCloseable {
   @Override
   public void close() {
     state.close();
+  }
+
+  /** The newest revision whose changes have left the memory. */
+  public long forgottenRevision() {
+    return state.readSlice(false, keyspace -> keyspace.history().forgotten());
   }
 }

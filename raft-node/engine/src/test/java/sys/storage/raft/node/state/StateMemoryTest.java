@@ -17,6 +17,9 @@ import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.read.StateHash;
+import sys.storage.raft.node.state.settings.MemoryLimit;
 
 final class StateMemoryTest {
 

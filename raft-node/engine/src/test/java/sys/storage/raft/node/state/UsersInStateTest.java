@@ -33,6 +33,8 @@ import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.OutcomeCodec;
+import sys.storage.raft.node.state.format.SnapshotBody;
+import sys.storage.raft.node.state.history.HistoryLimits;
 
 /** Rights are those at a command's place in the log, the same on every member. */
 class UsersInStateTest {

@@ -30,12 +30,12 @@ import sys.storage.raft.node.memory.MemoryPool;
 import sys.storage.raft.node.memory.Payload;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.memory.TestAccounts;
-import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.ReplicatedSettings;
-import sys.storage.raft.node.state.StandbyStorage;
 import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /** Watches of one stream whose client reads slowly. */
 class WatchMultiplexerTest {

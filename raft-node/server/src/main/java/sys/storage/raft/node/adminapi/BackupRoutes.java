@@ -23,7 +23,7 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.snapshot.TransferThrottle;
-import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.store.Store;
 
 /**

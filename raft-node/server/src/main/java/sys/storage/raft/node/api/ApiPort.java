@@ -17,7 +17,7 @@ import sys.storage.raft.node.page.ClusterFeed;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standbylink.StandbyRoutes;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.stream.StreamRoute;
 import sys.storage.raft.node.stream.StreamRouter;

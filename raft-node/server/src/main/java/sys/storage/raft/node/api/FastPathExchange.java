@@ -31,8 +31,6 @@ import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.ReadableState;
-import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.Command;
@@ -45,6 +43,8 @@ import sys.storage.raft.node.state.command.OperationResult;
 import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.StateReadResult;
 import sys.storage.raft.node.store.Store.WhenBehind;
 
 /**

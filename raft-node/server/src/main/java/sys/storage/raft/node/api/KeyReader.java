@@ -8,14 +8,14 @@ import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.query.PageCodec;
 import sys.storage.raft.node.query.QueryExecutor;
 import sys.storage.raft.node.query.QueryRequest;
-import sys.storage.raft.node.state.RangePage;
-import sys.storage.raft.node.state.RangeQuery;
-import sys.storage.raft.node.state.ReadableState;
-import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.StateReadResult;
 
 /** Reads keys for the user of one request, and counts the result as the request's memory. */
 sealed interface KeyReader {

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.google.common.base.Utf8;
 import java.io.IOException;
 import sys.storage.raft.client.kv.KvReply;
-import sys.storage.raft.node.state.RangePage;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.read.RangePage;
 
 /**
  * Writes keys and values as JSON directly from their bytes. Values can be large, and an

@@ -12,12 +12,12 @@ import sys.storage.raft.node.http.HttpRoute;
 import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.OperationResult;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.read.StateReadResult;
 
 /** Serves {@code /kv/{key}}, which reads, writes or deletes one key. */
 final class KvRoutes {

@@ -24,7 +24,7 @@ import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.memory.ProcessLimits;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.transport.PeerAddresses;

@@ -18,15 +18,15 @@ import sys.storage.raft.node.http.RequestBodyReader;
 import sys.storage.raft.node.http.RequestParser;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.RangePage;
-import sys.storage.raft.node.state.RangeQuery;
-import sys.storage.raft.node.state.StateReadResult;
 import sys.storage.raft.node.state.command.Command;
 import sys.storage.raft.node.state.command.Condition;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Outcome;
+import sys.storage.raft.node.state.read.RangePage;
+import sys.storage.raft.node.state.read.RangeQuery;
+import sys.storage.raft.node.state.read.StateReadResult;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**

@@ -23,14 +23,14 @@ import sys.storage.raft.node.memory.MemoryExhaustedException;
 import sys.storage.raft.node.memory.MemoryPool.Reservation;
 import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.ChangePosition;
-import sys.storage.raft.node.state.ChangesResult;
-import sys.storage.raft.node.state.HistoryPins.Pin;
-import sys.storage.raft.node.state.KeyRange;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.changes.ChangePosition;
+import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.history.HistoryPins.Pin;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Serves {@code GET /watch}, which streams changes as server-sent events. Any node can serve a

@@ -47,7 +47,6 @@ import sys.storage.raft.etcd.api.AuthenticateResponse;
 import sys.storage.raft.etcd.api.Permission;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.User;
@@ -55,6 +54,7 @@ import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** Serves etcd's RPCs for users and roles. Only password hashes are replicated and stored. */
 final class AuthService extends AuthGrpc.AuthImplBase {

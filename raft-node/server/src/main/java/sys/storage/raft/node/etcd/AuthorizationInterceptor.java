@@ -17,8 +17,8 @@ import sys.storage.raft.etcd.api.LeaseGrpc;
 import sys.storage.raft.etcd.api.LockGrpc;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.WatchGrpc;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Checks that the caller may use an RPC, before the call reaches its service. A service that this

@@ -8,11 +8,11 @@ import sys.storage.raft.etcd.api.AuthenticateRequest;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.rpc.ApiCall;
 import sys.storage.raft.node.rpc.CallMemory;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PasswordHashes;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** Gives the password fields of the current call the meaning that they have in etcd. */
 final class CallPasswords {

@@ -10,13 +10,13 @@ import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import sys.storage.raft.node.rpc.ApiCall;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.Tokens;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 
 /** Identifies the user of a call by its token or, without a token, by the client certificate. */

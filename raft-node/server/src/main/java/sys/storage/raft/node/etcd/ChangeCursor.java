@@ -3,13 +3,13 @@ package sys.storage.raft.node.etcd;
 import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.etcd.api.ResponseHeader;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.ChangePosition;
-import sys.storage.raft.node.state.ChangeSubscriptions;
-import sys.storage.raft.node.state.ChangesResult;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.KeyRange;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.changes.ChangePosition;
+import sys.storage.raft.node.state.changes.ChangeSubscriptions;
+import sys.storage.raft.node.state.changes.ChangesResult;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Reads the changes of a key range from this member's state, one at a time, and blocks until there

@@ -5,11 +5,11 @@ import sys.storage.raft.etcd.api.KeyValue;
 import sys.storage.raft.etcd.api.LeaderResponse;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Streams the leader of an election, each value that the leader proclaims, and each later leader.

@@ -14,7 +14,7 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResignRequest;
 import sys.storage.raft.etcd.api.ResignResponse;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Runs elections among clients, which are unrelated to Raft's elections. The first client in a

@@ -9,8 +9,8 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** Exports those of etcd's metrics that mean the same here, for tools that monitor etcd. */
 final class EtcdMetrics {

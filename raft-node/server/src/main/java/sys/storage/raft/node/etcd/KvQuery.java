@@ -8,12 +8,12 @@ import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.memory.ResponseBuilder;
 import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.rpc.CallMemory;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.EtcdRangeReader.Encoded;
-import sys.storage.raft.node.state.EtcdTxnReader;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader.Encoded;
+import sys.storage.raft.node.state.etcd.EtcdTxnReader;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** Reads keys for the current caller. */
 abstract class KvQuery<Q> implements Query<Q, EncodedResponse> {

@@ -23,14 +23,14 @@ import sys.storage.raft.etcd.api.RangeStreamResponse;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
 import sys.storage.raft.node.rpc.CallMemory;
-import sys.storage.raft.node.state.EtcdCommandCost;
-import sys.storage.raft.node.state.EtcdRangeOrder;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.EtcdTxnReader;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdCommandCost;
+import sys.storage.raft.node.state.etcd.EtcdRangeOrder;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdTxnReader;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** Serves etcd's KV RPCs: reads, writes, transactions and compaction. */
 final class KvService extends KVGrpc.KVImplBase {

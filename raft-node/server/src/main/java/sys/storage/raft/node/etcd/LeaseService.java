@@ -27,10 +27,10 @@ import sys.storage.raft.node.memory.Share;
 import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.query.QueryRequest;
 import sys.storage.raft.node.rpc.CallMemory;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 

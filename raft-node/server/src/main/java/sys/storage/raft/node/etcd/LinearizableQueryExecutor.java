@@ -11,8 +11,8 @@ import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.RetryableRefusal;
 import sys.storage.raft.node.query.LeaderQuery;
 import sys.storage.raft.node.query.QueryRequest;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 

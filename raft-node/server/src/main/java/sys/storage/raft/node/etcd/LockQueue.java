@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.etcd.QueueKeys.Entry;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Lets clients wait for a lock or an election. A client waits for as long as it stays connected,

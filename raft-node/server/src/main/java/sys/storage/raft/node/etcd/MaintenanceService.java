@@ -29,10 +29,10 @@ import sys.storage.raft.etcd.api.StatusResponse;
 import sys.storage.raft.node.admin.Alarm;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.ReadableState;
-import sys.storage.raft.node.state.RevisionHash;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.RevisionHash;
 import sys.storage.raft.node.store.Store;
 
 /** Reports a member's status and serves manual maintenance operations. */

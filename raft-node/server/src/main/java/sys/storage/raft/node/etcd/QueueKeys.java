@@ -16,10 +16,10 @@ import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.etcd.api.TxnRequest;
 import sys.storage.raft.etcd.api.TxnResponse;
-import sys.storage.raft.node.state.KeyRange;
 import sys.storage.raft.node.state.command.EtcdChecks;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
 
 /**
  * Reads and writes the keys of locks and elections, in the layout of etcd's own libraries. Each

@@ -10,10 +10,10 @@ import java.util.function.Function;
 import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.DeleteRangeResponse;
 import sys.storage.raft.node.memory.Payload;
-import sys.storage.raft.node.state.EtcdRangeReader;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Deletes a key range, and splits it into parts if it is too large for one command. The parts are

@@ -5,10 +5,10 @@ import sys.storage.raft.etcd.api.RangeRequest;
 import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.RangeStreamResponse;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.state.EtcdRangePartReader;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker.Use;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.etcd.EtcdRangePartReader;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /** Reads a range of any size from this member's state, and streams it in parts. */
 final class RangeStreamTask implements BlockingCallRunner.Work {

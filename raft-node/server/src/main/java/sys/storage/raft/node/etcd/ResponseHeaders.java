@@ -6,7 +6,7 @@ import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.state.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 
 /**
  * Builds the {@code ResponseHeader} of etcd responses, which describes the member and its cluster.

@@ -8,7 +8,7 @@ import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.etcd.api.WatchRequest;
 import sys.storage.raft.etcd.api.WatchResponse;
 import sys.storage.raft.node.memory.MemoryAccount;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.threads.SharedThread;
 import sys.storage.raft.node.watch.LargeRevisions;
 import sys.storage.raft.node.watch.WatchMultiplexer;

@@ -3,7 +3,7 @@ package sys.storage.raft.node.gateway;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.grpc.Status;
 import java.math.BigDecimal;
-import sys.storage.raft.node.state.SkippedRevisions;
+import sys.storage.raft.node.state.settings.SkippedRevisions;
 
 /**
  * Protects clients whose JSON encoder rounds long revisions. Lua's encoder keeps 14 digits, so it

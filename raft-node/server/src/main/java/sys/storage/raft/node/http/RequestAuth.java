@@ -19,7 +19,6 @@ import sys.storage.raft.node.http.HttpRoute.Trait;
 import sys.storage.raft.node.login.Passwords;
 import sys.storage.raft.node.problem.ProblemException;
 import sys.storage.raft.node.query.KeyPermissions;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.auth.Tokens;
@@ -27,6 +26,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Authenticates and authorizes requests on the client port while authentication is enabled. A

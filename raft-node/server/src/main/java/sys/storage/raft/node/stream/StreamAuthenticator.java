@@ -3,12 +3,12 @@ package sys.storage.raft.node.stream;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.util.Optional;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.read.ReadableState;
 
 /**
  * Authenticates the user of a {@code /stream} WebSocket. The stream's credentials are verified

@@ -14,8 +14,8 @@ import sys.storage.raft.node.http.RequestLogin;
 import sys.storage.raft.node.member.NodeView;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.problem.ProblemException;
-import sys.storage.raft.node.state.ReadableState;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.telemetry.StreamMetrics;
 import sys.storage.raft.node.transport.PeerAddresses;
 

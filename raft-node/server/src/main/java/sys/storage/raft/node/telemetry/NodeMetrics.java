@@ -30,7 +30,7 @@ import sys.storage.raft.node.member.MemberLoad;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
-import sys.storage.raft.node.state.ReadableState;
+import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.transport.TransportCounters;
 
 /** The metrics of one member. Gauges are evaluated at each scrape. Thread-safe. */

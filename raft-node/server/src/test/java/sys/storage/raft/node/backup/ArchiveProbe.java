@@ -13,7 +13,7 @@ import sys.storage.raft.node.backup.store.VolumeStore;
 import sys.storage.raft.node.export.LogMark;
 import sys.storage.raft.node.snapshot.StandaloneSnapshotFiles;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.read.StateHash;
 
 /** A directory with backups and an archived log, for tests of other packages. */
 public final class ArchiveProbe implements AutoCloseable {

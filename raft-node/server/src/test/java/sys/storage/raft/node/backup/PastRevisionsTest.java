@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.export.LogMark;
-import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.testing.RandomLog;
 
 /** A backup and the log behind it give back the state of each revision, not only a similar one. */

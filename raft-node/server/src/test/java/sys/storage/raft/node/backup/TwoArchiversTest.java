@@ -29,7 +29,7 @@ import sys.storage.raft.node.backup.store.MemoryBucket;
 import sys.storage.raft.node.backup.store.VolumeStore;
 import sys.storage.raft.node.export.LogAnswer;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StateHash;
+import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 

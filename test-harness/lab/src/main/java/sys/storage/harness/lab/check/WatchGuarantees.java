@@ -13,7 +13,7 @@ import sys.storage.harness.simulation.watch.Told;
 import sys.storage.harness.simulation.watch.WatchJudge;
 import sys.storage.harness.simulation.watch.Watched;
 import sys.storage.harness.simulation.watch.Writes;
-import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryLimits;
 
 /**
  * Checks that watches delivered every write, as etcd guarantees. The revision of an acknowledged

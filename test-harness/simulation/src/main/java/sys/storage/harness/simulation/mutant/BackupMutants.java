@@ -63,11 +63,13 @@ final class BackupMutants {
             "the archive has the entry with the secret that signs tokens",
             "The entry also reaches the archive of a standby (rule 33).",
             killedBy("BackupsHaveNoSecret"),
-            server("state.ReplicatedSettings", new CallGives("withoutSecret", "exists", false))),
+            server(
+                "state.settings.ReplicatedSettings",
+                new CallGives("withoutSecret", "exists", false))),
         mutant(
             "a backup of a fenced cluster restores as a fenced cluster",
             "The restored cluster refuses all writes.",
             killedBy("RestoredClustersAreNotFenced"),
-            server("state.EntryExecutor", new CallGives("apply", "restored", false))));
+            server("state.execution.EntryExecutor", new CallGives("apply", "restored", false))));
   }
 }

@@ -27,59 +27,64 @@ final class StandbyMutants {
             "a standby executes the writes that its primary refused",
             "A write can reach the log after the primary has become read-only (rule 26).",
             killedBy("StandbysHaveCommittedStates"),
-            server("state.StandbyCopyExecutor", new CallGives("copy", "acceptsWrites", true))),
+            server(
+                "state.execution.StandbyCopyExecutor",
+                new CallGives("copy", "acceptsWrites", true))),
         mutant(
             "a standby copies entries whatever its position",
             "A late or duplicated proposal executes the same entries again (rule 26).",
             killedBy("StandbysHaveCommittedStates"),
             server(
-                "state.StandbyCopyExecutor",
+                "state.execution.StandbyCopyExecutor",
                 new CallReplaced("execute", "continues", "isOfEpoch"))),
         mutant(
             "a standby loads a snapshot that it should refuse",
             "A delayed snapshot takes the standby back to revisions that its readers have passed.",
             killedBy("RevisionsNeverDecrease"),
-            server("state.StandbyCopyExecutor", new CallGives("load", "isPresent", false))),
+            server(
+                "state.execution.StandbyCopyExecutor", new CallGives("load", "isPresent", false))),
         mutant(
             "a standby's member forgets a partial load when it restarts",
             "The other members complete the load, and this one keeps the old data.",
             killedBy("MembersAgree"),
-            server("state.EntryExecutor", new CallSkipped("restore", "read"))),
+            server("state.execution.EntryExecutor", new CallSkipped("restore", "read"))),
         mutant(
             "a standby is promoted without a new epoch",
             "Other standbys could not tell the logs of the two primaries apart (rule 27).",
             killedBy("OnePrimaryPerEpoch"),
-            server("state.EntryExecutor", new CallGives("takeOver", "ownsEpoch", true))),
+            server("state.execution.EntryExecutor", new CallGives("takeOver", "ownsEpoch", true))),
         mutant(
             "a second standby replaces the successor of an epoch",
             "Both standbys continue with the same revision (rule 27).",
             killedBy("OneSuccessorPerEpoch"),
-            server("state.EntryExecutor", new CallReplaced("after", "after#2", "handOverAgain")),
             server(
-                "state.StandbyCopyExecutor",
+                "state.execution.EntryExecutor",
+                new CallReplaced("after", "after#2", "handOverAgain")),
+            server(
+                "state.execution.StandbyCopyExecutor",
                 new CallReplaced("after", "after#2", "handOverAgain"))),
         mutant(
             "a standby that is promoted by force skips no revisions",
             "The former primary may have used them for other writes (rules 22 and 27).",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.EntryExecutor", new CallSkipped("takeOver", "skipRevisions"))),
+            server("state.execution.EntryExecutor", new CallSkipped("takeOver", "skipRevisions"))),
         mutant(
             "a standby reports every promotion as lossless",
             "Only a hand-over to this standby proves that it has the last write (rule 27).",
             killedBy("PromotionsHaveWhatTheyClaim", "OneSuccessorPerEpoch", "NoWriteAfterHandOver"),
-            server("state.EntryExecutor", new CallGives("takeOver", "equals", true))),
+            server("state.execution.EntryExecutor", new CallGives("takeOver", "equals", true))),
         mutant(
             "a primary executes writes after a standby has fenced it",
             "The new primary never gets these writes (rule 28).",
             killedBy("NoWriteAfterHandOver"),
             server(
-                "state.EntryExecutor",
+                "state.execution.EntryExecutor",
                 new CallReplaced("execute", "acceptsWrites", "acceptsWritesIfFenced"))),
         mutant(
             "a standby takes the same epoch number as the successor",
             "Neither can fence the other, so both accept writes (rule 28).",
             killedBy("SuccessorsCanBeFenced"),
-            server("state.EntryExecutor", new CallGives("takeOver", "isPresent", false))),
+            server("state.execution.EntryExecutor", new CallGives("takeOver", "isPresent", false))),
         mutant(
             "a standby asks for only one hand-over in a promotion",
             "If the primary starts another epoch, the standby needlessly takes over by force.",
@@ -99,11 +104,13 @@ final class StandbyMutants {
             "a standby discards its diverged writes without a record",
             "Clients were told that these writes are durable (rule 29).",
             killedBy("DiscardedWritesAreKept"),
-            server("state.StandbyCopyExecutor", new CallSkipped("keepDiverged", "keep"))),
+            server("state.execution.StandbyCopyExecutor", new CallSkipped("keepDiverged", "keep"))),
         mutant(
             "a promoted standby expires sessions by its own log time",
             "An older cluster forgets all sessions at once, and executes retries again (rule 18).",
             killedBy("RetriesApplyOnce", "StandbysHaveCommittedStates"),
-            server("state.EntryExecutor", new CallGives("clockAt", "clockOffsetMillis", 0L))));
+            server(
+                "state.execution.EntryExecutor",
+                new CallGives("clockAt", "clockOffsetMillis", 0L))));
   }
 }

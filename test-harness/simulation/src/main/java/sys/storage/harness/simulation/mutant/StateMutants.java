@@ -21,27 +21,29 @@ final class StateMutants {
             "A transaction that reads the past is then refused on some members, and its write is"
                 + " missing there for ever.",
             killedBy("StatesAgree"),
-            server("state.Keyspace", new CallSkipped("goingOnBy", "setLimits"))),
+            server("state.keyspace.Keyspace", new CallSkipped("goingOnBy", "setLimits"))),
         mutant(
             "a cluster that is made of a backup goes on with the next revision",
             "The old one has given it out for other contents: watches go on from there, and are"
                 + " wrong without an error.",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.Keyspace", new CallGives("goingOnBy", "usedRevisions", 0L))),
+            server("state.keyspace.Keyspace", new CallGives("goingOnBy", "usedRevisions", 0L))),
         mutant(
             "each cluster that is made of a backup leaves out the same revisions",
             "Two that are made of one backup, one after the other, give out the same ones.",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.ReplicatedSettings", new CallGives("usedRevisionsAt", "max", 1L))),
+            server(
+                "state.settings.ReplicatedSettings", new CallGives("usedRevisionsAt", "max", 1L))),
         mutant(
             "a restored cluster skips revisions beyond the clock",
             "A second restore of the same backup, minutes later, begins at the same revision.",
             killedBy("RevisionsAreUsedOnce"),
-            server("state.ReplicatedSettings", new CallGives("lastSkipped", "level", 5))),
+            server("state.settings.ReplicatedSettings", new CallGives("lastSkipped", "level", 5))),
         mutant(
             "a repeated write is answered whoever repeats it",
             "The answer is for those who may write, and a refusal ends with its reason.",
             killedBy("RightsComeFirst"),
-            server("state.DeduplicatingExecutor", new CallGives("execute", "level#4", 1))));
+            server(
+                "state.execution.DeduplicatingExecutor", new CallGives("execute", "level#4", 1))));
   }
 }

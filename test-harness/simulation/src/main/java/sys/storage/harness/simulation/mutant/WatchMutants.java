@@ -49,11 +49,11 @@ final class WatchMutants {
             "a paused stream is not woken for a change of its keys",
             "The stream later goes on after that change, and its client never gets the event.",
             killedBy("WatchesAreReliable", "WatchesAreResumable", "WatchesAreBookmarkable"),
-            server("state.History", new CallSkipped("forEachSpan", "accept"))),
+            server("state.history.History", new CallSkipped("forEachSpan", "accept"))),
         mutant(
             "a write discards changes that a running watch has not sent yet",
             "One large deletion then cancels the watches of all other keys.",
             killedBy("WatchesSurviveWrites"),
-            server("state.HistoryPins", new Returns("need", false))));
+            server("state.history.HistoryPins", new Returns("need", false))));
   }
 }

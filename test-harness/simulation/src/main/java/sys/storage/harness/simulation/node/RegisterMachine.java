@@ -13,8 +13,8 @@ import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
 import sys.storage.raft.node.state.ApplyResult;
-import sys.storage.raft.node.state.StateHash;
 import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.state.read.StateHash;
 import sys.storage.raft.node.state.session.Retention;
 import sys.storage.raft.node.state.session.SessionTable;
 

@@ -27,7 +27,7 @@ import sys.storage.raft.node.member.MemberDependencies;
 import sys.storage.raft.node.member.MemberOptions;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.member.SafetyViolations;
-import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.storage.NodeStorage;
 import sys.storage.raft.node.storage.StorageOptions;
 

@@ -14,10 +14,10 @@ import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
  * A cluster whose Raft is reduced to one log with a committed prefix. An extra state machine

@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import sys.storage.raft.client.admin.StandbyStatus.Diverged;
-import sys.storage.raft.node.state.ChangeEvent;
-import sys.storage.raft.node.state.DivergedWrites;
+import sys.storage.raft.node.state.history.ChangeEvent;
+import sys.storage.raft.node.state.standby.DivergedWrites;
 
 /** What a member would have written to its file of diverged writes. */
 record KeptWrites(Diverged range, long compactedRevision, List<ChangeEvent> changes) {

@@ -11,10 +11,10 @@ import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.PrimaryClient;
 import sys.storage.raft.node.standby.PrimaryLogPage;
-import sys.storage.raft.node.state.ClusterSecret;
-import sys.storage.raft.node.state.SnapshotBodyStart;
+import sys.storage.raft.node.state.format.SnapshotBodyStart;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
+import sys.storage.raft.node.state.settings.ClusterSecret;
 
 /** The calls of one step to another region. Any member there answers, as behind a Service. */
 final class Link implements PrimaryClient {

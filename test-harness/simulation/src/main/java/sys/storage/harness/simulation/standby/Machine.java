@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import sys.storage.harness.simulation.state.Replica;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.state.HistoryLimits;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StandbyStorage;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /** A real state machine that reports all that an entry has done. */
 final class Machine implements AutoCloseable {

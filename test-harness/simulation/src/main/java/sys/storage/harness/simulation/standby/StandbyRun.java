@@ -12,8 +12,8 @@ import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.client.settings.FeatureLevel;
-import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.lineage.ClusterRole;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
  * Two or three clusters copy each other's logs, switch roles and are restored, while calls and

@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import sys.storage.raft.node.state.ChangeEvent;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.Command.ClientSequence;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.history.ChangeEvent;
 
 /**
  * The keys after one acknowledged write. The versions of a store form a tree, which branches where

@@ -14,8 +14,8 @@ import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.coverage.Rare;
 import sys.storage.harness.simulation.invariant.Violation;
-import sys.storage.raft.node.state.ClusterSecret;
-import sys.storage.raft.node.state.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.settings.ClusterSecret;
 
 /** What the clusters of a run share: the source of randomness, the clock and the network. */
 final class World {

@@ -10,11 +10,11 @@ import java.util.List;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.snapshot.SnapshotInput;
-import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.HistoryPins;
 import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StandbyStorage;
 import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /** The state machine of one member, and the settings of its process. */
 public final class Replica implements AutoCloseable {

@@ -12,8 +12,8 @@ import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
-import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.ReplicatedSettings;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
  * Members with different settings apply one log, restart, and are restored from old backups. The

@@ -6,7 +6,7 @@ import sys.storage.harness.simulation.choice.Choices;
 import sys.storage.harness.simulation.choice.Draws;
 import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.harness.simulation.state.Replica;
-import sys.storage.raft.node.state.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryPins;
 
 /**
  * Simulates watches on members that each apply the same log at their own pace. Members fall behind,

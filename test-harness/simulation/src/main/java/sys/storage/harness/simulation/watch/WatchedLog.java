@@ -15,10 +15,10 @@ import sys.storage.raft.etcd.api.DeleteRangeRequest;
 import sys.storage.raft.etcd.api.PutRequest;
 import sys.storage.raft.etcd.api.RequestOp;
 import sys.storage.raft.etcd.api.TxnRequest;
-import sys.storage.raft.node.state.HistoryLimits;
-import sys.storage.raft.node.state.ReplicatedSettings;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /** A growing log and the effect of each write, computed by a model instead of the product. */
 final class WatchedLog {

@@ -1,0 +1,247 @@
+package sys.storage.raft.node.state.etcd;
+
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.etcd.api.DeleteRangeRequest;
+import sys.storage.raft.etcd.api.PutRequest;
+import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.settings.MemoryLimit;
+
+/**
+ * Adds up the bytes that the operations of one etcd command will read or delete, before any of them
+ * runs, and refuses the command if the total exceeds {@link #MAX_BYTES}.
+ *
+ * <p>The limit is needed because every member builds the command's response on its heap. A response
+ * that does not fit would crash all members, and crash them again when they replay the log.
+ */
+final class EtcdCommandDataBudget {
+
+  /**
+   * The most bytes that one command may read or delete. Besides protecting the heap, this limits
+   * how long the command blocks all other commands, and how much deleted data it adds to the
+   * history.
+   */
+  static final int MAX_BYTES = 16 << 20;
+
+  /**
+   * Each returned key counts as at least this many bytes, because the Java objects for a tiny key
+   * take more memory than the key itself.
+   */
+  static final int MIN_RETURNED_BYTES = 64;
+
+  /**
+   * Limits the number of keys that one command deletes. The history of a tiny key's deletion takes
+   * more memory than the key did, and must fit in the reserve of {@link MemoryLimit}.
+   */
+  static final int MIN_DELETED_BYTES = 32;
+
+  private static final long ALL = Long.MAX_VALUE;
+
+  private final Keyspace keyspace;
+  private final boolean countsAllReads;
+  private final boolean countsResults;
+
+  /** The sizes of the keys that earlier operations of the command write. */
+  private final NavigableMap<Key, Integer> written = new TreeMap<>();
+
+  private final RangeSet<Key> deleted = TreeRangeSet.create();
+  private long left = MAX_BYTES;
+
+  EtcdCommandDataBudget(Keyspace keyspace, int featureLevel) {
+    this.keyspace = keyspace;
+    this.countsAllReads = FeatureLevel.ALL_READS_COUNTED.isActiveAt(featureLevel);
+    this.countsResults = FeatureLevel.RESULTS_COUNTED.isActiveAt(featureLevel);
+  }
+
+  void add(PutRequest put) throws EtcdFailure {
+    if (!countsAllReads) {
+      return;
+    }
+    Key key = Key.of(put.getKey().toByteArray());
+    int previous =
+        put.getPrevKv() || put.getIgnoreValue()
+            ? keyspace.get(key).map(KeyValue::bytes).orElse(0)
+            : 0;
+    take(previous);
+    written.put(key, put.getIgnoreValue() ? previous : key.bytes().length + put.getValue().size());
+  }
+
+  /**
+   * @param revision the revision that the request reads
+   */
+  void add(RangeRequest request, long revision) throws EtcdFailure {
+    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
+    if (request.getCountOnly()) {
+      return;
+    }
+    long limit = request.getLimit() > 0 ? request.getLimit() : ALL;
+    if (!countsAllReads) {
+      addSlices(
+          range, revision, request.getSortOrder() == RangeRequest.SortOrder.NONE ? limit : ALL);
+      return;
+    }
+    boolean seesCommand = request.getRevision() <= 0;
+    if (countsResults) {
+      addResult(request, range, revision, new Result(request, limit));
+      return;
+    }
+    long loaded = EtcdRangeOrder.needsWholeRange(request) ? ALL : limit;
+    addStored(range, revision, loaded, seesCommand, MIN_RETURNED_BYTES);
+    if (seesCommand) {
+      addWritten(range, loaded);
+    }
+  }
+
+  void add(DeleteRangeRequest request) throws EtcdFailure {
+    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
+    if (!countsAllReads) {
+      addSlices(range, keyspace.revision(), ALL);
+    } else if (!isEmpty(range)) {
+      int unreturned = countsResults ? MIN_DELETED_BYTES : 0;
+      addStored(
+          range,
+          keyspace.revision(),
+          ALL,
+          true,
+          request.getPrevKv() ? MIN_RETURNED_BYTES : unreturned);
+      addWritten(range, ALL);
+      writtenIn(range).clear();
+      Key from = range.from().orElseThrow();
+      deleted.add(range.to().map(to -> Range.closedOpen(from, to)).orElse(Range.atLeast(from)));
+    }
+  }
+
+  /**
+   * @param seesCommand whether to skip the keys that earlier operations overwrite or delete
+   */
+  private void addStored(KeyRange range, long at, long limit, boolean seesCommand, int minBytes)
+      throws EtcdFailure {
+    long items = 0;
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice = keyspace.scan(range, after, at, Integer.MAX_VALUE);
+      for (KeyValue item : slice.items()) {
+        if (!(seesCommand && isReplaced(item)) && items++ < limit) {
+          take(Math.max(item.bytes(), minBytes));
+        }
+      }
+      after = slice.resumeAfter();
+    } while (after.isPresent() && items < limit);
+  }
+
+  private boolean isReplaced(KeyValue stored) {
+    return written.containsKey(stored.key()) || deleted.contains(stored.key());
+  }
+
+  /** An upper bound on the size of the keys that a range returns. */
+  private static final class Result {
+
+    private final RangeRequest request;
+    private final long limit;
+    private long keys;
+    private long total;
+    private long largest;
+
+    private Result(RangeRequest request, long limit) {
+      this.request = request;
+      this.limit = limit;
+    }
+
+    private void add(Key key, int withValue) {
+      long size =
+          Math.max(request.getKeysOnly() ? key.bytes().length : withValue, MIN_RETURNED_BYTES);
+      keys++;
+      total += size;
+      largest = Math.max(largest, size);
+    }
+
+    /** Whether no later key can be returned. */
+    private boolean isComplete() {
+      return keys >= limit && !EtcdRangeOrder.isSorted(request);
+    }
+
+    /** Which keys a sorted range returns is not known yet, so the largest one stands for all. */
+    private long bytes() {
+      return keys <= limit ? total : Math.min(total, limit * largest);
+    }
+  }
+
+  private void addResult(RangeRequest request, KeyRange range, long at, Result stored)
+      throws EtcdFailure {
+    boolean seesCommand = request.getRevision() <= 0;
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice = keyspace.scan(range, after, at, Integer.MAX_VALUE);
+      for (KeyValue item : slice.items()) {
+        if (!stored.isComplete()
+            && !(seesCommand && isReplaced(item))
+            && EtcdRangeOrder.passes(request, item)) {
+          stored.add(item.key(), item.bytes());
+        }
+      }
+      after = slice.resumeAfter();
+    } while (after.isPresent() && !stored.isComplete() && stored.bytes() <= left);
+    take(stored.bytes());
+    if (seesCommand && !isEmpty(range)) {
+      var own = new Result(request, stored.limit);
+      writtenIn(range).forEach(own::add);
+      take(own.bytes());
+    }
+  }
+
+  private void addWritten(KeyRange range, long limit) throws EtcdFailure {
+    if (!isEmpty(range)) {
+      take(
+          writtenIn(range).values().stream()
+              .limit(limit)
+              .mapToLong(bytes -> Math.max(bytes, MIN_RETURNED_BYTES))
+              .sum());
+    }
+  }
+
+  private SortedMap<Key, Integer> writtenIn(KeyRange range) {
+    Key from = range.from().orElseThrow();
+    return range.to().map(to -> written.subMap(from, to)).orElseGet(() -> written.tailMap(from));
+  }
+
+  private static boolean isEmpty(KeyRange range) {
+    return !range.endsBehind(range.from().orElseThrow());
+  }
+
+  /**
+   * Counts bytes for the feature levels below {@link FeatureLevel#ALL_READS_COUNTED}, which count
+   * whole slices of the state as it was before the command. This method must not change, because
+   * log entries from those levels must have the same effect when they are replayed.
+   */
+  private void addSlices(KeyRange range, long at, long limit) throws EtcdFailure {
+    long items = 0;
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice = keyspace.scan(range, after, at, Integer.MAX_VALUE);
+      for (KeyValue item : slice.items()) {
+        take(item.bytes());
+        items++;
+      }
+      after = slice.resumeAfter();
+    } while (after.isPresent() && items < limit);
+  }
+
+  private void take(long bytes) throws EtcdFailure {
+    left -= bytes;
+    if (left < 0) {
+      throw new EtcdFailure(Reason.TOO_MUCH_AT_ONCE);
+    }
+  }
+}

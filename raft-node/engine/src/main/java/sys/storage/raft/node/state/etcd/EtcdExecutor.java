@@ -1,0 +1,349 @@
+package sys.storage.raft.node.state.etcd;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.UnknownFieldSet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.etcd.api.AuthEnableResponse;
+import sys.storage.raft.etcd.api.CompactionRequest;
+import sys.storage.raft.etcd.api.CompactionResponse;
+import sys.storage.raft.etcd.api.DeleteRangeRequest;
+import sys.storage.raft.etcd.api.DeleteRangeResponse;
+import sys.storage.raft.etcd.api.LeaseGrantRequest;
+import sys.storage.raft.etcd.api.LeaseGrantResponse;
+import sys.storage.raft.etcd.api.LeaseRevokeRequest;
+import sys.storage.raft.etcd.api.LeaseRevokeResponse;
+import sys.storage.raft.etcd.api.PutRequest;
+import sys.storage.raft.etcd.api.PutResponse;
+import sys.storage.raft.etcd.api.RangeRequest;
+import sys.storage.raft.etcd.api.RangeResponse;
+import sys.storage.raft.etcd.api.RequestOp;
+import sys.storage.raft.etcd.api.ResponseHeader;
+import sys.storage.raft.etcd.api.ResponseOp;
+import sys.storage.raft.etcd.api.TxnRequest;
+import sys.storage.raft.etcd.api.TxnResponse;
+import sys.storage.raft.node.state.auth.AccountChanges;
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.EtcdChecks;
+import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.EtcdFailure.Reason;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.keyspace.Leases;
+import sys.storage.raft.node.state.read.RangeSource;
+
+/** Executes one etcd API command as one transaction: all checks run before any change. */
+public final class EtcdExecutor {
+
+  /** The most keys that one revocation deletes at lower levels. */
+  private static final int FORMER_KEYS_PER_REVOCATION = 10_000;
+
+  private static final int KEYS_PER_READ = 500;
+
+  /** {@link EtcdCommandDataBudget} has already limited the size of a response. */
+  private static final EtcdRangeEncoder.Limits RANGE_LIMITS =
+      new EtcdRangeEncoder.Limits(Integer.MAX_VALUE, 4 << 20);
+
+  private static final int BUFFER_BYTES = 256;
+
+  private final Keyspace keyspace;
+  private final int featureLevel;
+  private boolean changed;
+
+  private EtcdExecutor(Keyspace keyspace, int featureLevel) {
+    this.keyspace = keyspace;
+    this.featureLevel = featureLevel;
+  }
+
+  /** Executes a command, and returns the encoded reply. */
+  public static byte[] execute(
+      ByteBuffer command, Caller caller, Keyspace keyspace, int featureLevel) {
+    try {
+      var executor = new EtcdExecutor(keyspace, featureLevel);
+      MessageLite request = EtcdCommand.decode(command);
+      CommandAuthorizer.check(request, caller, keyspace);
+      byte[] reply = executor.execute(request);
+      if (executor.changed) {
+        keyspace.commit();
+      }
+      return reply;
+    } catch (EtcdFailure refused) {
+      return EtcdCommand.reply(refused.reason());
+    }
+  }
+
+  private byte[] execute(MessageLite request) throws EtcdFailure {
+    return switch (request) {
+      case PutRequest put -> {
+        EtcdChecks.check(put);
+        checkLease(put); // As in etcd, a single put reports a missing lease before a missing key.
+        checkPut(put);
+        yield EtcdCommand.reply(put(put));
+      }
+      case DeleteRangeRequest deletion -> {
+        EtcdChecks.check(deletion);
+        new EtcdCommandDataBudget(keyspace, featureLevel).add(deletion);
+        yield EtcdCommand.reply(delete(deletion));
+      }
+      case TxnRequest txn -> {
+        EtcdChecks.check(txn);
+        List<Boolean> path = new ArrayList<>();
+        choose(txn, path);
+        checkPath(txn, path.iterator(), new EtcdCommandDataBudget(keyspace, featureLevel));
+        yield EtcdCommand.reply(txn(txn, path.iterator()).toBuilder().setHeader(header()).build());
+      }
+      case CompactionRequest compaction -> EtcdCommand.reply(compact(compaction));
+      case LeaseGrantRequest lease -> EtcdCommand.reply(grant(lease));
+      case LeaseRevokeRequest lease -> EtcdCommand.reply(revoke(lease));
+      default -> {
+        Accounts accounts = AccountChanges.apply(request, keyspace.rights().accounts());
+        keyspace.setRights(new PermissionChecker(accounts));
+        // This type can stand in for the response to any auth change, because each of those
+        // responses consists only of a header with the same protobuf field number.
+        yield EtcdCommand.reply(AuthEnableResponse.newBuilder().setHeader(header()).build());
+      }
+    };
+  }
+
+  /** Returns the current revision, including this command's changes so far. */
+  private long revision() {
+    return keyspace.revision() + (changed ? 1 : 0);
+  }
+
+  private ResponseHeader header() {
+    return EtcdRangeReader.header(revision() + EtcdRangeReader.FIRST_REVISION);
+  }
+
+  // Checks.
+
+  /** Appends to {@code path} the branch that this transaction and each nested one takes. */
+  private void choose(TxnRequest txn, List<Boolean> path) throws EtcdFailure {
+    boolean succeeds = EtcdComparisons.allHold(txn, RangeSource.of(keyspace, keyspace.revision()));
+    path.add(succeeds);
+    for (RequestOp operation : branch(txn, succeeds)) {
+      if (operation.hasRequestTxn()) {
+        choose(operation.getRequestTxn(), path);
+      }
+    }
+  }
+
+  private static List<RequestOp> branch(TxnRequest txn, boolean succeeds) {
+    return succeeds ? txn.getSuccessList() : txn.getFailureList();
+  }
+
+  /** Checks the operations of the chosen branches. */
+  private void checkPath(TxnRequest txn, Iterator<Boolean> path, EtcdCommandDataBudget size)
+      throws EtcdFailure {
+    for (RequestOp operation : branch(txn, path.next())) {
+      switch (operation.getRequestCase()) {
+        case REQUEST_PUT -> {
+          checkPut(operation.getRequestPut());
+          size.add(operation.getRequestPut());
+        }
+        case REQUEST_RANGE -> checkRange(operation.getRequestRange(), size);
+        case REQUEST_DELETE_RANGE -> size.add(operation.getRequestDeleteRange());
+        case REQUEST_TXN -> checkPath(operation.getRequestTxn(), path, size);
+        case REQUEST_NOT_SET -> {}
+      }
+    }
+  }
+
+  private void checkPut(PutRequest put) throws EtcdFailure {
+    checkLease(put);
+    if ((put.getIgnoreValue() || put.getIgnoreLease()) && keyspace.get(key(put)).isEmpty()) {
+      throw new EtcdFailure(Reason.KEY_NOT_FOUND);
+    }
+  }
+
+  private void checkLease(PutRequest put) throws EtcdFailure {
+    if (put.getLease() != Leases.NONE && !keyspace.leases().has(put.getLease())) {
+      throw new EtcdFailure(Reason.LEASE_NOT_FOUND);
+    }
+  }
+
+  private void checkRange(RangeRequest range, EtcdCommandDataBudget size) throws EtcdFailure {
+    long revision = range.getRevision() - EtcdRangeReader.FIRST_REVISION;
+    if (range.getRevision() > 0 && revision > keyspace.revision()) {
+      throw new EtcdFailure(Reason.FUTURE_REVISION);
+    }
+    if (range.getRevision() > 0 && revision < keyspace.oldestForAll()) {
+      throw new EtcdFailure(Reason.COMPACTED);
+    }
+    size.add(range, range.getRevision() > 0 ? revision : keyspace.revision());
+  }
+
+  // Execution. Nothing is refused from here on.
+
+  private TxnResponse txn(TxnRequest txn, Iterator<Boolean> path) throws EtcdFailure {
+    boolean succeeded = path.next();
+    var response =
+        TxnResponse.newBuilder()
+            .setHeader(ResponseHeader.getDefaultInstance())
+            .setSucceeded(succeeded);
+    for (RequestOp operation : branch(txn, succeeded)) {
+      var part = ResponseOp.newBuilder();
+      switch (operation.getRequestCase()) {
+        case REQUEST_RANGE ->
+            part.setUnknownFields(
+                field(ResponseOp.RESPONSE_RANGE_FIELD_NUMBER, range(operation.getRequestRange())));
+        case REQUEST_PUT -> part.setResponsePut(put(operation.getRequestPut()));
+        case REQUEST_DELETE_RANGE ->
+            part.setUnknownFields(
+                field(
+                    ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER,
+                    delete(operation.getRequestDeleteRange())));
+        case REQUEST_TXN -> part.setResponseTxn(txn(operation.getRequestTxn(), path));
+        case REQUEST_NOT_SET -> {}
+      }
+      response.addResponses(part);
+    }
+    return response.build();
+  }
+
+  /**
+   * Embeds a message that is already encoded. On the wire, an unknown field looks like the known
+   * field with its number. The response therefore needs no object for each returned key.
+   */
+  private static UnknownFieldSet field(int number, ByteString message) {
+    return UnknownFieldSet.newBuilder()
+        .addField(number, UnknownFieldSet.Field.newBuilder().addLengthDelimited(message).build())
+        .build();
+  }
+
+  private ByteString range(RangeRequest request) throws EtcdFailure {
+    var source = RangeSource.of(keyspace, EtcdRangeReader.revision(request).orElse(revision()));
+    ByteString.Output bytes = ByteString.newOutput();
+    var out = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
+    try {
+      out.writeMessage(RangeResponse.HEADER_FIELD_NUMBER, header());
+      EtcdRangeEncoder.encode(request, source, RANGE_LIMITS, out);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return bytes.toByteString();
+  }
+
+  private static Key key(PutRequest put) {
+    return Key.of(put.getKey().toByteArray());
+  }
+
+  private PutResponse put(PutRequest put) {
+    Key key = key(put);
+    Optional<KeyValue> before =
+        put.getPrevKv() || put.getIgnoreValue() || put.getIgnoreLease()
+            ? keyspace.get(key)
+            : Optional.empty();
+    // An open-ended range deletion earlier in the transaction may have deleted the key.
+    Value value =
+        put.getIgnoreValue() && before.isPresent()
+            ? before.get().value()
+            : Value.of(put.getValue().toByteArray());
+    long lease =
+        put.getIgnoreLease() ? before.map(KeyValue::lease).orElse(Leases.NONE) : put.getLease();
+    var unused = keyspace.put(key, value, lease);
+    changed = true;
+    var response = PutResponse.newBuilder().setHeader(header());
+    if (put.getPrevKv()) {
+      before.map(EtcdRangeReader::message).ifPresent(response::setPrevKv);
+    }
+    return response.build();
+  }
+
+  private ByteString delete(DeleteRangeRequest request) throws EtcdFailure {
+    KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
+    ByteString.Output previous = ByteString.newOutput();
+    var out = CodedOutputStream.newInstance(previous, BUFFER_BYTES);
+    long deleted = 0;
+    Optional<Key> after = Optional.empty();
+    try {
+      do {
+        Keyspace.Slice slice = keyspace.deleteSlice(range, after);
+        for (KeyValue item : slice.items()) {
+          if (request.getPrevKv()) {
+            out.writeMessage(
+                DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, EtcdRangeReader.message(item));
+          }
+        }
+        changed |= !slice.items().isEmpty();
+        deleted += slice.items().size();
+        after = slice.resumeAfter();
+      } while (after.isPresent());
+      out.flush();
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    var counted = DeleteRangeResponse.newBuilder().setDeleted(deleted).setHeader(header()).build();
+    return counted.toByteString().concat(previous.toByteString());
+  }
+
+  private CompactionResponse compact(CompactionRequest request) throws EtcdFailure {
+    long revision = request.getRevision() - EtcdRangeReader.FIRST_REVISION;
+    if (revision > keyspace.revision()) {
+      throw new EtcdFailure(Reason.FUTURE_REVISION);
+    }
+    if (revision < keyspace.oldestForAll()
+        || (revision > 0 && revision == keyspace.oldestForAll())) {
+      throw new EtcdFailure(Reason.COMPACTED);
+    }
+    keyspace.compactor().compact(revision);
+    return CompactionResponse.newBuilder().setHeader(header()).build();
+  }
+
+  private LeaseGrantResponse grant(LeaseGrantRequest request) throws EtcdFailure {
+    if (request.getID() == Leases.NONE || keyspace.leases().has(request.getID())) {
+      throw new EtcdFailure(Reason.LEASE_EXISTS);
+    }
+    keyspace.leases().grant(request.getID(), request.getTTL());
+    return LeaseGrantResponse.newBuilder()
+        .setHeader(header())
+        .setID(request.getID())
+        .setTTL(request.getTTL())
+        .build();
+  }
+
+  private LeaseRevokeResponse revoke(LeaseRevokeRequest request) throws EtcdFailure {
+    long id = request.getID();
+    if (!keyspace.leases().has(id)) {
+      throw new EtcdFailure(Reason.LEASE_NOT_FOUND);
+    }
+    deleteKeysOf(id);
+    if (keyspace.leases().keysOf(id, 1).isEmpty()) {
+      keyspace.leases().revoke(id);
+    }
+    return LeaseRevokeResponse.newBuilder().setHeader(header()).build();
+  }
+
+  /** Deletes the keys of a lease, as far as one command may. The rest need further revocations. */
+  private void deleteKeysOf(long lease) {
+    boolean whole = FeatureLevel.WHOLE_REVOCATIONS.isActiveAt(featureLevel);
+    int leastBytes = whole ? EtcdCommandDataBudget.MIN_DELETED_BYTES : 0;
+    int bytes = 0;
+    for (int keys = 0; whole || keys < FORMER_KEYS_PER_REVOCATION; keys += KEYS_PER_READ) {
+      List<Key> next = keyspace.leases().keysOf(lease, KEYS_PER_READ);
+      for (Key key : next) {
+        bytes += Math.max(leastBytes, keyspace.get(key).map(KeyValue::bytes).orElse(0));
+        if (bytes > EtcdCommandDataBudget.MAX_BYTES) {
+          return;
+        }
+        changed |= keyspace.delete(key);
+      }
+      if (next.size() < KEYS_PER_READ) {
+        return;
+      }
+    }
+  }
+}

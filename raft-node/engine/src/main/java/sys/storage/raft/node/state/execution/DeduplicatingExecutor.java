@@ -1,0 +1,138 @@
+package sys.storage.raft.node.state.execution;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Locale;
+import java.util.Optional;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.state.command.Caller;
+import sys.storage.raft.node.state.command.Command;
+import sys.storage.raft.node.state.command.Command.ClientSequence;
+import sys.storage.raft.node.state.command.CommandCodec;
+import sys.storage.raft.node.state.command.CommandWithCaller;
+import sys.storage.raft.node.state.command.EtcdCommand;
+import sys.storage.raft.node.state.command.Operation;
+import sys.storage.raft.node.state.command.Outcome;
+import sys.storage.raft.node.state.command.Outcome.Rejected.Reason;
+import sys.storage.raft.node.state.command.OutcomeCodec;
+import sys.storage.raft.node.state.etcd.CommandAuthorizer;
+import sys.storage.raft.node.state.etcd.EtcdExecutor;
+import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.session.SessionTable;
+
+/** Executes the commands in log entries. A write with a client session is executed at most once. */
+public final class DeduplicatingExecutor {
+
+  private final SessionTable table;
+
+  DeduplicatingExecutor(SessionTable table) {
+    this.table = table;
+  }
+
+  /** Executes a command, and returns the encoded outcome. A retry gets the stored outcome. */
+  byte[] execute(ByteBuffer payload, long clockMillis, Keyspace keyspace) {
+    CommandWithCaller call;
+    Command command;
+    try {
+      call =
+          FeatureLevel.USERS.isActiveAt(level())
+              ? CommandWithCaller.decode(payload)
+              : new CommandWithCaller(Caller.ANONYMOUS, payload);
+      if (FeatureLevel.ETCD_API.isActiveAt(level()) && EtcdCommand.isOne(call.command())) {
+        return EtcdExecutor.execute(call.command(), call.caller(), keyspace, level());
+      }
+      command = CommandCodec.decode(call.command());
+    } catch (IllegalArgumentException malformed) {
+      // The proposer should have caught this error. Rejecting the command here is safe, because
+      // every member rejects it in the same way.
+      return rejected(keyspace, Reason.MALFORMED, String.valueOf(malformed.getMessage()));
+    }
+    Optional<ClientSequence> session = command.session();
+    if (session.isEmpty()) {
+      return OutcomeCodec.encode(execute(command, call.caller(), keyspace));
+    }
+    // Permissions are checked before the session (rule 23 in docs/protocol.md), for two reasons.
+    // Only a user with permission may see a stored reply. Also, a denial must not be stored,
+    // because a retry would then fail even after the permission is granted.
+    Optional<Outcome> refusal =
+        FeatureLevel.REPLICATED_SETTINGS.isActiveAt(level())
+            ? CommandAuthorizer.refusal(command, call.caller(), keyspace)
+            : Optional.empty();
+    return refusal.isPresent()
+        ? OutcomeCodec.encode(refusal.get())
+        : executeOnce(command, call.caller(), session.get(), clockMillis, keyspace);
+  }
+
+  private static Outcome execute(Command command, Caller caller, Keyspace keyspace) {
+    return CommandAuthorizer.refusal(command, caller, keyspace)
+        .orElseGet(() -> CommandExecutor.execute(command, keyspace));
+  }
+
+  private byte[] executeOnce(
+      Command command,
+      Caller caller,
+      ClientSequence session,
+      long logTimeMillis,
+      Keyspace keyspace) {
+    return switch (table.begin(session.clientId(), session.sequence(), logTimeMillis)) {
+      case SessionTable.Lookup.Replay(byte[] reply) -> reply;
+      case SessionTable.Lookup.Forgotten(long oldestSequence) ->
+          rejected(
+              keyspace,
+              Reason.SEQUENCE_TOO_OLD,
+              String.format(
+                  Locale.ROOT,
+                  "whether command %d was executed is forgotten; remembered are those from %d on",
+                  session.sequence(),
+                  oldestSequence));
+      case SessionTable.Lookup.Full(int clients, long waitMillis) ->
+          rejected(
+              keyspace,
+              Reason.TOO_MANY_CLIENTS,
+              String.format(
+                  Locale.ROOT,
+                  "%d clients wrote in the last minutes, and there is no room to remember one more for %d ms: keep the id of a client for all its writes",
+                  clients,
+                  waitMillis));
+      case SessionTable.Lookup.Execute() -> {
+        byte[] reply = OutcomeCodec.encode(execute(command, caller, keyspace));
+        if (!readsOnly(command)) {
+          table.record(session.clientId(), session.sequence(), reply, logTimeMillis);
+        }
+        yield reply;
+      }
+    };
+  }
+
+  private static byte[] rejected(Keyspace keyspace, Reason reason, String text) {
+    return OutcomeCodec.encode(new Outcome.Rejected(keyspace.revision(), reason, text));
+  }
+
+  /** A read-only command's reply is not stored, because repeating the command is harmless. */
+  private static boolean readsOnly(Command command) {
+    return command.operations().stream().allMatch(Operation.Get.class::isInstance);
+  }
+
+  /**
+   * Raises the feature level.
+   *
+   * @throws IllegalStateException if this release does not support the level
+   */
+  void raiseLevel(int level) {
+    table.raise(level);
+  }
+
+  public int level() {
+    return table.level();
+  }
+
+  public void write(DataOutputStream out) throws IOException {
+    table.writeTo(out);
+  }
+
+  void read(DataInputStream in) throws IOException {
+    table.readFrom(in);
+  }
+}

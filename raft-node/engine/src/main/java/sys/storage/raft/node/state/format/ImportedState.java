@@ -1,0 +1,63 @@
+package sys.storage.raft.node.state.format;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.SortedMap;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.keyspace.HistoryCompactor;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.session.Retention;
+import sys.storage.raft.node.state.session.SessionTable;
+import sys.storage.raft.node.state.settings.ClusterSecret;
+
+/**
+ * Data imported from another store, which can be written as the body of a snapshot. Consists of
+ * keys, leases and users, without history.
+ *
+ * @param revision the newest revision; no key has a greater one
+ * @param leases the granted TTL in seconds, by lease id
+ */
+public record ImportedState(
+    long revision, Accounts accounts, SortedMap<Long, Long> leases, Keys keys)
+    implements SnapshotBodyWriter {
+
+  /** Receives keys in ascending order. */
+  @FunctionalInterface
+  public interface Sink {
+    void add(KeyValue keyValue) throws IOException;
+  }
+
+  /** Supplies each key exactly once. */
+  @FunctionalInterface
+  public interface Keys {
+    void forEach(Sink sink) throws IOException;
+  }
+
+  @Override
+  public void writeTo(DataOutputStream body) throws IOException {
+    int level = FeatureLevel.HIGHEST;
+    var table = new SessionTable(Retention.BY_LEVEL);
+    table.raise(level);
+    var sessions = new ByteArrayOutputStream();
+    table.writeTo(new DataOutputStream(sessions));
+
+    var out = new SnapshotBody.Writer(body, SnapshotBody.version(level));
+    out.start(
+        revision,
+        new HistoryCompactor.Reach(revision, revision, HistoryLimits.DEFAULTS, true),
+        revision + 1,
+        sessions.toByteArray(),
+        Lineage.NONE,
+        ClusterSecret.NONE);
+    out.accounts(accounts);
+    out.leases(leases);
+    keys.forEach(out::key);
+    out.end(Optional.empty());
+  }
+}

@@ -1,0 +1,394 @@
+package sys.storage.raft.node.state.format;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.state.auth.Accounts;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.History;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.keyspace.ContentHash;
+import sys.storage.raft.node.state.keyspace.HistoryCompactor;
+import sys.storage.raft.node.state.keyspace.KeyRecord;
+import sys.storage.raft.node.state.keyspace.KeyRecordStore;
+import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.keyspace.Leases;
+import sys.storage.raft.node.state.lineage.KnownStandbys;
+import sys.storage.raft.node.state.lineage.Lineage;
+import sys.storage.raft.node.state.settings.ClusterSecret;
+import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
+
+/**
+ * Writes and reads the body of a snapshot.
+ *
+ * <p>The head, with sizes in bytes: version (4), revision (8), the {@link ClusterSecret} (32),
+ * oldest revision (8), sessions (length (4) and data), four numbers that describe how much history
+ * all members keep (8 each), the {@link Lineage}.
+ *
+ * <p>Parts follow, each starting with its kind (1): users and roles if there are any, leases, the
+ * changes of the history in order, the keys in order, an end marker. The {@link
+ * PartialPrimarySnapshot} comes last.
+ *
+ * <p>Each older version lacks what the later ones add. Version 2 adds leases. Version 3 adds users.
+ * Version 4 adds how much history is kept, and the changes of the oldest revision. Version 5 adds
+ * the lineage and the partial snapshot of the primary. Version 6 adds the secret, and the lineage's
+ * standbys.
+ */
+public final class SnapshotBody {
+
+  /** The version for feature levels 1 and 2. */
+  static final int WITHOUT_LEASES = 1;
+
+  public static final int WITH_LEASES = 2;
+  public static final int WITH_USERS = 3;
+  static final int WITH_RULES = 4;
+
+  public static final int WITH_LINEAGE = 5;
+  static final int WITH_SECRET = 6;
+
+  private static final int END = 0;
+  private static final int CHANGE = 1;
+  private static final int KEY = 2;
+  private static final int LEASE = 3;
+  private static final int ACCOUNTS = 4;
+
+  /**
+   * The size limit for the encoded session table. The table normally takes at most about 50 MB. The
+   * limit is much higher because, at feature level 1, the stored replies to failed conditions may
+   * contain large values.
+   */
+  private static final int MAX_SESSION_BYTES = 1 << 30;
+
+  private SnapshotBody() {}
+
+  /** Returns the body version that all members can read at a feature level. */
+  public static int version(int featureLevel) {
+    if (FeatureLevel.CLUSTER_SECRET.isActiveAt(featureLevel)) {
+      return WITH_SECRET;
+    }
+    if (FeatureLevel.STANDBY_CLUSTERS.isActiveAt(featureLevel)) {
+      return WITH_LINEAGE;
+    }
+    if (FeatureLevel.REPLICATED_SETTINGS.isActiveAt(featureLevel)) {
+      return WITH_RULES;
+    }
+    if (FeatureLevel.USERS.isActiveAt(featureLevel)) {
+      return WITH_USERS;
+    }
+    return FeatureLevel.ETCD_API.isActiveAt(featureLevel) ? WITH_LEASES : WITHOUT_LEASES;
+  }
+
+  /** The first revision whose changes a body holds. */
+  public static long firstChanged(int version, HistoryCompactor compactor) {
+    return version >= WITH_RULES ? compactor.firstWatched() : compactor.oldest() + 1;
+  }
+
+  /** Writes a body, part by part. */
+  public static final class Writer {
+    private final DataOutputStream out;
+    private final int version;
+
+    public Writer(DataOutputStream out, int version) {
+      this.out = out;
+      this.version = version;
+    }
+
+    /**
+     * Writes the head.
+     *
+     * @param firstChanged the first revision whose changes follow
+     */
+    public void start(
+        long revision,
+        HistoryCompactor.Reach reach,
+        long firstChanged,
+        byte[] sessions,
+        Lineage lineage,
+        ClusterSecret secret)
+        throws IOException {
+      out.writeInt(version);
+      out.writeLong(revision);
+      if (version >= WITH_SECRET) {
+        secret.bytes().writeTo(out);
+      }
+      out.writeLong(reach.oldest());
+      out.writeInt(sessions.length);
+      out.write(sessions);
+      if (version >= WITH_RULES) {
+        out.writeLong(firstChanged);
+        out.writeLong(reach.oldestForAll());
+        out.writeLong(reach.limits().historyRevisions());
+        out.writeLong(reach.limits().historyBytes());
+      }
+      if (version >= WITH_LINEAGE) {
+        lineage.writeTo(out);
+      }
+      if (version >= WITH_SECRET) {
+        lineage.standbys().writeTo(out);
+      }
+    }
+
+    /**
+     * Writes the users and roles, if any. No version check is needed, because none can exist below
+     * the feature level that introduces them.
+     */
+    public void accounts(Accounts accounts) throws IOException {
+      if (!accounts.equals(Accounts.NONE)) {
+        out.writeByte(ACCOUNTS);
+        out.write(accounts.encode());
+      }
+    }
+
+    /**
+     * Writes the leases. No version check is needed, because none can exist below the feature level
+     * that introduces them.
+     */
+    public void leases(SortedMap<Long, Long> leases) throws IOException {
+      for (Map.Entry<Long, Long> lease : leases.entrySet()) {
+        out.writeByte(LEASE);
+        out.writeLong(lease.getKey());
+        out.writeLong(lease.getValue());
+      }
+    }
+
+    public void change(HistoryRecord change) throws IOException {
+      out.writeByte(CHANGE);
+      out.writeLong(change.revision());
+      out.writeBoolean(change.deletion());
+      bytes(change.key().bytes());
+      out.writeBoolean(change.before().isPresent());
+      if (change.before().isPresent()) {
+        version(change.before().get());
+      }
+    }
+
+    public void key(KeyValue keyValue) throws IOException {
+      out.writeByte(KEY);
+      bytes(keyValue.key().bytes());
+      version(keyValue);
+    }
+
+    public void end(Optional<PartialPrimarySnapshot.Parts> arriving) throws IOException {
+      out.writeByte(END);
+      if (version >= WITH_LINEAGE) {
+        PartialPrimarySnapshot.write(arriving, out);
+      }
+    }
+
+    private void version(KeyValue written) throws IOException {
+      out.writeLong(written.createRevision());
+      out.writeLong(written.modRevision());
+      out.writeLong(written.version());
+      if (version >= WITH_LEASES) {
+        out.writeLong(written.lease());
+      }
+      bytes(written.value().bytes());
+    }
+
+    private void bytes(byte[] bytes) throws IOException {
+      out.writeInt(bytes.length);
+      out.write(bytes);
+    }
+  }
+
+  /** The part of a body before its users, leases and keys. */
+  @SuppressWarnings("ArrayRecordComponent") // The array is neither compared nor copied.
+  public record Head(
+      int version,
+      long revision,
+      byte[] sessions,
+      long firstChanged,
+      HistoryCompactor.Reach reach,
+      Lineage lineage,
+      ClusterSecret secret) {}
+
+  /**
+   * Reads the head of a body whose integrity has already been checked.
+   *
+   * @param options the history limits to use if the body has none
+   * @throws IOException if the body cannot be read, or has an unsupported version
+   */
+  public static Head readHead(DataInputStream in, HistoryLimits options) throws IOException {
+    int version = in.readInt();
+    if (version < WITHOUT_LEASES || version > WITH_SECRET) {
+      throw new IOException(
+          "the snapshot's body has version %d, but this program reads versions %d to %d"
+              .formatted(version, WITHOUT_LEASES, WITH_SECRET));
+    }
+    long revision = in.readLong();
+    ClusterSecret secret = version >= WITH_SECRET ? ClusterSecret.readFrom(in) : ClusterSecret.NONE;
+    long oldestRevision = in.readLong();
+    byte[] sessions = readBytes(in, MAX_SESSION_BYTES);
+    long firstChanged = version >= WITH_RULES ? in.readLong() : oldestRevision + 1;
+    HistoryCompactor.Reach reach =
+        version >= WITH_RULES
+            ? new HistoryCompactor.Reach(
+                oldestRevision,
+                in.readLong(),
+                new HistoryLimits(in.readLong(), in.readLong()),
+                true)
+            : HistoryCompactor.Reach.from(oldestRevision, options);
+    Lineage lineage = version >= WITH_LINEAGE ? Lineage.readFrom(in) : Lineage.NONE;
+    KnownStandbys standbys =
+        version >= WITH_SECRET ? KnownStandbys.readFrom(in) : KnownStandbys.NONE;
+    return new Head(
+        version, revision, sessions, firstChanged, reach, lineage.with(standbys), secret);
+  }
+
+  /** Reads the parts that follow the head, up to the end of the keys. */
+  public static Keyspace readKeyspace(Head head, DataInputStream in) throws IOException {
+    var parts = new Parts(head.firstChanged, head.revision, head.version);
+    try {
+      KeyRecordStore records = parts.read(in);
+      var keyspace =
+          new Keyspace(
+              head.reach,
+              records,
+              parts.history,
+              parts.hash,
+              parts.leases,
+              head.revision,
+              parts.size);
+      keyspace.setRights(new PermissionChecker(parts.accounts));
+      return keyspace;
+    } catch (IOException | RuntimeException failure) {
+      parts.close();
+      throw failure;
+    }
+  }
+
+  private static byte[] readBytes(DataInputStream in, int limit) throws IOException {
+    int length = in.readInt();
+    if (length < 0 || length > limit) {
+      throw new IOException("a length of %d is outside 0..%d".formatted(length, limit));
+    }
+    byte[] bytes = new byte[length];
+    in.readFully(bytes);
+    return bytes;
+  }
+
+  private static final class Parts implements AutoCloseable {
+    private final KeyRecordStore.Loader loader = new KeyRecordStore.Loader();
+    private final ContentHash hash = new ContentHash();
+    private final History history;
+    private final Leases leases = new Leases();
+    private final long firstChanged;
+    private final long revision;
+    private final int version;
+    private final Map<Key, Long> lastChanges = new HashMap<>();
+    private Accounts accounts = Accounts.NONE;
+    private long size;
+
+    Parts(long firstChanged, long revision, int version) {
+      this.firstChanged = firstChanged;
+      this.revision = revision;
+      this.version = version;
+      history = new History(firstChanged - 1);
+    }
+
+    KeyRecordStore read(DataInputStream in) throws IOException {
+      int kind = in.readUnsignedByte();
+      if (kind == ACCOUNTS) {
+        accounts = Accounts.decode(in);
+        kind = in.readUnsignedByte();
+      }
+      for (; kind == LEASE; kind = in.readUnsignedByte()) {
+        leases.grant(in.readLong(), in.readLong());
+      }
+      if (kind != CHANGE && firstChanged <= revision) {
+        history.pass(revision);
+      }
+      for (; kind == CHANGE; kind = in.readUnsignedByte()) {
+        readChange(in);
+      }
+      for (; kind == KEY; kind = in.readUnsignedByte()) {
+        readKey(in);
+      }
+      if (kind != END) {
+        throw new IOException("the snapshot has a part of unknown kind " + kind);
+      }
+      KeyRecordStore records = loader.create();
+      markDeletions(records);
+      return records;
+    }
+
+    /**
+     * Reads one key. This is a separate method because the JIT compiles a frequently called method
+     * much sooner than the body of a long-running loop.
+     */
+    private void readKey(DataInputStream in) throws IOException {
+      KeyValue keyValue = readVersion(Key.of(readBytes(in, Key.MAX_BYTES)), in);
+      var written =
+          new KeyRecord(keyValue.modRevision(), takeLastChange(keyValue), Optional.of(keyValue));
+      loader.add(keyValue.key(), written);
+      hash.add(keyValue);
+      leases.attach(keyValue.lease(), keyValue.key());
+      size++;
+    }
+
+    /**
+     * Returns the position of a key's last change in the history, or {@link HistoryRecord#NONE}.
+     * Most keys are older than the history, and need no lookup.
+     */
+    private long takeLastChange(KeyValue keyValue) {
+      if (keyValue.modRevision() <= history.forgotten()) {
+        return HistoryRecord.NONE;
+      }
+      Long position = lastChanges.remove(keyValue.key());
+      return position == null ? HistoryRecord.NONE : position;
+    }
+
+    private void readChange(DataInputStream in) throws IOException {
+      long at = in.readLong();
+      if (history.end() == 0 && at > firstChanged) {
+        // The first revision has no changes, because a new cluster skipped to it. See
+        // ReplicatedSettings.
+        history.pass(firstChanged);
+      }
+      boolean deletion = in.readBoolean();
+      Key key = Key.of(readBytes(in, Key.MAX_BYTES));
+      Optional<KeyValue> before =
+          in.readBoolean() ? Optional.of(readVersion(key, in)) : Optional.empty();
+      long previous = lastChanges.getOrDefault(key, HistoryRecord.NONE);
+      lastChanges.put(
+          key,
+          history.append(
+              new HistoryRecord(at, HistoryRecord.NONE, previous, deletion, key, before)));
+    }
+
+    private KeyValue readVersion(Key key, DataInputStream in) throws IOException {
+      long createRevision = in.readLong();
+      long modRevision = in.readLong();
+      long writes = in.readLong();
+      long lease = version >= WITH_LEASES ? in.readLong() : Leases.NONE;
+      Value value = Value.of(readBytes(in, Value.MAX_BYTES));
+      return new KeyValue(key, value, createRevision, modRevision, writes, lease);
+    }
+
+    /** Adds a tombstone for each key that is in the history but not among the snapshot's keys. */
+    private void markDeletions(KeyRecordStore records) {
+      lastChanges.forEach(
+          (key, position) ->
+              records.put(
+                  key,
+                  records.find(key),
+                  new KeyRecord(history.revisionAt(position), position, Optional.empty())));
+    }
+
+    @Override
+    public void close() {
+      loader.close();
+      history.close();
+      leases.close();
+    }
+  }
+}

@@ -1,0 +1,262 @@
+package sys.storage.raft.node.state.history;
+
+import com.google.common.collect.Comparators;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.offheap.ByteRing;
+
+/**
+ * The changes of the most recent revisions, in order. The changes of each key form a linked list.
+ * Every revision has at least one change, except for the revision given to {@link #pass}. Not
+ * thread-safe.
+ */
+public final class History implements AutoCloseable {
+
+  private static final int SLICE_BYTES = 256 << 10;
+  public static final int SLICE_CHANGES = 512;
+
+  private final ByteRing ring = new ByteRing();
+  private final RecentEvents recentEvents = new RecentEvents();
+
+  /** The position of the first change of each retained revision, as a circular array. */
+  private long[] positions = new long[1024];
+
+  /** The changes up to and including this revision have been discarded. */
+  private long forgotten;
+
+  private long newest;
+
+  /** The span of each revision that has more changes than a slice. */
+  private final Map<Long, Span> largeRevisions = new HashMap<>();
+
+  /** The span of the newest revision so far. */
+  private Optional<Span> newestSpan = Optional.empty();
+
+  /** The lowest and the highest key that a revision changes. */
+  private record Span(Key first, Key last, int changes) {
+
+    private Span with(Key key) {
+      return new Span(Comparators.min(first, key), Comparators.max(last, key), changes + 1);
+    }
+  }
+
+  /** Creates an empty history whose first change will follow {@code revision}. */
+  public History(long revision) {
+    this.forgotten = revision;
+    this.newest = revision;
+  }
+
+  public RecentEvents recentEvents() {
+    return recentEvents;
+  }
+
+  public long memoryBytes() {
+    return ring.memoryBytes();
+  }
+
+  /** Returns the newest revision whose changes have been discarded. */
+  public long forgotten() {
+    return forgotten;
+  }
+
+  /**
+   * Appends a change of the newest revision or the one after it.
+   *
+   * @return its position
+   */
+  public long append(HistoryRecord change) {
+    long position = ring.end();
+    if (change.revision() == newest + 1) {
+      newest++;
+      rememberPosition(position);
+      newestSpan = Optional.empty();
+    } else if (change.revision() != newest) {
+      throw new IllegalStateException(
+          "a change at revision %d is out of order after revision %d"
+              .formatted(change.revision(), newest));
+    }
+    rememberSpan(change.key());
+    byte[] encoded = change.encode();
+    ring.append(encoded, encoded.length);
+    if (holds(change.previous())) {
+      ring.overwrite(
+          change.previous() + HistoryRecord.NEXT_AT,
+          ByteBuffer.allocate(8).putLong(position).array());
+    }
+    return position;
+  }
+
+  private void rememberSpan(Key key) {
+    Span span = newestSpan.isPresent() ? newestSpan.get().with(key) : new Span(key, key, 1);
+    newestSpan = Optional.of(span);
+    if (span.changes() > SLICE_CHANGES) {
+      largeRevisions.put(newest, span);
+    }
+  }
+
+  /**
+   * Returns false if a revision certainly changes no key of a range. Watches of other keys can then
+   * skip a large revision without reading it.
+   */
+  public boolean mayTouch(long revision, KeyRange range) {
+    Span span = largeRevisions.get(revision);
+    return span == null || range.overlaps(span.first(), span.last());
+  }
+
+  /**
+   * Reports the keys that a revision changes, each as the first and the last key of a span. A large
+   * revision is reported as one span.
+   */
+  public void forEachSpan(long revision, BiConsumer<Key, Key> visit) {
+    Span span = largeRevisions.get(revision);
+    if (span != null) {
+      visit.accept(span.first(), span.last());
+      return;
+    }
+    long end = startOf(revision + 1);
+    for (long position = startOf(revision); position < end; position = after(position)) {
+      Key key = keyAt(position);
+      visit.accept(key, key);
+    }
+  }
+
+  /**
+   * Skips revisions that have no changes in this history. All earlier changes must have been
+   * discarded.
+   *
+   * @param revision the last skipped revision, which becomes the only retained one
+   */
+  public void pass(long revision) {
+    newest = revision;
+    forgotten = revision - 1;
+    positions[slot(revision)] = ring.end();
+  }
+
+  /** Returns the revision that was given to {@link #pass}, while that revision is retained. */
+  public OptionalLong passed() {
+    long oldest = forgotten + 1;
+    return oldest <= newest && startOf(oldest) == startOf(oldest + 1)
+        ? OptionalLong.of(oldest)
+        : OptionalLong.empty();
+  }
+
+  /** Whether the change at a position is still retained. False for {@link HistoryRecord#NONE}. */
+  public boolean holds(long position) {
+    return position >= ring.start();
+  }
+
+  public HistoryRecord at(long position) {
+    byte[] encoded = new byte[sizeAt(position)];
+    ring.read(position, encoded, encoded.length);
+    return HistoryRecord.decode(encoded);
+  }
+
+  /** Returns the position that follows the change at a position. */
+  public long after(long position) {
+    return position + sizeAt(position);
+  }
+
+  /** Returns the revision of the change at a position, without decoding the whole change. */
+  public long revisionAt(long position) {
+    return number(position + HistoryRecord.REVISION_AT);
+  }
+
+  /** Returns the key of the change at a position, without copying the value. */
+  public Key keyAt(long position) {
+    byte[] key = new byte[(int) ring.number(position + HistoryRecord.KEY_LENGTH_AT, Short.BYTES)];
+    ring.read(position + HistoryRecord.FIXED_BYTES, key, key.length);
+    return Key.of(key);
+  }
+
+  public long nextOf(long position) {
+    return number(position + HistoryRecord.NEXT_AT);
+  }
+
+  public boolean isDeletion(long position) {
+    return (ring.number(position + HistoryRecord.FLAGS_AT, 1) & HistoryRecord.DELETION) != 0;
+  }
+
+  public long previousOf(long position) {
+    return number(position + HistoryRecord.PREVIOUS_AT);
+  }
+
+  /**
+   * Returns the position of a revision's first change, or {@link #end} for the next revision.
+   *
+   * @param revision greater than {@link #forgotten}, and at most the newest revision plus one
+   */
+  public long startOf(long revision) {
+    return revision > newest ? ring.end() : positions[slot(revision)];
+  }
+
+  /** Returns the size of the retained changes before a revision. */
+  public long bytesBefore(long revision) {
+    return startOf(revision) - ring.start();
+  }
+
+  /** Returns the position at which the next change will be appended. */
+  public long end() {
+    return ring.end();
+  }
+
+  /** Discards the oldest retained revision. */
+  public void forgetOldest() {
+    forgotten++;
+    largeRevisions.remove(forgotten);
+    ring.dropBefore(startOf(forgotten + 1));
+  }
+
+  /**
+   * Consecutive changes.
+   *
+   * @param next the position that follows the last of the changes
+   */
+  public record Slice(List<HistoryRecord> changes, long next) {}
+
+  /** Reads the changes between two positions. Stops early at the size or count limit of a slice. */
+  public Slice slice(long from, long to) {
+    var changes = new ArrayList<HistoryRecord>();
+    long position = from;
+    while (position < to && position - from < SLICE_BYTES && changes.size() < SLICE_CHANGES) {
+      changes.add(at(position));
+      position = after(position);
+    }
+    return new Slice(changes, position);
+  }
+
+  private int sizeAt(long position) {
+    return (int) ring.number(position, HistoryRecord.SIZE_BYTES);
+  }
+
+  private long number(long position) {
+    return ring.number(position, Long.BYTES);
+  }
+
+  private void rememberPosition(long position) {
+    if (newest - forgotten > positions.length) {
+      long[] larger = new long[2 * positions.length];
+      for (long revision = forgotten + 1; revision < newest; revision++) {
+        larger[(int) (revision % larger.length)] = positions[slot(revision)];
+      }
+      positions = larger;
+    }
+    positions[slot(newest)] = position;
+  }
+
+  private int slot(long revision) {
+    return (int) (revision % positions.length);
+  }
+
+  @Override
+  public void close() {
+    ring.close();
+  }
+}

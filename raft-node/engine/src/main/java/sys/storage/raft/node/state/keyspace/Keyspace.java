@@ -1,0 +1,377 @@
+package sys.storage.raft.node.state.keyspace;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import sys.storage.raft.client.settings.FeatureLevel;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.StateCapture;
+import sys.storage.raft.node.state.auth.PermissionChecker;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.history.History;
+import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.settings.ReplicatedSettings;
+
+/**
+ * The keys, their versions, and the history. Not thread-safe: {@link KeyValueState} holds the lock.
+ *
+ * <p>The records hold each key's newest version. The history holds the version that each change
+ * replaced. A key's version at an older revision is therefore found in the key's first change after
+ * that revision.
+ */
+public final class Keyspace implements AutoCloseable {
+
+  /**
+   * The most records or changes to examine in one slice. A slice is the part of a long read that is
+   * done without releasing the lock, so it must be short.
+   */
+  private static final int SLICE_RECORDS = 512;
+
+  private static final int SLICE_BYTES = 256 << 10;
+
+  private final KeyRecordStore records;
+  private final History history;
+  private final HistoryCompactor compactor;
+  private final ContentHash hash;
+  private final Leases leases;
+  private long revision;
+  private long size;
+  private long puts;
+  private PermissionChecker rights = PermissionChecker.OF_ALL;
+
+  /** Creates an empty keyspace. */
+  public Keyspace(HistoryLimits limits) {
+    this(
+        HistoryCompactor.Reach.from(0, limits),
+        new KeyRecordStore(),
+        new History(0),
+        new ContentHash(),
+        new Leases(),
+        0,
+        0);
+  }
+
+  /**
+   * Creates a keyspace that takes ownership of existing data, such as that of a loaded snapshot.
+   */
+  public Keyspace(
+      HistoryCompactor.Reach reach,
+      KeyRecordStore records,
+      History history,
+      ContentHash hash,
+      Leases leases,
+      long revision,
+      long size) {
+    this.records = records;
+    this.history = history;
+    this.compactor = new HistoryCompactor(history, records, reach);
+    this.hash = hash;
+    this.leases = leases;
+    this.revision = revision;
+    this.size = size;
+  }
+
+  /**
+   * Applies the settings of a feature level entry.
+   *
+   * @return this keyspace, or a new one if revisions were skipped. In that case, this keyspace must
+   *     no longer be used. A new object is returned so that an open {@link StateCapture} can detect
+   *     that the history it needs has been discarded
+   */
+  public Keyspace goingOnBy(ReplicatedSettings rules) {
+    if (!FeatureLevel.REPLICATED_SETTINGS.isActiveAt(rules.level())) {
+      return this;
+    }
+    compactor.setLimits(rules.history(), revision);
+    return rules.usedRevisions() == 0 ? this : after(rules.lastSkipped(revision));
+  }
+
+  /**
+   * Discards the history, and returns a keyspace that continues after the skipped revisions.
+   *
+   * @param last the last revision that another cluster may have used
+   */
+  private Keyspace after(long last) {
+    compactor.forgetAll(revision);
+    history.pass(last);
+    HistoryCompactor.Reach reach = compactor.reach();
+    var passed = new HistoryCompactor.Reach(last, last, reach.limits(), reach.agreed());
+    var following = new Keyspace(passed, records, history, hash, leases, last, size);
+    following.rights = rights;
+    following.puts = puts;
+    return following;
+  }
+
+  public long revision() {
+    return revision;
+  }
+
+  /** The oldest revision that this member can read. */
+  public long oldestRevision() {
+    return compactor.oldest();
+  }
+
+  /** The oldest revision that a command may refer to, which is the same on all members. */
+  public long oldestForAll() {
+    return compactor.oldestForAll();
+  }
+
+  public HistoryCompactor compactor() {
+    return compactor;
+  }
+
+  public long size() {
+    return size;
+  }
+
+  /** The number of puts since the keys were loaded. It is no part of the replicated state. */
+  public long puts() {
+    return puts;
+  }
+
+  /** The permissions of callers. */
+  public PermissionChecker rights() {
+    return rights;
+  }
+
+  public void setRights(PermissionChecker changed) {
+    rights = changed;
+  }
+
+  /** Returns the off-heap memory of keys, values and history. */
+  public long memoryBytes() {
+    return records.memoryBytes() + history.memoryBytes() + leases.memoryBytes();
+  }
+
+  /** The hash of the keys and the revision, which changes only with the revision. */
+  public long keysHash() {
+    return hash.at(revision);
+  }
+
+  public long hash() {
+    return keysHash() + leases.hash() + rights.hash() + compactor.hash();
+  }
+
+  public Optional<KeyValue> get(Key key) {
+    return records.get(key).flatMap(KeyRecord::live);
+  }
+
+  /**
+   * Reads a key as of a revision.
+   *
+   * @param at from {@link #oldestRevision} to {@link #revision}
+   */
+  public Optional<KeyValue> get(Key key, long at) {
+    return records.get(key).flatMap(found -> versionAt(found, at));
+  }
+
+  private Optional<KeyValue> versionAt(KeyRecord found, long at) {
+    if (found.modRevision() <= at) {
+      return found.live();
+    }
+    long position = found.lastChange();
+    while (true) {
+      long previous = history.previousOf(position);
+      if (!history.holds(previous) || history.revisionAt(previous) <= at) {
+        return history.at(position).before();
+      }
+      position = previous;
+    }
+  }
+
+  /**
+   * Writes a key as part of the next revision, which {@link #commit} completes.
+   *
+   * @param lease the id of an existing lease, or 0 for none. The key is detached from any other
+   *     lease
+   * @return whether the key did not exist
+   */
+  public boolean put(Key key, Value value, long lease) {
+    compactor.makeRoom(memoryBytes());
+    OptionalInt block = records.find(key);
+    Optional<KeyRecord> old = records.read(key, block);
+    Optional<KeyValue> before = old.flatMap(KeyRecord::live);
+    long next = revision + 1;
+    var written =
+        new KeyValue(
+            key,
+            value,
+            before.map(KeyValue::createRevision).orElse(next),
+            next,
+            before.map(KeyValue::version).orElse(0L) + 1,
+            lease);
+    long formerLease = before.map(KeyValue::lease).orElse(Leases.NONE);
+    if (formerLease != lease) {
+      leases.detach(formerLease, key);
+      leases.attach(lease, key);
+    }
+    long position = remember(key, old, false);
+    records.put(key, block, new KeyRecord(next, position, Optional.of(written)));
+    before.ifPresentOrElse(hash::remove, () -> size++);
+    hash.add(written);
+    puts++;
+    return before.isEmpty();
+  }
+
+  /**
+   * Deletes a key as part of the next revision.
+   *
+   * @return whether the key existed; if not, nothing has changed
+   */
+  public boolean delete(Key key) {
+    compactor.makeRoom(memoryBytes());
+    OptionalInt block = records.find(key);
+    return delete(key, block, records.read(key, block));
+  }
+
+  /**
+   * Deletes one slice of a range as part of the next revision, and returns the deleted keys. This
+   * is faster than {@link #delete} for each key, because no key is looked up again.
+   */
+  public Slice deleteSlice(KeyRange range, Optional<Key> after) {
+    compactor.makeRoom(memoryBytes());
+    // A tombstone replaces each record in its block, so the index and its iterator do not change.
+    return scan(
+        range,
+        after,
+        Integer.MAX_VALUE,
+        entry -> {
+          KeyRecord old = records.read(entry);
+          var unused = delete(entry.key(), OptionalInt.of(entry.block()), Optional.of(old));
+          return old.live();
+        });
+  }
+
+  private boolean delete(Key key, OptionalInt block, Optional<KeyRecord> old) {
+    Optional<KeyValue> before = old.flatMap(KeyRecord::live);
+    if (before.isEmpty()) {
+      return false;
+    }
+    long position = remember(key, old, true);
+    records.put(key, block, new KeyRecord(revision + 1, position, Optional.empty()));
+    leases.detach(before.get().lease(), key);
+    hash.remove(before.get());
+    size--;
+    return true;
+  }
+
+  private long remember(Key key, Optional<KeyRecord> old, boolean deletion) {
+    long previous = old.map(KeyRecord::lastChange).orElse(HistoryRecord.NONE);
+    Optional<KeyValue> before = old.flatMap(KeyRecord::live);
+    return history.append(
+        new HistoryRecord(revision + 1, HistoryRecord.NONE, previous, deletion, key, before));
+  }
+
+  /** Completes the next revision, which consists of the changes since the last commit. */
+  public void commit() {
+    revision++;
+    compactor.advance(revision);
+  }
+
+  /**
+   * The result of one step of a scan.
+   *
+   * @param resumeAfter the key after which the next slice begins; empty if the scan is complete
+   */
+  public record Slice(List<KeyValue> items, Optional<Key> resumeAfter) {}
+
+  /**
+   * Reads one slice of a range as of a revision, starting after the key {@code after}.
+   *
+   * @param limit the maximum number of items
+   */
+  public Slice scan(KeyRange range, Optional<Key> after, long at, int limit) {
+    return scan(range, after, limit, entry -> versionAt(records.read(entry), at));
+  }
+
+  private Slice scan(
+      KeyRange range,
+      Optional<Key> after,
+      int limit,
+      Function<KeyRecordStore.Entry, Optional<KeyValue>> visit) {
+    var items = new ArrayList<KeyValue>();
+    int looked = 0;
+    int bytes = 0;
+    Iterator<KeyRecordStore.Entry> entries = entriesFrom(range, after);
+    while (entries.hasNext()) {
+      KeyRecordStore.Entry entry = entries.next();
+      Key key = entry.key();
+      if (!range.endsBehind(key)) {
+        return new Slice(items, Optional.empty());
+      }
+      Optional<KeyValue> found = visit.apply(entry);
+      if (found.isPresent()) {
+        items.add(found.get());
+        bytes += key.bytes().length + found.get().value().bytes().length;
+      }
+      looked++;
+      if (looked == SLICE_RECORDS || items.size() == limit || bytes >= SLICE_BYTES) {
+        return new Slice(items, Optional.of(key));
+      }
+    }
+    return new Slice(items, Optional.empty());
+  }
+
+  /**
+   * The result of one step of counting.
+   *
+   * @param keys the number of keys that this step found
+   * @param resumeAfter the key after which to continue; empty if all keys have been counted
+   */
+  public record Count(int keys, Optional<Key> resumeAfter) {}
+
+  /** Counts the keys in one slice of a range. Unlike {@link #scan}, avoids reading values. */
+  public Count count(KeyRange range, Optional<Key> after, long at) {
+    int keys = 0;
+    int looked = 0;
+    Iterator<KeyRecordStore.Entry> entries = entriesFrom(range, after);
+    while (entries.hasNext()) {
+      KeyRecordStore.Entry entry = entries.next();
+      if (!range.endsBehind(entry.key())) {
+        break;
+      }
+      KeyRecord.Head head = records.readHead(entry);
+      boolean isThere =
+          head.modRevision() <= at ? head.isLive() : versionAt(records.read(entry), at).isPresent();
+      keys += isThere ? 1 : 0;
+      looked++;
+      if (looked == SLICE_RECORDS) {
+        return new Count(keys, Optional.of(entry.key()));
+      }
+    }
+    return new Count(keys, Optional.empty());
+  }
+
+  private Iterator<KeyRecordStore.Entry> entriesFrom(KeyRange range, Optional<Key> after) {
+    if (after.isPresent() && range.from().map(p -> p.compareTo(after.get()) <= 0).orElse(true)) {
+      return records.from(after.get(), false);
+    }
+    Optional<Key> only = range.onlyKey();
+    if (only.isPresent()) {
+      return records.only(only.get());
+    }
+    return range.from().map(first -> records.from(first, true)).orElseGet(records::all);
+  }
+
+  public Leases leases() {
+    return leases;
+  }
+
+  public History history() {
+    return history;
+  }
+
+  @Override
+  public void close() {
+    records.close();
+    history.close();
+    leases.close();
+  }
+}

@@ -1,0 +1,147 @@
+package sys.storage.raft.node.state.keyspace;
+
+import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.offheap.KeyIndex;
+import sys.storage.raft.node.state.offheap.KeyTree;
+
+/**
+ * The granted leases, and the keys that are attached to them. Only the leader knows the remaining
+ * time of a lease.
+ *
+ * <p>Any number of threads may read concurrently, provided that no thread writes. {@link
+ * #secondsOf} may also be called during a write.
+ */
+public final class Leases implements AutoCloseable {
+
+  /** The lease id that means "no lease". */
+  public static final long NONE = 0;
+
+  private static final int NO_NUMBER = 0;
+
+  /** The granted TTL in seconds, by lease id. */
+  private final SortedMap<Long, Long> granted = new ConcurrentSkipListMap<>();
+
+  /** The attached keys, each prefixed with its lease id. Created when the first key is attached. */
+  private Optional<KeyIndex> keys = Optional.empty();
+
+  private long sum;
+
+  long memoryBytes() {
+    return keys.map(KeyIndex::memoryBytes).orElse(0L);
+  }
+
+  /** Returns a hash of the ids and TTLs of all leases. */
+  long hash() {
+    return sum;
+  }
+
+  public int count() {
+    return granted.size();
+  }
+
+  public boolean has(long id) {
+    return granted.containsKey(id);
+  }
+
+  public OptionalLong secondsOf(long id) {
+    Long seconds = granted.get(id);
+    return seconds == null ? OptionalLong.empty() : OptionalLong.of(seconds);
+  }
+
+  /** Returns a copy of the granted TTLs in seconds, by lease id. */
+  public SortedMap<Long, Long> granted() {
+    return new TreeMap<>(granted);
+  }
+
+  public void grant(long id, long seconds) {
+    granted.put(id, seconds);
+    sum += hash(id, seconds);
+  }
+
+  /** Removes a lease, which must have no keys left. */
+  public void revoke(long id) {
+    Long seconds = granted.remove(id);
+    if (seconds != null) {
+      sum -= hash(id, seconds);
+    }
+  }
+
+  private static long hash(long id, long seconds) {
+    return ContentHash.mix(id ^ ContentHash.mix(seconds));
+  }
+
+  public void attach(long id, Key key) {
+    if (id != NONE) {
+      if (keys.isEmpty()) {
+        keys = Optional.of(new KeyIndex(new KeyTree(), 0, 0));
+      }
+      keys.get().add(entry(id, key.bytes()), NO_NUMBER);
+    }
+  }
+
+  void detach(long id, Key key) {
+    if (id != NONE) {
+      var unused = keys.orElseThrow().remove(entry(id, key.bytes()));
+    }
+  }
+
+  /** Returns the first {@code limit} keys of a lease, in key order. */
+  public List<Key> keysOf(long id, int limit) {
+    return keysOf(id, Optional.empty(), limit);
+  }
+
+  /** Returns the {@code limit} keys of a lease that follow {@code after}, in key order. */
+  public List<Key> keysOf(long id, Optional<Key> after, int limit) {
+    var found = new ArrayList<Key>();
+    if (keys.isEmpty()) {
+      return found;
+    }
+    byte[] start = entry(id, after.map(Key::bytes).orElse(new byte[0]));
+    Iterator<Map.Entry<byte[], Integer>> entries = keys.get().from(start, false);
+    while (entries.hasNext() && found.size() < limit) {
+      byte[] entry = entries.next().getKey();
+      if (!Arrays.equals(entry, 0, Long.BYTES, start, 0, Long.BYTES)) {
+        break;
+      }
+      found.add(Key.of(Arrays.copyOfRange(entry, Long.BYTES, entry.length)));
+    }
+    return found;
+  }
+
+  /** Returns the first key of a lease that is greater than or equal to {@code from}. */
+  public Optional<ByteString> firstKey(long id, ByteString from) {
+    if (keys.isEmpty()) {
+      return Optional.empty();
+    }
+    Iterator<Map.Entry<byte[], Integer>> entries =
+        keys.get().from(entry(id, from.toByteArray()), true);
+    if (!entries.hasNext()) {
+      return Optional.empty();
+    }
+    byte[] first = entries.next().getKey();
+    return ByteBuffer.wrap(first).getLong() == id
+        ? Optional.of(ByteString.copyFrom(first, Long.BYTES, first.length - Long.BYTES))
+        : Optional.empty();
+  }
+
+  private static byte[] entry(long id, byte[] key) {
+    return ByteBuffer.allocate(Long.BYTES + key.length).putLong(id).put(key).array();
+  }
+
+  @Override
+  public void close() {
+    keys.ifPresent(KeyIndex::close);
+  }
+}

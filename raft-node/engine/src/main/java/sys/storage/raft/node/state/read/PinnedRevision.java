@@ -1,0 +1,91 @@
+package sys.storage.raft.node.state.read;
+
+import java.util.Optional;
+import java.util.function.Function;
+import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.keyspace.ContentHash;
+import sys.storage.raft.node.state.keyspace.Keyspace;
+
+/**
+ * A revision that stays readable while the state changes and its history is compacted. Each read
+ * holds the state's lock only for one slice. A read fails as compacted only if the {@linkplain
+ * HistoryPins.Limits limits for pins} are exceeded.
+ */
+public final class PinnedRevision implements RangeSource, AutoCloseable {
+
+  /** Gives access to the keyspace under the state's lock. */
+  public interface Slices {
+    <T> T readSlice(boolean isLong, Function<Keyspace, T> slice);
+  }
+
+  private final Slices state;
+  private final long revision;
+  private final HistoryPins.Pin pin;
+
+  public PinnedRevision(Slices state, long revision, HistoryPins.Pin pin) {
+    this.state = state;
+    this.revision = revision;
+    this.pin = pin;
+  }
+
+  public long revision() {
+    return revision;
+  }
+
+  @Override
+  public Keyspace.Slice read(KeyRange range, Optional<Key> after) throws EtcdFailure {
+    return read(range, after, Integer.MAX_VALUE);
+  }
+
+  /** Reads a slice of at most {@code limit} keys. */
+  public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) throws EtcdFailure {
+
+    return reading(after.isPresent(), keyspace -> keyspace.scan(range, after, revision, limit));
+  }
+
+  @Override
+  public Keyspace.Count count(KeyRange range, Optional<Key> after) throws EtcdFailure {
+
+    return reading(after.isPresent(), keyspace -> keyspace.count(range, after, revision));
+  }
+
+  @Override
+  public KeyValue get(Key key) throws EtcdFailure {
+    return reading(true, keyspace -> keyspace.get(key, revision).orElseThrow());
+  }
+
+  /** Computes what {@link Keyspace#keysHash} was at this revision. */
+  public long keysHash() throws EtcdFailure {
+    var hash = new ContentHash();
+    Optional<Key> after = Optional.empty();
+    do {
+      Keyspace.Slice slice = read(KeyRange.ALL, after);
+      slice.items().forEach(hash::add);
+      after = slice.resumeAfter();
+    } while (after.isPresent());
+    return hash.at(revision);
+  }
+
+  private <T> T reading(boolean isLong, Function<Keyspace, T> read) throws EtcdFailure {
+    return state
+        .readSlice(
+            isLong,
+            keyspace ->
+                isReadable(keyspace) ? Optional.of(read.apply(keyspace)) : Optional.<T>empty())
+        .orElseThrow(() -> new EtcdFailure(EtcdFailure.Reason.COMPACTED));
+  }
+
+  private boolean isReadable(Keyspace keyspace) {
+    long oldest = pin.isReleased() ? keyspace.oldestRevision() : keyspace.history().forgotten();
+    return oldest <= revision && revision <= keyspace.revision();
+  }
+
+  @Override
+  public void close() {
+    pin.close();
+  }
+}
