@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.state.KeyValueState;
+import sys.storage.raft.node.state.StateMachine;
 
 /** The layers of the product and the purity of its core, as the design states them. */
 @ArchTag("lint")
@@ -181,6 +183,24 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .belongToAnyOf(RaftMember.class, RaftNode.class)
           .because("an API only parses requests and renders responses");
+
+  @ArchTest
+  static final ArchRule theServerOnlyReadsTheState =
+      noClasses()
+          .that(inModule("raft-node/server"))
+          .and()
+          .doNotHaveSimpleName("NodeProcess")
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(KeyValueState.class)
+          .orShould()
+          .accessTargetWhere(
+              DescribedPredicate.describe(
+                  "the state machine is changed",
+                  access ->
+                      access.getTargetOwner().isAssignableTo(StateMachine.class)
+                          && access.getName().matches("apply.*|restore")))
+          .because("only the log changes the state, and the APIs have ReadableState");
 
   @ArchTest
   static final ArchRule onlyTheWiringKnowsTheRelaysForEarlierReleases =
