@@ -76,10 +76,10 @@ class HistoryPinsTest {
     try (PinnedRevision pinned = pinNewest()) {
       overwrite(12, LARGE);
       assertThat(state.memoryBytes()).isLessThan(8 << 20);
-      assertThat(pinned.countAll(KeyRange.ALL, Optional.empty())).isOne();
+      assertThat(pinned.count(KeyRange.ALL)).isOne();
 
       overwrite(12, LARGE);
-      assertThatThrownBy(() -> pinned.countAll(KeyRange.ALL, Optional.empty()))
+      assertThatThrownBy(() -> pinned.count(KeyRange.ALL))
           .hasMessage(EtcdFailure.Reason.COMPACTED.text());
     }
   }

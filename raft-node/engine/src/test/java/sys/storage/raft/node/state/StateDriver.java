@@ -100,7 +100,7 @@ public final class StateDriver implements AutoCloseable {
     return bytes.toByteArray();
   }
 
-  static SnapshotInput input(SnapshotMetadata metadata, byte[] body) {
+  public static SnapshotInput input(SnapshotMetadata metadata, byte[] body) {
     return new SnapshotInput(metadata, new DataInputStream(new ByteArrayInputStream(body)));
   }
 

@@ -42,6 +42,11 @@ public record KeyRange(Optional<Key> from, Optional<Key> to) {
     return adjacent ? from : Optional.empty();
   }
 
+  /** Whether the range ends at or before its start. */
+  public boolean isEmpty() {
+    return from.isPresent() && !endsBehind(from.get());
+  }
+
   public boolean contains(Key key) {
     return startsUpTo(key) && endsBehind(key);
   }

@@ -108,7 +108,7 @@ final class EtcdCommandDataBudget {
     KeyRange range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
     if (!countsAllReads) {
       addSlices(range, keyspace.revision(), ALL);
-    } else if (!isEmpty(range)) {
+    } else if (!range.isEmpty()) {
       int unreturned = countsResults ? MIN_DELETED_BYTES : 0;
       addStored(
           range,
@@ -194,7 +194,7 @@ final class EtcdCommandDataBudget {
       after = slice.resumeAfter();
     } while (after.isPresent() && !stored.isComplete() && stored.bytes() <= left);
     take(stored.bytes());
-    if (seesCommand && !isEmpty(range)) {
+    if (seesCommand && !range.isEmpty()) {
       var own = new Result(request, stored.limit);
       writtenIn(range).forEach(own::add);
       take(own.bytes());
@@ -202,7 +202,7 @@ final class EtcdCommandDataBudget {
   }
 
   private void addWritten(KeyRange range, long limit) throws EtcdFailure {
-    if (!isEmpty(range)) {
+    if (!range.isEmpty()) {
       take(
           writtenIn(range).values().stream()
               .limit(limit)
@@ -214,10 +214,6 @@ final class EtcdCommandDataBudget {
   private SortedMap<Key, Integer> writtenIn(KeyRange range) {
     Key from = range.from().orElseThrow();
     return range.to().map(to -> written.subMap(from, to)).orElseGet(() -> written.tailMap(from));
-  }
-
-  private static boolean isEmpty(KeyRange range) {
-    return !range.endsBehind(range.from().orElseThrow());
   }
 
   /**

@@ -60,7 +60,7 @@ final class EtcdRangeEncoder {
 
   private void encode() throws IOException, EtcdFailure {
     if (request.getCountOnly()) {
-      count = source.countAll(range, Optional.empty());
+      count = source.count(range);
     } else if (EtcdRangeOrder.isSorted(request)) {
       encodeSorted();
     } else {
@@ -82,14 +82,23 @@ final class EtcdRangeEncoder {
     boolean wanted = true;
     Optional<Key> after = Optional.empty();
     do {
-      Keyspace.Slice slice = source.read(range, after);
+      Keyspace.Slice slice = source.read(range, after, keysNeeded());
       count += slice.items().size();
       for (KeyValue item : slice.items()) {
         wanted = wanted && (!EtcdRangeOrder.passes(request, item) || visitor.visit(item));
       }
       after = slice.resumeAfter();
     } while (wanted && after.isPresent());
-    count += after.isPresent() ? source.countAll(range, after) : 0;
+    if (after.isPresent()) {
+      count = source.count(range);
+    }
+  }
+
+  /** The most keys that a scan has yet to read. One key beyond the limit shows that more follow. */
+  private int keysNeeded() {
+    return EtcdRangeOrder.needsWholeRange(request)
+        ? Integer.MAX_VALUE
+        : Math.clamp(limit - count, 0, Integer.MAX_VALUE - 1) + 1;
   }
 
   /** Adds a key to the response, or returns false if the response is complete without it. */

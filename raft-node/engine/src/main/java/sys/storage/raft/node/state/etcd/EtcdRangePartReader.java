@@ -56,7 +56,7 @@ public final class EtcdRangePartReader implements AutoCloseable {
   public RangeResponse next() throws EtcdFailure {
     var part = RangeResponse.newBuilder();
     if (request.getCountOnly()) {
-      return last(part, source.countAll(range, after));
+      return last(part, source.count(range));
     }
     int most = (int) Math.min(limit - found, Integer.MAX_VALUE);
     Keyspace.Slice slice = source.read(range, after, most);
@@ -68,7 +68,7 @@ public final class EtcdRangePartReader implements AutoCloseable {
     if (after.isEmpty()) {
       return last(part, 0);
     }
-    return found == limit ? last(part, source.countAll(range, after)) : part.build();
+    return found == limit ? last(part, source.count(range) - found) : part.build();
   }
 
   private RangeResponse last(RangeResponse.Builder part, long left) {

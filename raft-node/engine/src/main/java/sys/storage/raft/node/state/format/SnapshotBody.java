@@ -3,7 +3,6 @@ package sys.storage.raft.node.state.format;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,7 +17,6 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.keyspace.ContentHash;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
-import sys.storage.raft.node.state.keyspace.KeyRecord;
 import sys.storage.raft.node.state.keyspace.KeyRecordStore;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.keyspace.Leases;
@@ -284,7 +282,7 @@ public final class SnapshotBody {
     private final long firstChanged;
     private final long revision;
     private final int version;
-    private final Map<Key, Long> lastChanges = new HashMap<>();
+
     private Accounts accounts = Accounts.NONE;
     private long size;
 
@@ -317,7 +315,7 @@ public final class SnapshotBody {
         throw new IOException("the snapshot has a part of unknown kind " + kind);
       }
       KeyRecordStore records = loader.create();
-      markDeletions(records);
+      records.link(history);
       return records;
     }
 
@@ -327,24 +325,10 @@ public final class SnapshotBody {
      */
     private void readKey(DataInputStream in) throws IOException {
       KeyValue keyValue = readVersion(Key.of(readBytes(in, Key.MAX_BYTES)), in);
-      var written =
-          new KeyRecord(keyValue.modRevision(), takeLastChange(keyValue), Optional.of(keyValue));
-      loader.add(keyValue.key(), written);
+      loader.add(keyValue);
       hash.add(keyValue);
       leases.attach(keyValue.lease(), keyValue.key());
       size++;
-    }
-
-    /**
-     * Returns the position of a key's last change in the history, or {@link HistoryRecord#NONE}.
-     * Most keys are older than the history, and need no lookup.
-     */
-    private long takeLastChange(KeyValue keyValue) {
-      if (keyValue.modRevision() <= history.forgotten()) {
-        return HistoryRecord.NONE;
-      }
-      Long position = lastChanges.remove(keyValue.key());
-      return position == null ? HistoryRecord.NONE : position;
     }
 
     private void readChange(DataInputStream in) throws IOException {
@@ -358,11 +342,9 @@ public final class SnapshotBody {
       Key key = Key.of(readBytes(in, Key.MAX_BYTES));
       Optional<KeyValue> before =
           in.readBoolean() ? Optional.of(readVersion(key, in)) : Optional.empty();
-      long previous = lastChanges.getOrDefault(key, HistoryRecord.NONE);
-      lastChanges.put(
-          key,
+      var unused =
           history.append(
-              new HistoryRecord(at, HistoryRecord.NONE, previous, deletion, key, before)));
+              new HistoryRecord(at, HistoryRecord.NONE, HistoryRecord.NONE, deletion, key, before));
     }
 
     private KeyValue readVersion(Key key, DataInputStream in) throws IOException {
@@ -372,16 +354,6 @@ public final class SnapshotBody {
       long lease = version >= WITH_LEASES ? in.readLong() : Leases.NONE;
       Value value = Value.of(readBytes(in, Value.MAX_BYTES));
       return new KeyValue(key, value, createRevision, modRevision, writes, lease);
-    }
-
-    /** Adds a tombstone for each key that is in the history but not among the snapshot's keys. */
-    private void markDeletions(KeyRecordStore records) {
-      lastChanges.forEach(
-          (key, position) ->
-              records.put(
-                  key,
-                  records.find(key),
-                  new KeyRecord(history.revisionAt(position), position, Optional.empty())));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.state.history;
 
 import com.google.common.collect.Comparators;
+import com.google.common.primitives.Longs;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -182,6 +183,19 @@ public final class History implements AutoCloseable {
 
   public boolean isDeletion(long position) {
     return (ring.number(position + HistoryRecord.FLAGS_AT, 1) & HistoryRecord.DELETION) != 0;
+  }
+
+  /** Returns 1 for a change that created its key, -1 for a deletion, and 0 for an update. */
+  public int growthAt(long position) {
+    long flags = ring.number(position + HistoryRecord.FLAGS_AT, 1);
+    return ((flags & HistoryRecord.DELETION) == 0 ? 1 : 0)
+        - ((flags & HistoryRecord.REPLACED) == 0 ? 0 : 1);
+  }
+
+  /** Links two consecutive changes of a key that were appended without a link. */
+  public void link(long previous, long next) {
+    ring.overwrite(previous + HistoryRecord.NEXT_AT, Longs.toByteArray(next));
+    ring.overwrite(next + HistoryRecord.PREVIOUS_AT, Longs.toByteArray(previous));
   }
 
   public long previousOf(long position) {

@@ -37,7 +37,7 @@ public record HistoryRecord(
   static final int FIXED_BYTES = 31;
   private static final int VERSION_BYTES = 32;
   static final int DELETION = 1;
-  private static final int REPLACED = 2;
+  static final int REPLACED = 2;
 
   byte[] encode() {
     int size =

@@ -19,25 +19,10 @@ import sys.storage.raft.node.state.command.Value;
  *     discarded that change
  * @param live the newest version; empty for a tombstone
  */
-public record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
+record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
 
-  private static final int DELETED_BYTES = 16;
-
-  /**
-   * The fields of a record that can be read without copying its value.
-   *
-   * @param modRevision the revision of the last change
-   * @param isLive whether that change was a put, not a deletion
-   */
-  record Head(long modRevision, boolean isLive) {
-
-    /** The number of leading bytes of a record that {@link #decode} needs. */
-    static final int BYTES = DELETED_BYTES + 1;
-
-    static Head decode(byte[] beginning) {
-      return new Head(ByteBuffer.wrap(beginning).getLong(), beginning.length > DELETED_BYTES);
-    }
-  }
+  /** The size of a tombstone. Every other record is longer, and begins with the same fields. */
+  static final int DELETED_BYTES = 16;
 
   byte[] encode() {
     if (live.isEmpty()) {

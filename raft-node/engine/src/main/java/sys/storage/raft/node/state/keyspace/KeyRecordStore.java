@@ -7,6 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import sys.storage.raft.node.state.command.Key;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.command.KeyValue;
+import sys.storage.raft.node.state.history.History;
+import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.offheap.KeyIndex;
 import sys.storage.raft.node.state.offheap.KeyTree;
 import sys.storage.raft.node.state.offheap.OffHeapBlockStore;
@@ -23,15 +27,20 @@ public final class KeyRecordStore implements AutoCloseable {
 
   private final KeyIndex index;
   private final OffHeapBlockStore blocks;
+  private final LiveKeyCounts counts;
 
   /** Creates an empty set of records. */
   KeyRecordStore() {
-    this(new KeyIndex(new KeyTree(), 0, 0), new OffHeapBlockStore(SEGMENT_BYTES));
+    this(
+        new KeyIndex(new KeyTree(), 0, 0),
+        new OffHeapBlockStore(SEGMENT_BYTES),
+        new LiveKeyCounts());
   }
 
-  private KeyRecordStore(KeyIndex index, OffHeapBlockStore blocks) {
+  private KeyRecordStore(KeyIndex index, OffHeapBlockStore blocks, LiveKeyCounts counts) {
     this.index = index;
     this.blocks = blocks;
+    this.counts = counts;
   }
 
   /** Returns the exact size of the allocated off-heap memory. */
@@ -44,7 +53,7 @@ public final class KeyRecordStore implements AutoCloseable {
   }
 
   /** The number of a key's block; empty when there is no such key. */
-  public OptionalInt find(Key key) {
+  OptionalInt find(Key key) {
     return index.get(key.bytes());
   }
 
@@ -64,17 +73,59 @@ public final class KeyRecordStore implements AutoCloseable {
    *
    * @param block the result of {@link #find} for the key
    */
-  public void put(Key key, OptionalInt block, KeyRecord written) {
+  void put(Key key, OptionalInt block, KeyRecord written) {
     byte[] encoded = written.encode();
-    if (block.isPresent()) {
-      blocks.set(block.getAsInt(), encoded, encoded.length);
-    } else {
+    boolean isLive = written.live().isPresent();
+    if (block.isEmpty()) {
       index.add(key.bytes(), blocks.add(encoded, encoded.length));
+      counts.added(key, isLive, this);
+      return;
+    }
+    if (isLive != isLive(block.getAsInt())) {
+      counts.replaced(key, isLive);
+    }
+    blocks.set(block.getAsInt(), encoded, encoded.length);
+  }
+
+  /** Removes a key whose record is a tombstone. */
+  void remove(Key key) {
+    OptionalInt block = index.remove(key.bytes());
+    if (block.isPresent()) {
+      blocks.remove(block.getAsInt());
+      counts.tombstoneRemoved(key);
     }
   }
 
-  void remove(Key key) {
-    index.remove(key.bytes()).ifPresent(blocks::remove);
+  /** Counts the live keys of a range that is not inverted. */
+  long count(KeyRange range) {
+    return counts.count(range, this);
+  }
+
+  /**
+   * Links the changes of a loaded history with each other and with the loaded records. A key that
+   * only the history has gets a tombstone. The records themselves track each key's last change,
+   * because a long history has too many keys for the heap.
+   */
+  public void link(History history) {
+    long first = history.startOf(history.forgotten() + 1);
+    for (long position = first; position < history.end(); position = history.after(position)) {
+      link(history, position);
+    }
+  }
+
+  private void link(History history, long position) {
+    Key key = history.keyAt(position);
+    var head = new KeyRecord(history.revisionAt(position), position, Optional.empty());
+    OptionalInt block = find(key);
+    if (block.isEmpty()) {
+      put(key, block, head);
+      return;
+    }
+    byte[] formerHead = blocks.replaceBeginning(block.getAsInt(), head.encode());
+    long previous = KeyRecord.decode(key, formerHead).lastChange();
+    if (previous != HistoryRecord.NONE) {
+      history.link(previous, position);
+    }
   }
 
   /** A key and the number of its block. The record itself is read only on demand. */
@@ -84,8 +135,8 @@ public final class KeyRecordStore implements AutoCloseable {
     return KeyRecord.decode(entry.key(), blocks.get(entry.block()));
   }
 
-  KeyRecord.Head readHead(Entry entry) {
-    return KeyRecord.Head.decode(blocks.beginning(entry.block(), KeyRecord.Head.BYTES));
+  boolean isLive(int block) {
+    return blocks.isLongerThan(block, KeyRecord.DELETED_BYTES);
   }
 
   /** Returns the entry of one key, if the key has one. A lookup is much cheaper than a scan. */
@@ -123,19 +174,23 @@ public final class KeyRecordStore implements AutoCloseable {
   public static final class Loader implements AutoCloseable {
     private final KeyTree.Loader tree = new KeyTree.Loader();
     private final OffHeapBlockStore blocks = new OffHeapBlockStore(SEGMENT_BYTES);
+    private final LiveKeyCounts counts = new LiveKeyCounts();
     private long keys;
     private long keyBytes;
 
-    public void add(Key key, KeyRecord loaded) {
-      byte[] encoded = loaded.encode();
+    public void add(KeyValue loaded) {
+      Key key = loaded.key();
+      byte[] encoded =
+          new KeyRecord(loaded.modRevision(), HistoryRecord.NONE, Optional.of(loaded)).encode();
       tree.add(key.bytes(), blocks.add(encoded, encoded.length));
+      counts.loaded(key);
       keys++;
       keyBytes += key.bytes().length;
     }
 
     /** Finishes the load. No record may be added to the loader afterwards. */
     public KeyRecordStore create() {
-      return new KeyRecordStore(new KeyIndex(tree.create(), keys, keyBytes), blocks);
+      return new KeyRecordStore(new KeyIndex(tree.create(), keys, keyBytes), blocks, counts);
     }
 
     /** Aborts the load, and frees its memory. Must not be called while the result is in use. */

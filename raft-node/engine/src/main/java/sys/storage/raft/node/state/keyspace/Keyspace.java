@@ -38,6 +38,7 @@ public final class Keyspace implements AutoCloseable {
 
   private final KeyRecordStore records;
   private final History history;
+  private final CountHistory countHistory;
   private final HistoryCompactor compactor;
   private final ContentHash hash;
   private final Leases leases;
@@ -71,6 +72,7 @@ public final class Keyspace implements AutoCloseable {
       long size) {
     this.records = records;
     this.history = history;
+    this.countHistory = new CountHistory(history);
     this.compactor = new HistoryCompactor(history, records, reach);
     this.hash = hash;
     this.leases = leases;
@@ -101,6 +103,7 @@ public final class Keyspace implements AutoCloseable {
   private Keyspace after(long last) {
     compactor.forgetAll(revision);
     history.pass(last);
+    countHistory.close();
     HistoryCompactor.Reach reach = compactor.reach();
     var passed = new HistoryCompactor.Reach(last, last, reach.limits(), reach.agreed());
     var following = new Keyspace(passed, records, history, hash, leases, last, size);
@@ -147,7 +150,10 @@ public final class Keyspace implements AutoCloseable {
 
   /** Returns the off-heap memory of keys, values and history. */
   public long memoryBytes() {
-    return records.memoryBytes() + history.memoryBytes() + leases.memoryBytes();
+    return records.memoryBytes()
+        + history.memoryBytes()
+        + countHistory.memoryBytes()
+        + leases.memoryBytes();
   }
 
   /** The hash of the keys and the revision, which changes only with the revision. */
@@ -265,8 +271,11 @@ public final class Keyspace implements AutoCloseable {
   private long remember(Key key, Optional<KeyRecord> old, boolean deletion) {
     long previous = old.map(KeyRecord::lastChange).orElse(HistoryRecord.NONE);
     Optional<KeyValue> before = old.flatMap(KeyRecord::live);
-    return history.append(
-        new HistoryRecord(revision + 1, HistoryRecord.NONE, previous, deletion, key, before));
+    long position =
+        history.append(
+            new HistoryRecord(revision + 1, HistoryRecord.NONE, previous, deletion, key, before));
+    countHistory.update();
+    return position;
   }
 
   /** Completes the next revision, which consists of the changes since the last commit. */
@@ -319,34 +328,9 @@ public final class Keyspace implements AutoCloseable {
     return new Slice(items, Optional.empty());
   }
 
-  /**
-   * The result of one step of counting.
-   *
-   * @param keys the number of keys that this step found
-   * @param resumeAfter the key after which to continue; empty if all keys have been counted
-   */
-  public record Count(int keys, Optional<Key> resumeAfter) {}
-
-  /** Counts the keys in one slice of a range. Unlike {@link #scan}, avoids reading values. */
-  public Count count(KeyRange range, Optional<Key> after, long at) {
-    int keys = 0;
-    int looked = 0;
-    Iterator<KeyRecordStore.Entry> entries = entriesFrom(range, after);
-    while (entries.hasNext()) {
-      KeyRecordStore.Entry entry = entries.next();
-      if (!range.endsBehind(entry.key())) {
-        break;
-      }
-      KeyRecord.Head head = records.readHead(entry);
-      boolean isThere =
-          head.modRevision() <= at ? head.isLive() : versionAt(records.read(entry), at).isPresent();
-      keys += isThere ? 1 : 0;
-      looked++;
-      if (looked == SLICE_RECORDS) {
-        return new Count(keys, Optional.of(entry.key()));
-      }
-    }
-    return new Count(keys, Optional.empty());
+  /** Counts the keys of a range as of a revision, without visiting them all. */
+  public long count(KeyRange range, long at) {
+    return range.isEmpty() ? 0 : records.count(range) - countHistory.growthAfter(at, range);
   }
 
   private Iterator<KeyRecordStore.Entry> entriesFrom(KeyRange range, Optional<Key> after) {
@@ -372,6 +356,7 @@ public final class Keyspace implements AutoCloseable {
   public void close() {
     records.close();
     history.close();
+    countHistory.close();
     leases.close();
   }
 }

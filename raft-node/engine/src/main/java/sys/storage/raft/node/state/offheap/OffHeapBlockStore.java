@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Stores byte arrays off-heap, each identified by a stable number.
@@ -122,18 +123,20 @@ public final class OffHeapBlockStore implements AutoCloseable {
     return next == 0 ? bytes : withRest(bytes, next);
   }
 
-  /** Returns a copy of an array's first {@code most} bytes, or of the whole array if shorter. */
-  public byte[] beginning(int number, int most) {
+  /** Whether an array is longer than a length, which must be less than that of a part. */
+  public boolean isLongerThan(int number, int length) {
+    return header(number, LENGTH_AT) > length;
+  }
+
+  /** Overwrites the start of an array's first part, and returns the bytes that were there. */
+  public byte[] replaceBeginning(int number, byte[] bytes) {
+    Objects.checkFromIndexSize(0, bytes.length, header(number, LENGTH_AT));
     long location = numbers.locationOf(number);
-    MemorySegment memory = memoryAt(location);
-    long offset = offset(location);
-    int length = memory.get(JAVA_INT_UNALIGNED, offset + LENGTH_AT);
-    if (length < most && memory.get(JAVA_INT_UNALIGNED, offset + NEXT_AT) != 0) {
-      return Arrays.copyOf(get(number), most);
-    }
-    byte[] bytes = new byte[Math.min(length, most)];
-    MemorySegment.copy(memory, JAVA_BYTE, offset + HEADER_BYTES, bytes, 0, bytes.length);
-    return bytes;
+    long start = (long) offset(location) + HEADER_BYTES;
+    byte[] former = new byte[bytes.length];
+    MemorySegment.copy(memoryAt(location), JAVA_BYTE, start, former, 0, former.length);
+    MemorySegment.copy(bytes, 0, memoryAt(location), JAVA_BYTE, start, bytes.length);
+    return former;
   }
 
   private byte[] withRest(byte[] first, int second) {

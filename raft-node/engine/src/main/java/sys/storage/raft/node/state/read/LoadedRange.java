@@ -32,13 +32,13 @@ public record LoadedRange(List<KeyValue> items) implements RangeSource {
   }
 
   @Override
-  public Keyspace.Slice read(KeyRange range, Optional<Key> after) {
+  public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) {
     return new Keyspace.Slice(items, Optional.empty());
   }
 
   @Override
-  public Keyspace.Count count(KeyRange range, Optional<Key> after) {
-    return new Keyspace.Count(items.size(), Optional.empty());
+  public long count(KeyRange range) {
+    return items.size();
   }
 
   @Override

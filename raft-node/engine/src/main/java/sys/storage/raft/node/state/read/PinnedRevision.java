@@ -37,20 +37,14 @@ public final class PinnedRevision implements RangeSource, AutoCloseable {
   }
 
   @Override
-  public Keyspace.Slice read(KeyRange range, Optional<Key> after) throws EtcdFailure {
-    return read(range, after, Integer.MAX_VALUE);
-  }
-
-  /** Reads a slice of at most {@code limit} keys. */
   public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) throws EtcdFailure {
 
     return reading(after.isPresent(), keyspace -> keyspace.scan(range, after, revision, limit));
   }
 
   @Override
-  public Keyspace.Count count(KeyRange range, Optional<Key> after) throws EtcdFailure {
-
-    return reading(after.isPresent(), keyspace -> keyspace.count(range, after, revision));
+  public long count(KeyRange range) throws EtcdFailure {
+    return reading(true, keyspace -> keyspace.count(range, revision));
   }
 
   @Override

@@ -11,37 +11,30 @@ import sys.storage.raft.node.state.keyspace.Keyspace;
 public interface RangeSource {
 
   /** Reads the slice of a range that follows {@code after}. */
-  Keyspace.Slice read(KeyRange range, Optional<Key> after) throws EtcdFailure;
+  default Keyspace.Slice read(KeyRange range, Optional<Key> after) throws EtcdFailure {
+    return read(range, after, Integer.MAX_VALUE);
+  }
 
-  /** Counts the keys in the slice of a range that follows {@code after}. */
-  Keyspace.Count count(KeyRange range, Optional<Key> after) throws EtcdFailure;
+  /** Reads a slice of which the caller needs at most {@code limit} keys. */
+  Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) throws EtcdFailure;
+
+  /** Counts all keys of a range. */
+  long count(KeyRange range) throws EtcdFailure;
 
   /** Reads a key that exists at this revision. */
   KeyValue get(Key key) throws EtcdFailure;
-
-  /** Counts all keys of a range that follow {@code after}. */
-  default long countAll(KeyRange range, Optional<Key> after) throws EtcdFailure {
-    long keys = 0;
-    Optional<Key> next = after;
-    do {
-      Keyspace.Count counted = count(range, next);
-      keys += counted.keys();
-      next = counted.resumeAfter();
-    } while (next.isPresent());
-    return keys;
-  }
 
   /** Reads a keyspace directly. The caller must hold the state's lock while it uses the result. */
   static RangeSource of(Keyspace keyspace, long revision) {
     return new RangeSource() {
       @Override
-      public Keyspace.Slice read(KeyRange range, Optional<Key> after) {
-        return keyspace.scan(range, after, revision, Integer.MAX_VALUE);
+      public Keyspace.Slice read(KeyRange range, Optional<Key> after, int limit) {
+        return keyspace.scan(range, after, revision, limit);
       }
 
       @Override
-      public Keyspace.Count count(KeyRange range, Optional<Key> after) {
-        return keyspace.count(range, after, revision);
+      public long count(KeyRange range) {
+        return keyspace.count(range, revision);
       }
 
       @Override
