@@ -162,11 +162,24 @@ public final class LocalDisk implements Disk {
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
+      return fill(target, position, this::readSome);
+    }
+
+    @Override
+    public int readDirect(ByteBuffer target, long position) throws IOException {
+      return fill(target, position, reader.getChannel()::read);
+    }
+
+    private interface PartialRead {
+      int read(ByteBuffer target, long position) throws IOException;
+    }
+
+    private int fill(ByteBuffer target, long position, PartialRead source) throws IOException {
       int start = target.position();
       int read = 0;
       try {
         while (target.hasRemaining() && read >= 0) {
-          read = readSome(target, position + target.position() - start);
+          read = source.read(target, position + target.position() - start);
         }
       } catch (IOException e) {
         throw failed("cannot read", e);

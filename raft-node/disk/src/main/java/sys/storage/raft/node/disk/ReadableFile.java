@@ -14,4 +14,12 @@ public interface ReadableFile extends Closeable {
    * @return the number of bytes read, which is never negative
    */
   int read(ByteBuffer target, long position) throws IOException;
+
+  /**
+   * Reads like {@link #read}, but fills a direct buffer without a copy on the heap, if the file
+   * allows that. An interrupt may close the file for all threads.
+   */
+  default int readDirect(ByteBuffer target, long position) throws IOException {
+    return read(target, position);
+  }
 }

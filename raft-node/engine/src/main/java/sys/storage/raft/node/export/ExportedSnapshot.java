@@ -60,7 +60,7 @@ public final class ExportedSnapshot implements Closeable {
     for (long at = 0; at < covered; at += PART_BYTES) {
       byte[] part = file.read(at, (int) Math.min(PART_BYTES, covered - at));
       stored.update(part);
-      apply(zeros, at, part);
+      apply(zeros, at, ByteBuffer.wrap(part));
       exported.update(part);
     }
     // The new checksum must not hide damage that the member's disk has caused.
@@ -75,10 +75,10 @@ public final class ExportedSnapshot implements Closeable {
         ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).flip());
   }
 
-  private static void apply(Patch patch, long offset, byte[] part) {
-    long end = Math.min(patch.offset() + patch.bytes().size(), offset + part.length);
+  private static void apply(Patch patch, long offset, ByteBuffer part) {
+    long end = Math.min(patch.offset() + patch.bytes().size(), offset + part.limit());
     for (long at = Math.max(patch.offset(), offset); at < end; at++) {
-      part[(int) (at - offset)] = patch.bytes().byteAt((int) (at - patch.offset()));
+      part.put((int) (at - offset), patch.bytes().byteAt((int) (at - patch.offset())));
     }
   }
 
@@ -104,8 +104,15 @@ public final class ExportedSnapshot implements Closeable {
   /** Reads bytes of the file; fewer than asked for at its end. */
   public byte[] read(long offset, int length) throws IOException {
     byte[] part = file.read(offset, length);
-    patches.forEach(patch -> apply(patch, offset, part));
+    patches.forEach(patch -> apply(patch, offset, ByteBuffer.wrap(part)));
     return part;
+  }
+
+  /** Fills the rest of a direct buffer with bytes of the file; less of it at the file's end. */
+  public void readDirect(ByteBuffer target, long offset) throws IOException {
+    int start = target.position();
+    ByteBuffer part = target.slice(start, file.file().readDirect(target, offset));
+    patches.forEach(patch -> apply(patch, offset, part));
   }
 
   @Override

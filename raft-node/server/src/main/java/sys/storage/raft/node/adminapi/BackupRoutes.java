@@ -19,6 +19,7 @@ import sys.storage.raft.node.export.BackupSnapshotTaker;
 import sys.storage.raft.node.export.ExportedSnapshot;
 import sys.storage.raft.node.export.SnapshotOffer;
 import sys.storage.raft.node.http.RequestBodyReader;
+import sys.storage.raft.node.jetty.DirectBodyWriter;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.RaftNode;
 import sys.storage.raft.node.problem.ProblemException;
@@ -93,22 +94,20 @@ public final class BackupRoutes {
         : Math.clamp(AdminParameters.number(RATE, text), 0, Integer.MAX_VALUE);
   }
 
-  private void part(Context ctx) {
+  private void part(Context ctx) throws IOException {
     long index = AdminParameters.number(ctx, "index");
-    byte[] part =
-        read(index, AdminParameters.number(ctx, "offset"))
-            .orElseThrow(
-                () ->
-                    ProblemException.notFound(
-                        ("snapshot %d is no longer available: take a new one with POST"
-                                + " /admin/backup")
-                            .formatted(index)));
-    ctx.contentType(RequestBodyReader.BYTES).result(part);
+    long offset = AdminParameters.number(ctx, "offset");
+    ctx.contentType(RequestBodyReader.BYTES);
+    DirectBodyWriter.write(ctx, PART_BYTES, (target, sent) -> read(index, offset + sent, target));
   }
 
-  private Optional<byte[]> read(long index, long offset) {
+  private void read(long index, long offset, ByteBuffer target) {
     try {
-      return held.read(index, offset, PART_BYTES);
+      if (!held.read(index, offset, target)) {
+        throw ProblemException.notFound(
+            "snapshot %d is no longer available: take a new one with POST /admin/backup"
+                .formatted(index));
+      }
     } catch (IOException e) {
       throw AdminErrorMapper.diskFailed("the snapshot could not be read", e);
     }

@@ -1,10 +1,10 @@
 package sys.storage.raft.node.adminapi;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.export.ExportedSnapshot;
@@ -42,18 +42,19 @@ final class OpenSnapshotRegistry {
   }
 
   /**
-   * Reads a part of a snapshot.
+   * Reads a part of a snapshot into a direct buffer.
    *
    * @param index the log index of the snapshot
-   * @return empty when the snapshot was never registered or has been closed
+   * @return false when the snapshot was never registered or has been closed
    */
-  synchronized Optional<byte[]> read(long index, long offset, int length) throws IOException {
+  synchronized boolean read(long index, long offset, ByteBuffer target) throws IOException {
     Held found = held.get(index);
     if (found == null) {
-      return Optional.empty();
+      return false;
     }
     found.readNanos = System.nanoTime();
-    return Optional.of(found.snapshot.read(offset, length));
+    found.snapshot.readDirect(target, offset);
+    return true;
   }
 
   private void closeIdle() {

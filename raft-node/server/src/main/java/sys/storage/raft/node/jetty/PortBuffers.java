@@ -17,7 +17,7 @@ final class PortBuffers {
    */
   static final int RESPONSE_HEAD_BYTES = 4 << 10;
 
-  private static final int MAX_BUFFER_BYTES = 64 << 10;
+  static final int MAX_BUFFER_BYTES = 64 << 10;
 
   // The pool is small, because idle buffers use memory that could hold values.
   private static final long MAX_HEAP_BYTES = 2 << 20;

@@ -46,6 +46,7 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
   private boolean sending;
 
   private boolean begun;
+  private volatile boolean bypassed;
   private boolean lastWritten;
   private volatile boolean lastSent;
 
@@ -87,11 +88,16 @@ public final class SpooledResponse extends Response.Wrapper implements Callback 
         ctx.<SpooledResponse>attribute(ATTRIBUTE), "a request outside the regular path");
   }
 
+  /** Makes each write wait for the client instead of being copied. Call before the first write. */
+  void bypassSpool() {
+    bypassed = true;
+  }
+
   @Override
   public void write(boolean last, @Nullable ByteBuffer content, Callback callback) {
     ByteBuffer bytes = content == null ? EMPTY.duplicate() : content;
-    if (isWhole(last, bytes)) {
-      super.write(true, bytes, callback);
+    if (bypassed || isWhole(last, bytes)) {
+      super.write(last, bytes, callback);
       return;
     }
     do {
