@@ -67,6 +67,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.1</junit.version>
     <logback.version>1.6.8</logback.version>
+    <lz4.version>1.14.1</lz4.version>
     <mapdb.version>3.1.0</mapdb.version>
     <micrometer.version>1.18.0</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -131,8 +132,11 @@
         <exclusions>
           <!-- raft-collections provides these classes. -->
           <exclusion><groupId>org.eclipse.collections</groupId><artifactId>*</artifactId></exclusion>
+          <!-- This artifact is unmaintained. lz4-java has the same classes. -->
+          <exclusion><groupId>net.jpountz.lz4</groupId><artifactId>lz4</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>raft-collections</artifactId><version>${project.version}</version></dependency>
       <!-- MapDB's POM has version ranges: these pins make its build reproducible. -->
       <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.4.21</version></dependency>

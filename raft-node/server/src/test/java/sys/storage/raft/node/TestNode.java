@@ -71,6 +71,10 @@ public final class TestNode implements AutoCloseable {
 
   /** Keeps almost nothing of the log behind a snapshot. */
   public static MemberOptions shortLog() {
+    return shortLog(1_000);
+  }
+
+  public static MemberOptions shortLog(int snapshotChunkBytes) {
     MemberOptions usual = options();
     CoreOptions core = usual.core();
     return new MemberOptions(
@@ -83,7 +87,7 @@ public final class TestNode implements AutoCloseable {
             core.maxUncommittedBytes(),
             core.maxLogMemoryBytes(),
             core.maxApplyBytes(),
-            1_000,
+            snapshotChunkBytes,
             core.snapshotBytesPerSecond(),
             5,
             core.promotionLagEntries(),

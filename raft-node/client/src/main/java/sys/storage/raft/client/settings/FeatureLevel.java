@@ -49,6 +49,8 @@ public enum FeatureLevel {
   PEER_SECRET(11),
   /** Every leader takes lease grants and queries on its peer port. */
   FORWARDED_QUERIES(11),
+  /** The peer port takes compressed frames. Only the receiver needs to support the level. */
+  COMPRESSED_FRAMES(11),
   /** A member of a replaced cluster can be fenced. Only that member needs to support the level. */
   FENCED_MEMBERS(11);
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.common.base.Throwables;
-import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -40,7 +40,8 @@ import sys.storage.raft.node.tls.StandbyClientTls;
 
 /**
  * Calls the client port of the primary. Stays with one endpoint until a call fails there. One
- * thread makes the calls, and any thread may abort them.
+ * thread makes the calls, and any thread may abort them. Jetty asks for gzip, and decompresses a
+ * response as it is read.
  */
 final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
 
@@ -53,6 +54,9 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
   private static final Duration SNAPSHOT_SILENCE = Duration.ofMinutes(5);
 
   private static final int MAX_JSON_BYTES = 4 << 10;
+
+  /** The limit after decompression. A page holds about 1 MiB of entries, or one larger entry. */
+  private static final int MAX_PAGE_BYTES = 16 << 20;
 
   private final PrimaryAccess access;
   private final Optional<UUID> standby;
@@ -107,11 +111,14 @@ final class HttpPrimaryClient implements PrimaryClient, AutoCloseable {
             SILENCE,
             body -> {
               try (body) {
-                var in = new DataInputStream(new BufferedInputStream(body));
-                PrimaryLogPage read = PrimaryLogPage.readFrom(in);
-                // Jetty reuses the connection only if the response was read to its end.
-                var unused = in.read();
-                return read;
+                byte[] bytes = body.readNBytes(MAX_PAGE_BYTES + 1);
+                if (bytes.length > MAX_PAGE_BYTES) {
+                  throw new IOException(
+                      "a page of the log exceeds %d bytes. Check that this address belongs to the primary"
+                          .formatted(MAX_PAGE_BYTES));
+                }
+                return PrimaryLogPage.readFrom(
+                    new DataInputStream(new ByteArrayInputStream(bytes)));
               }
             });
     if (!page.confirmed()) {

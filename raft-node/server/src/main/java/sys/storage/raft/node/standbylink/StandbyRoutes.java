@@ -2,16 +2,21 @@ package sys.storage.raft.node.standbylink;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.javalin.http.Header;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import org.eclipse.jetty.http.QuotedQualityCSV;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.core.log.Entry;
+import sys.storage.raft.node.compression.SelectiveGzipStream;
 import sys.storage.raft.node.export.BackupSnapshotTaker;
 import sys.storage.raft.node.export.ExportedSnapshot;
 import sys.storage.raft.node.http.HttpRoute;
@@ -25,6 +30,7 @@ import sys.storage.raft.node.snapshot.TransferThrottle;
 import sys.storage.raft.node.standby.CommittedLogReader;
 import sys.storage.raft.node.standby.Fencing;
 import sys.storage.raft.node.standby.MemberClusterAccess;
+import sys.storage.raft.node.standby.PrimaryLogPage;
 import sys.storage.raft.node.standby.SnapshotStream;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.lineage.ReplicationPosition;
@@ -38,6 +44,11 @@ import sys.storage.raft.node.state.lineage.StandbyCommand;
 public final class StandbyRoutes {
 
   private static final int PART_BYTES = 64 << 10;
+
+  /** A response with at most this much data does not repay the setup of a compressor. */
+  private static final int SMALL_BYTES = 8 << 10;
+
+  private static final String GZIP = "gzip";
 
   /** A page of the log, as read from the disk and as entries. */
   private static final int LOG_PAGE_BYTES = 4 << 20;
@@ -106,20 +117,33 @@ public final class StandbyRoutes {
       }
     }
     RequestMemory.of(ctx).take(LOG_PAGE_BYTES);
-    DataOutputStream out = begin(ctx);
-    CommittedLogReader.read(cluster.state(), this::entries, epoch, after, confirmed).writeTo(out);
-    out.flush();
+    PrimaryLogPage page =
+        CommittedLogReader.read(cluster.state(), this::entries, epoch, after, confirmed);
+    try (DataOutputStream out = begin(ctx, page.entries().stream().mapToLong(Entry::size).sum())) {
+      page.writeTo(out);
+    }
   }
 
-  private static DataOutputStream begin(Context ctx) throws IOException {
+  private static DataOutputStream begin(Context ctx, long dataBytes) throws IOException {
     ctx.res().setContentType(RequestBodyReader.BYTES);
-    return new DataOutputStream(new BufferedOutputStream(ctx.res().getOutputStream(), PART_BYTES));
+    OutputStream body = ctx.res().getOutputStream();
+    if (dataBytes > SMALL_BYTES && acceptsGzip(ctx)) {
+      ctx.header(Header.CONTENT_ENCODING, GZIP);
+      body = new SelectiveGzipStream(body);
+    }
+    return new DataOutputStream(new BufferedOutputStream(body, PART_BYTES));
+  }
+
+  private static boolean acceptsGzip(Context ctx) {
+    var accepted = new QuotedQualityCSV();
+    Collections.list(ctx.req().getHeaders(Header.ACCEPT_ENCODING)).forEach(accepted::addValue);
+    return accepted.getValues().contains(GZIP);
   }
 
   private void snapshot(Context ctx) throws IOException, InterruptedException {
     var unused = member(ctx);
-    try (ExportedSnapshot snapshot = take()) {
-      DataOutputStream out = begin(ctx);
+    try (ExportedSnapshot snapshot = take();
+        DataOutputStream out = begin(ctx, snapshot.metadata().sizeBytes())) {
       SnapshotStream.writeHead(snapshot, cluster.state().memoryBytes(), out);
       for (long at = 0; at < snapshot.metadata().sizeBytes(); at += PART_BYTES) {
         out.write(snapshot.read(at, PART_BYTES));

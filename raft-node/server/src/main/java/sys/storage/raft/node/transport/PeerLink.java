@@ -1,6 +1,7 @@
 package sys.storage.raft.node.transport;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,13 +16,14 @@ import java.util.function.Consumer;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 
 /**
  * A connection to a peer, opened on demand. The sending thread writes small messages directly if no
  * other write is pending. All other messages go to a bounded queue. The link's own thread opens
- * connections and batches the queued messages into frames.
+ * connections, batches the queued messages into frames, and compresses large frames.
  *
  * <p>While the peer is unreachable, messages are dropped, because Raft tolerates the loss and sends
  * newer ones. An idle link closes after a while.
@@ -228,9 +230,14 @@ final class PeerLink implements AutoCloseable {
       frame.add(next);
       inHand++;
     }
-    connection.get().send(frame.frame());
+    ByteBuffer encoded =
+        FeatureLevel.COMPRESSED_FRAMES.isActiveAt(connection.get().highestLevel())
+            ? FrameCompression.compress(frame.frame())
+            : frame.frame();
+    int bytes = encoded.remaining();
+    connection.get().send(encoded);
     lastSentNanos = System.nanoTime();
-    counters.sent(inHand, frame.size());
+    counters.sent(inHand, bytes);
   }
 
   private void lose(Exception reason) {

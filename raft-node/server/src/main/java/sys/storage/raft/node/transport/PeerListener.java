@@ -292,7 +292,7 @@ final class PeerListener {
     int bytes = frame.remaining();
     List<Message> messages;
     try {
-      messages = FrameReader.read(frame, promisedNanos);
+      messages = FrameReader.read(FrameCompression.decompress(frame), promisedNanos);
     } catch (MalformedFrameException e) {
       counters.malformed();
       log.warn("malformed frame of {} bytes on the peer port: {}", bytes, e.getMessage());

@@ -45,7 +45,7 @@ public final class PeerProxy implements AutoCloseable {
   /**
    * @param level the proxy answers a link's handshake as a release with this highest level does
    */
-  PeerProxy(int level) {
+  public PeerProxy(int level) {
     this.level = level;
   }
 
