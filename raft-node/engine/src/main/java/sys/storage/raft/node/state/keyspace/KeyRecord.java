@@ -5,6 +5,7 @@ import java.util.Optional;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
+import sys.storage.raft.node.state.offheap.OffHeapBlockStore;
 
 /**
  * The stored record of a key: either its newest version, or a tombstone. A tombstone is kept as
@@ -21,15 +22,28 @@ import sys.storage.raft.node.state.command.Value;
  */
 record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
 
-  /** The size of a tombstone. Every other record is longer, and begins with the same fields. */
-  static final int DELETED_BYTES = 16;
+  private static final int LAST_CHANGE_AT = 8;
+  private static final int DELETED_BYTES = 16;
+  private static final int VALUE_AT = 40;
+
+  static boolean isLive(OffHeapBlockStore blocks, int block) {
+    return blocks.isLongerThan(block, DELETED_BYTES);
+  }
+
+  /** Sets the last change of a stored record, and returns the position of the former one. */
+  static long replaceLastChange(OffHeapBlockStore blocks, int block, long revision, long position) {
+    ByteBuffer head = ByteBuffer.wrap(blocks.beginning(block, DELETED_BYTES));
+    long former = head.getLong(LAST_CHANGE_AT);
+    blocks.setBeginning(block, head.putLong(revision).putLong(position).array());
+    return former;
+  }
 
   byte[] encode() {
     if (live.isEmpty()) {
       return ByteBuffer.allocate(DELETED_BYTES).putLong(modRevision).putLong(lastChange).array();
     }
     byte[] value = live.get().value().bytes();
-    return ByteBuffer.allocate(DELETED_BYTES + 24 + value.length)
+    return ByteBuffer.allocate(VALUE_AT + value.length)
         .putLong(modRevision)
         .putLong(lastChange)
         .putLong(live.get().createRevision())
@@ -39,8 +53,8 @@ record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
         .array();
   }
 
-  static KeyRecord decode(Key key, byte[] encoded) {
-    ByteBuffer in = ByteBuffer.wrap(encoded);
+  static KeyRecord read(Key key, OffHeapBlockStore blocks, int block) {
+    ByteBuffer in = ByteBuffer.wrap(blocks.beginning(block, VALUE_AT));
     long modRevision = in.getLong();
     long lastChange = in.getLong();
     if (!in.hasRemaining()) {
@@ -49,8 +63,7 @@ record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
     long createRevision = in.getLong();
     long version = in.getLong();
     long lease = in.getLong();
-    byte[] value = new byte[in.remaining()];
-    in.get(value);
+    byte[] value = blocks.get(block, VALUE_AT);
     return new KeyRecord(
         modRevision,
         lastChange,

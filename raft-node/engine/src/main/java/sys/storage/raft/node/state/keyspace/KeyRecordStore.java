@@ -64,7 +64,7 @@ public final class KeyRecordStore implements AutoCloseable {
    */
   Optional<KeyRecord> read(Key key, OptionalInt block) {
     return block.isPresent()
-        ? Optional.of(KeyRecord.decode(key, blocks.get(block.getAsInt())))
+        ? Optional.of(KeyRecord.read(key, blocks, block.getAsInt()))
         : Optional.empty();
   }
 
@@ -115,14 +115,13 @@ public final class KeyRecordStore implements AutoCloseable {
 
   private void link(History history, long position) {
     Key key = history.keyAt(position);
-    var head = new KeyRecord(history.revisionAt(position), position, Optional.empty());
+    long revision = history.revisionAt(position);
     OptionalInt block = find(key);
     if (block.isEmpty()) {
-      put(key, block, head);
+      put(key, block, new KeyRecord(revision, position, Optional.empty()));
       return;
     }
-    byte[] formerHead = blocks.replaceBeginning(block.getAsInt(), head.encode());
-    long previous = KeyRecord.decode(key, formerHead).lastChange();
+    long previous = KeyRecord.replaceLastChange(blocks, block.getAsInt(), revision, position);
     if (previous != HistoryRecord.NONE) {
       history.link(previous, position);
     }
@@ -132,11 +131,11 @@ public final class KeyRecordStore implements AutoCloseable {
   record Entry(Key key, int block) {}
 
   KeyRecord read(Entry entry) {
-    return KeyRecord.decode(entry.key(), blocks.get(entry.block()));
+    return KeyRecord.read(entry.key(), blocks, entry.block());
   }
 
   boolean isLive(int block) {
-    return blocks.isLongerThan(block, KeyRecord.DELETED_BYTES);
+    return KeyRecord.isLive(blocks, block);
   }
 
   /** Returns the entry of one key, if the key has one. A lookup is much cheaper than a scan. */

@@ -8,15 +8,17 @@ import org.jspecify.annotations.NullUnmarked;
 import org.mapdb.DataInput2;
 import org.mapdb.DataOutput2;
 import org.mapdb.Serializer;
-import org.mapdb.StoreBinary;
-import org.mapdb.StoreBinaryGetLong;
+import org.mapdb.Store;
 
 /**
  * Stores the nodes of a MapDB tree in {@link OffHeapBlockStore}. MapDB's own stores reuse freed
  * space only for a record of the same size, and never release memory.
+ *
+ * <p>This class is not a {@code StoreBinary}. With such a store, a lookup in MapDB 3.1.0 descends
+ * to the left neighbour of the right child, and so reads about twice as many nodes.
  */
 @NullUnmarked // MapDB's API is not null-marked.
-final class BTreeNodeStore implements StoreBinary {
+final class BTreeNodeStore implements Store {
 
   private static final int SEGMENT_BYTES = 256 << 10;
   private static final byte[] NOTHING = new byte[0];
@@ -67,16 +69,6 @@ final class BTreeNodeStore implements StoreBinary {
     byte[] bytes = blocks.get((int) recid);
     try {
       return serializer.deserialize(new DataInput2.ByteArray(bytes), bytes.length);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-  }
-
-  @Override
-  public long getBinaryLong(long recid, StoreBinaryGetLong reader) {
-    byte[] bytes = blocks.get((int) recid);
-    try {
-      return reader.get(new DataInput2.ByteArray(bytes), bytes.length);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }

@@ -45,7 +45,7 @@ public final class KeyTree implements AutoCloseable {
             nodes,
             true,
             MAX_NODE_KEYS,
-            Serializer.BYTE_ARRAY,
+            KEYS,
             false,
             0,
             true,
@@ -87,14 +87,7 @@ public final class KeyTree implements AutoCloseable {
     private final BTreeNodeStore nodes = new BTreeNodeStore();
     private final Pump.Sink<Pair<byte[], Integer>, Unit> sink =
         Pump.INSTANCE.treeMap(
-            nodes,
-            Serializer.BYTE_ARRAY,
-            Serializer.INTEGER,
-            Serializer.BYTE_ARRAY,
-            LOADED_NODE_KEYS,
-            LOADED_NODE_KEYS,
-            true,
-            true);
+            nodes, KEYS, Serializer.INTEGER, KEYS, LOADED_NODE_KEYS, LOADED_NODE_KEYS, true, true);
 
     public void add(byte[] key, int number) {
       sink.put(new Pair<>(key, number));

@@ -114,11 +114,16 @@ public final class OffHeapBlockStore implements AutoCloseable {
 
   /** Returns a copy of the array that is stored under a number. */
   public byte[] get(int number) {
+    return get(number, 0);
+  }
+
+  /** Returns a copy of an array from an index on, which must be within its first part. */
+  public byte[] get(int number, int from) {
     long location = numbers.locationOf(number);
     MemorySegment memory = memoryAt(location);
     long offset = offset(location);
-    byte[] bytes = new byte[memory.get(JAVA_INT_UNALIGNED, offset + LENGTH_AT)];
-    MemorySegment.copy(memory, JAVA_BYTE, offset + HEADER_BYTES, bytes, 0, bytes.length);
+    byte[] bytes = new byte[memory.get(JAVA_INT_UNALIGNED, offset + LENGTH_AT) - from];
+    MemorySegment.copy(memory, JAVA_BYTE, offset + HEADER_BYTES + from, bytes, 0, bytes.length);
     int next = memory.get(JAVA_INT_UNALIGNED, offset + NEXT_AT);
     return next == 0 ? bytes : withRest(bytes, next);
   }
@@ -128,15 +133,23 @@ public final class OffHeapBlockStore implements AutoCloseable {
     return header(number, LENGTH_AT) > length;
   }
 
-  /** Overwrites the start of an array's first part, and returns the bytes that were there. */
-  public byte[] replaceBeginning(int number, byte[] bytes) {
+  /** Returns a copy of at most {@code most} bytes from the start of an array's first part. */
+  public byte[] beginning(int number, int most) {
+    long location = numbers.locationOf(number);
+    MemorySegment memory = memoryAt(location);
+    long offset = offset(location);
+    byte[] bytes = new byte[Math.min(most, memory.get(JAVA_INT_UNALIGNED, offset + LENGTH_AT))];
+    MemorySegment.copy(memory, JAVA_BYTE, offset + HEADER_BYTES, bytes, 0, bytes.length);
+    return bytes;
+  }
+
+  /** Overwrites the start of an array's first part. */
+  public void setBeginning(int number, byte[] bytes) {
     Objects.checkFromIndexSize(0, bytes.length, header(number, LENGTH_AT));
     long location = numbers.locationOf(number);
-    long start = (long) offset(location) + HEADER_BYTES;
-    byte[] former = new byte[bytes.length];
-    MemorySegment.copy(memoryAt(location), JAVA_BYTE, start, former, 0, former.length);
-    MemorySegment.copy(bytes, 0, memoryAt(location), JAVA_BYTE, start, bytes.length);
-    return former;
+    long offset = offset(location);
+    MemorySegment.copy(
+        bytes, 0, memoryAt(location), JAVA_BYTE, offset + HEADER_BYTES, bytes.length);
   }
 
   private byte[] withRest(byte[] first, int second) {
