@@ -14,6 +14,7 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryLinker;
 import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.keyspace.ContentHash;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
@@ -308,14 +309,18 @@ public final class SnapshotBody {
       for (; kind == CHANGE; kind = in.readUnsignedByte()) {
         readChange(in);
       }
+      var linker = new HistoryLinker(history);
       for (; kind == KEY; kind = in.readUnsignedByte()) {
-        readKey(in);
+        readKey(in, linker);
       }
       if (kind != END) {
         throw new IOException("the snapshot has a part of unknown kind " + kind);
       }
       KeyRecordStore records = loader.create();
-      records.link(history);
+      linker.takeRest(
+          deletion ->
+              records.addTombstone(
+                  history.keyAt(deletion), history.revisionAt(deletion), deletion));
       return records;
     }
 
@@ -323,9 +328,9 @@ public final class SnapshotBody {
      * Reads one key. This is a separate method because the JIT compiles a frequently called method
      * much sooner than the body of a long-running loop.
      */
-    private void readKey(DataInputStream in) throws IOException {
+    private void readKey(DataInputStream in, HistoryLinker linker) throws IOException {
       KeyValue keyValue = readVersion(Key.of(readBytes(in, Key.MAX_BYTES)), in);
-      loader.add(keyValue);
+      loader.add(keyValue, linker.take(keyValue));
       hash.add(keyValue);
       leases.attach(keyValue.lease(), keyValue.key());
       size++;

@@ -2,7 +2,6 @@ package sys.storage.raft.node.state.history;
 
 import com.google.common.collect.Comparators;
 import com.google.common.primitives.Longs;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,9 +87,7 @@ public final class History implements AutoCloseable {
     byte[] encoded = change.encode();
     ring.append(encoded, encoded.length);
     if (holds(change.previous())) {
-      ring.overwrite(
-          change.previous() + HistoryRecord.NEXT_AT,
-          ByteBuffer.allocate(8).putLong(position).array());
+      setNext(change.previous(), position);
     }
     return position;
   }
@@ -192,10 +189,12 @@ public final class History implements AutoCloseable {
         - ((flags & HistoryRecord.REPLACED) == 0 ? 0 : 1);
   }
 
-  /** Links two consecutive changes of a key that were appended without a link. */
-  public void link(long previous, long next) {
-    ring.overwrite(previous + HistoryRecord.NEXT_AT, Longs.toByteArray(next));
-    ring.overwrite(next + HistoryRecord.PREVIOUS_AT, Longs.toByteArray(previous));
+  void setNext(long position, long next) {
+    ring.overwrite(position + HistoryRecord.NEXT_AT, Longs.toByteArray(next));
+  }
+
+  void setPrevious(long position, long previous) {
+    ring.overwrite(position + HistoryRecord.PREVIOUS_AT, Longs.toByteArray(previous));
   }
 
   public long previousOf(long position) {

@@ -22,20 +22,11 @@ import sys.storage.raft.node.state.offheap.OffHeapBlockStore;
  */
 record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
 
-  private static final int LAST_CHANGE_AT = 8;
   private static final int DELETED_BYTES = 16;
   private static final int VALUE_AT = 40;
 
   static boolean isLive(OffHeapBlockStore blocks, int block) {
     return blocks.isLongerThan(block, DELETED_BYTES);
-  }
-
-  /** Sets the last change of a stored record, and returns the position of the former one. */
-  static long replaceLastChange(OffHeapBlockStore blocks, int block, long revision, long position) {
-    ByteBuffer head = ByteBuffer.wrap(blocks.beginning(block, DELETED_BYTES));
-    long former = head.getLong(LAST_CHANGE_AT);
-    blocks.setBeginning(block, head.putLong(revision).putLong(position).array());
-    return former;
   }
 
   byte[] encode() {

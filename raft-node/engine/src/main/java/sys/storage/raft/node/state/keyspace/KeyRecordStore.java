@@ -9,8 +9,6 @@ import java.util.OptionalInt;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
-import sys.storage.raft.node.state.history.History;
-import sys.storage.raft.node.state.history.HistoryRecord;
 import sys.storage.raft.node.state.offheap.KeyIndex;
 import sys.storage.raft.node.state.offheap.KeyTree;
 import sys.storage.raft.node.state.offheap.OffHeapBlockStore;
@@ -101,30 +99,9 @@ public final class KeyRecordStore implements AutoCloseable {
     return counts.count(range, this);
   }
 
-  /**
-   * Links the changes of a loaded history with each other and with the loaded records. A key that
-   * only the history has gets a tombstone. The records themselves track each key's last change,
-   * because a long history has too many keys for the heap.
-   */
-  public void link(History history) {
-    long first = history.startOf(history.forgotten() + 1);
-    for (long position = first; position < history.end(); position = history.after(position)) {
-      link(history, position);
-    }
-  }
-
-  private void link(History history, long position) {
-    Key key = history.keyAt(position);
-    long revision = history.revisionAt(position);
-    OptionalInt block = find(key);
-    if (block.isEmpty()) {
-      put(key, block, new KeyRecord(revision, position, Optional.empty()));
-      return;
-    }
-    long previous = KeyRecord.replaceLastChange(blocks, block.getAsInt(), revision, position);
-    if (previous != HistoryRecord.NONE) {
-      history.link(previous, position);
-    }
+  /** Adds the tombstone of a deletion in a loaded history. The key must have no record. */
+  public void addTombstone(Key key, long revision, long position) {
+    put(key, OptionalInt.empty(), new KeyRecord(revision, position, Optional.empty()));
   }
 
   /** A key and the number of its block. The record itself is read only on demand. */
@@ -177,10 +154,10 @@ public final class KeyRecordStore implements AutoCloseable {
     private long keys;
     private long keyBytes;
 
-    public void add(KeyValue loaded) {
+    public void add(KeyValue loaded, long lastChange) {
       Key key = loaded.key();
       byte[] encoded =
-          new KeyRecord(loaded.modRevision(), HistoryRecord.NONE, Optional.of(loaded)).encode();
+          new KeyRecord(loaded.modRevision(), lastChange, Optional.of(loaded)).encode();
       tree.add(key.bytes(), blocks.add(encoded, encoded.length));
       counts.loaded(key);
       keys++;

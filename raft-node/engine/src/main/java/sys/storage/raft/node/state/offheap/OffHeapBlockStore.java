@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Stores byte arrays off-heap, each identified by a stable number.
@@ -141,15 +140,6 @@ public final class OffHeapBlockStore implements AutoCloseable {
     byte[] bytes = new byte[Math.min(most, memory.get(JAVA_INT_UNALIGNED, offset + LENGTH_AT))];
     MemorySegment.copy(memory, JAVA_BYTE, offset + HEADER_BYTES, bytes, 0, bytes.length);
     return bytes;
-  }
-
-  /** Overwrites the start of an array's first part. */
-  public void setBeginning(int number, byte[] bytes) {
-    Objects.checkFromIndexSize(0, bytes.length, header(number, LENGTH_AT));
-    long location = numbers.locationOf(number);
-    long offset = offset(location);
-    MemorySegment.copy(
-        bytes, 0, memoryAt(location), JAVA_BYTE, offset + HEADER_BYTES, bytes.length);
   }
 
   private byte[] withRest(byte[] first, int second) {
