@@ -88,6 +88,27 @@ class GatewayTest extends SharedCluster {
   }
 
   @Test
+  void aPageOfAPastRevisionCountsTheKeysOfThatRevision() throws Exception {
+    for (int batch = 0; batch < 12; batch++) {
+      var puts = new ArrayList<String>();
+      for (int i = 0; i < 100; i++) {
+        puts.add("{\"request_put\":{\"key\":\"%s\"}}".formatted(base64("page/" + i + "-" + batch)));
+      }
+      assertThat(post("/v3/kv/txn", "{\"success\":%s}".formatted(puts)).statusCode())
+          .isEqualTo(200);
+    }
+    String range =
+        "\"key\":\"%s\",\"range_end\":\"%s\"".formatted(base64("page/"), base64("page0"));
+    String deleted = post("/v3/kv/deleterange", "{%s}".formatted(range)).body();
+    long deletion = new ObjectMapper().readTree(deleted).at("/header/revision").asLong();
+
+    assertThat(
+            post("/v3/kv/range", "{%s,\"limit\":3,\"revision\":%d}".formatted(range, deletion - 2))
+                .body())
+        .endsWith("\"more\":true,\"count\":\"1100\"}");
+  }
+
+  @Test
   void aRequestWithAMalformedChunkIsNotExecuted() throws Exception {
     String key = "{\"key\":\"%s\"}".formatted(base64("torn"));
     String request =
