@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The file system operations that durable storage needs. {@link LocalDisk} is the real
@@ -43,6 +44,20 @@ public interface Disk {
 
   /** Deletes a file if it exists. The deletion is durable after {@link #syncDirectory}. */
   void delete(Path file) throws IOException;
+
+  /**
+   * Deletes a large file, and may free its blocks in the background. The space counts as usable at
+   * once. A {@link DiskFile} that is open on the file stays readable.
+   *
+   * @param durably whether to sync the directory before any block is freed. Otherwise a crash may
+   *     bring the file back, with only a part of its contents
+   */
+  default void discard(Path file, boolean durably) throws IOException {
+    delete(file);
+    if (durably) {
+      syncDirectory(Objects.requireNonNull(file.getParent()));
+    }
+  }
 
   /** Makes creations, renames and deletions in the directory durable. */
   void syncDirectory(Path directory) throws IOException;

@@ -15,6 +15,11 @@ public interface DiskFile extends ReadableFile {
   /** Writes all remaining bytes of the buffer at the position. Durable after {@link #sync}. */
   void write(ByteBuffer source, long position) throws IOException;
 
+  /** Like {@link #write}, for a range that many small writes will overwrite. */
+  default void prefill(ByteBuffer source, long position) throws IOException {
+    write(source, position);
+  }
+
   /**
    * Makes written data durable (fdatasync). Never retry after a failure. The state of all data
    * written since the last successful call is then unknown, and a second call may falsely report

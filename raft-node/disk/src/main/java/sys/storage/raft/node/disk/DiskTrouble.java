@@ -37,4 +37,9 @@ public final class DiskTrouble {
       default -> failure.getClass().getSimpleName();
     };
   }
+
+  /** Whether an operation has failed because the volume is full. */
+  public static boolean isNoSpace(IOException failure) {
+    return String.valueOf(failure.getMessage()).contains("No space left on device");
+  }
 }

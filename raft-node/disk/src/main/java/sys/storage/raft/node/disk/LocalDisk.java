@@ -13,9 +13,12 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The local file system, accessed through {@link FileChannel}. Thread-safe. */
@@ -27,17 +30,33 @@ public final class LocalDisk implements Disk {
     void sync(Path directory) throws IOException;
   }
 
+  @FunctionalInterface
+  private interface Allocation<T> {
+    T run() throws IOException;
+  }
+
   /** Limits the per-thread direct buffer through which the JDK copies heap buffers. */
   private static final int MAX_TRANSFER_BYTES = 256 << 10;
 
+  private static final int PAGE_BYTES = 4 << 10;
+
   private final DirectorySync directorySync;
+  private final SpaceReclaimer reclaimer;
+
+  /** The number of open {@link DiskFile}s, by the path under which they were opened. */
+  private final Map<Path, Integer> openFiles = new ConcurrentHashMap<>();
 
   public LocalDisk() {
     this(LocalDisk::force);
   }
 
   LocalDisk(DirectorySync directorySync) {
+    this(directorySync, new SpaceReclaimer());
+  }
+
+  LocalDisk(DirectorySync directorySync, SpaceReclaimer reclaimer) {
     this.directorySync = directorySync;
+    this.reclaimer = reclaimer;
   }
 
   @Override
@@ -72,12 +91,12 @@ public final class LocalDisk implements Disk {
 
   @Override
   public DiskFile create(Path file) throws IOException {
-    return ChannelFile.of(file, PrivateFiles.open(file, CREATE_NEW, READ, WRITE));
+    return new ChannelFile(file, withRoom(() -> PrivateFiles.open(file, CREATE_NEW, READ, WRITE)));
   }
 
   @Override
   public DiskFile open(Path file) throws IOException {
-    return ChannelFile.of(file, FileChannel.open(file, READ, WRITE));
+    return new ChannelFile(file, FileChannel.open(file, READ, WRITE));
   }
 
   @Override
@@ -88,6 +107,48 @@ public final class LocalDisk implements Disk {
   @Override
   public void delete(Path file) throws IOException {
     Files.deleteIfExists(file);
+  }
+
+  @Override
+  public void discard(Path file, boolean durably) throws IOException {
+    if (!mayShrink(file)) {
+      Disk.super.discard(file, durably);
+      return;
+    }
+    FileChannel channel = FileChannel.open(file, WRITE);
+    try {
+      Disk.super.discard(file, durably);
+      if (openFiles.containsKey(file)) {
+        channel.close();
+      } else {
+        reclaimer.add(channel);
+      }
+    } catch (IOException | RuntimeException failure) {
+      channel.close();
+      throw failure;
+    }
+  }
+
+  /** Whether the file is large and has no other name. A hard link may be someone's backup. */
+  private static boolean mayShrink(Path file) throws IOException {
+    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+        && Files.isWritable(file)
+        && Files.size(file) > SpaceReclaimer.STEP_BYTES
+        && file.getFileSystem().supportedFileAttributeViews().contains("unix")
+        && Files.getAttribute(file, "unix:nlink").equals(1);
+  }
+
+  /** If an operation finds the volume full, frees the discarded files and repeats it once. */
+  private <T> T withRoom(Allocation<T> allocation) throws IOException {
+    try {
+      return allocation.run();
+    } catch (IOException failure) {
+      if (!DiskTrouble.isNoSpace(failure)) {
+        throw failure;
+      }
+      reclaimer.finish();
+      return allocation.run();
+    }
   }
 
   @Override
@@ -106,7 +167,8 @@ public final class LocalDisk implements Disk {
     // Looking up a FileStore reads the whole mount table. Do so only for a result of 0, because
     // only a FileStore distinguishes an error from a full disk.
     long bytes = directory.toFile().getUsableSpace();
-    return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
+    long free = bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
+    return free + reclaimer.pendingBytes();
   }
 
   @Override
@@ -129,22 +191,35 @@ public final class LocalDisk implements Disk {
     throw new IOException(file + " is locked by another process: stop that member first");
   }
 
-  /**
-   * Adds the file's path to each error, as the OS reports only {@code Input/output error}.
-   *
-   * @param reader reads the file instead of the channel. An interrupt of a thread that uses a
-   *     channel closes that channel, so any reader could otherwise make the next write fail
-   */
-  private record ChannelFile(Path path, FileChannel channel, RandomAccessFile reader)
-      implements DiskFile {
+  /** Adds the file's path to each error, as the OS reports only {@code Input/output error}. */
+  private final class ChannelFile implements DiskFile {
+    private final Path path;
+    private final FileChannel channel;
 
-    private static ChannelFile of(Path path, FileChannel channel) throws IOException {
+    /**
+     * Reads the file instead of the channel. An interrupt of a thread that uses a channel closes
+     * that channel, so any reader could otherwise make the next write fail.
+     */
+    private final RandomAccessFile reader;
+
+    private boolean closed;
+
+    ChannelFile(Path path, FileChannel channel) throws IOException {
+      this.path = path;
+      this.channel = channel;
+      // The count comes first: either discard sees it, or the reader finds no file.
+      openFiles.merge(path, 1, Integer::sum);
       try {
-        return new ChannelFile(path, channel, new RandomAccessFile(path.toFile(), "r"));
+        reader = new RandomAccessFile(path.toFile(), "r");
       } catch (IOException e) {
+        uncount();
         channel.close();
         throw e;
       }
+    }
+
+    private void uncount() {
+      openFiles.computeIfPresent(path, (_, count) -> count == 1 ? null : count - 1);
     }
 
     private IOException failed(String deed, IOException cause) {
@@ -203,12 +278,26 @@ public final class LocalDisk implements Disk {
 
     @Override
     public void write(ByteBuffer source, long position) throws IOException {
+      writeInParts(source, position, MAX_TRANSFER_BYTES);
+    }
+
+    /**
+     * Writes single pages. Linux caches a larger write as one folio, and then accounts the whole
+     * folio as written whenever one of its bytes changes.
+     */
+    @Override
+    public void prefill(ByteBuffer source, long position) throws IOException {
+      writeInParts(source, position, PAGE_BYTES);
+    }
+
+    private void writeInParts(ByteBuffer source, long position, int partBytes) throws IOException {
       int end = source.limit();
       long next = position;
       try {
         while (source.position() < end) {
-          source.limit(Math.min(end, source.position() + MAX_TRANSFER_BYTES));
-          next += channel.write(source, next);
+          source.limit(Math.min(end, source.position() + partBytes));
+          long at = next;
+          next += withRoom(() -> channel.write(source, at));
           source.limit(end);
         }
       } catch (IOException e) {
@@ -227,6 +316,10 @@ public final class LocalDisk implements Disk {
 
     @Override
     public synchronized void close() throws IOException {
+      if (!closed) {
+        closed = true;
+        uncount();
+      }
       try (reader) {
         channel.close();
       }

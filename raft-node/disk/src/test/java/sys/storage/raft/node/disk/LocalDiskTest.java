@@ -5,6 +5,7 @@ import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -148,5 +149,26 @@ final class LocalDiskTest {
     Files.writeString(directory.resolve("file"), "x");
     assertThatThrownBy(() -> disk.createDirectories(directory.resolve("file")))
         .isInstanceOf(FileAlreadyExistsException.class);
+  }
+
+  @Test
+  void aSmallWriteToAPrefilledFileDirtiesOnePage() throws IOException {
+    Path counters = Path.of("/proc/thread-self/io");
+    assumeTrue(Files.isReadable(counters));
+    try (DiskFile file = disk.create(directory.resolve("file"))) {
+      file.prefill(ByteBuffer.allocate(1 << 20), 0);
+      file.sync();
+      long before = writtenBytes(counters);
+      file.write(ByteBuffer.allocate(512), 512 << 10);
+      // The bound allows for pages of 64 KiB, and for the page of the inode.
+      assertThat(writtenBytes(counters) - before).isLessThanOrEqualTo(128 << 10);
+    }
+  }
+
+  private static long writtenBytes(Path counters) throws IOException {
+    return Files.readAllLines(counters).stream()
+        .filter(line -> line.startsWith("write_bytes"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .sum();
   }
 }

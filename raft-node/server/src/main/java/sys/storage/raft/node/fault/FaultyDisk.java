@@ -61,6 +61,14 @@ final class FaultyDisk implements Disk {
   }
 
   @Override
+  public void discard(Path file, boolean durably) throws IOException {
+    if (durably) {
+      before.run();
+    }
+    disk.discard(file, durably);
+  }
+
+  @Override
   public void syncDirectory(Path directory) throws IOException {
     before.run();
     disk.syncDirectory(directory);
@@ -96,6 +104,11 @@ final class FaultyDisk implements Disk {
     @Override
     public void write(ByteBuffer source, long position) throws IOException {
       file.write(source, position);
+    }
+
+    @Override
+    public void prefill(ByteBuffer source, long position) throws IOException {
+      file.prefill(source, position);
     }
 
     @Override
