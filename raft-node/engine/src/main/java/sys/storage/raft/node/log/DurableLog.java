@@ -43,7 +43,7 @@ public final class DurableLog implements LogReader, Closeable {
   private final Disk disk;
   private final Path directory;
   private final FrameEncoder encoder;
-  private final FrameReader reader;
+  private final UUID identity;
   private final ByteBuffer staging = ByteBuffer.allocateDirect(STAGING_BYTES);
 
   /** Guards segments, contents and position between the writer and readers. */
@@ -67,7 +67,7 @@ public final class DurableLog implements LogReader, Closeable {
     this.directory = directory;
     this.supply = supply;
     this.encoder = new FrameEncoder(identity);
-    this.reader = new FrameReader(identity);
+    this.identity = identity;
     this.segments = segments;
     this.contents = recovered.contents();
     this.nextSequence = recovered.nextSequence();
@@ -281,9 +281,8 @@ public final class DurableLog implements LogReader, Closeable {
     poisoned = true; // If a deletion fails, deleting later segments would leave a gap.
     for (Segment segment : dropped) {
       segment.close();
-      disk.delete(segment.path());
       // Each deletion is made durable before the next, so that a crash cannot leave a gap.
-      disk.syncDirectory(directory);
+      disk.discard(segment.path(), /* durably= */ true);
     }
     poisoned = false;
   }
@@ -300,6 +299,7 @@ public final class DurableLog implements LogReader, Closeable {
       var entries = new ArrayList<Entry>();
       long bytes = 0;
       int frame = contents.frames().find(from);
+      var reader = new FrameReader(identity);
       for (long next = from; next <= to; frame++) {
         long lastOfFrame = Math.min(to, contents.frames().lastEntry(frame, contents.lastIndex()));
         FrameIndex.Location location = contents.frames().location(frame);

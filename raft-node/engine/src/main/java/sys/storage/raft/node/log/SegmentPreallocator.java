@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.DiskFile;
+import sys.storage.raft.node.disk.DiskTrouble;
 
 /**
  * Creates zero-filled segments, and prepares one spare in the background.
@@ -45,8 +46,6 @@ final class SegmentPreallocator {
    * are limited, because a volume that has run out of inodes would fail that way forever.
    */
   private static final int RETRIES_WITH_ROOM = 3;
-
-  private static final String NO_SPACE = "No space left on device";
 
   private static final Logger log = LoggerFactory.getLogger(SegmentPreallocator.class);
 
@@ -124,7 +123,7 @@ final class SegmentPreallocator {
         if (disk.usableBytes(directory) >= bytes) {
           // There is enough space now, so retry: a snapshot that did not fit may have filled the
           // volume temporarily, until it was deleted.
-          if (retries == 0 || !String.valueOf(failure.getMessage()).contains(NO_SPACE)) {
+          if (retries == 0 || !DiskTrouble.isNoSpace(failure)) {
             throw failure;
           }
           retries--;
@@ -189,7 +188,7 @@ final class SegmentPreallocator {
         if (closed) {
           throw new IOException("the log was closed while a segment was prepared");
         }
-        file.write(zeros.clear().limit((int) Math.min(CHUNK_BYTES, bytes - position)), position);
+        file.prefill(zeros.clear().limit((int) Math.min(CHUNK_BYTES, bytes - position)), position);
         if ((position + CHUNK_BYTES) % SYNC_BYTES == 0) {
           file.sync();
         }

@@ -11,9 +11,13 @@ import sys.storage.raft.node.disk.DiskFile;
 /** A snapshot that is being received into a temporary file. */
 final class IncomingSnapshot implements Closeable {
 
+  /** Bytes written between fsyncs. One fsync of gigabytes would stall all users of the disk. */
+  private static final long SYNC_BYTES = 2 << 20;
+
   private final SnapshotMetadata metadata;
   private final DiskFile file;
   private long nextOffset;
+  private long synced;
 
   private IncomingSnapshot(SnapshotMetadata metadata, DiskFile file) {
     this.metadata = metadata;
@@ -34,10 +38,14 @@ final class IncomingSnapshot implements Closeable {
   void append(byte[] data) throws IOException {
     file.write(ByteBuffer.wrap(data), nextOffset);
     nextOffset += data.length;
+    if (nextOffset - synced >= SYNC_BYTES) {
+      sync();
+    }
   }
 
   void sync() throws IOException {
     file.sync();
+    synced = nextOffset;
   }
 
   @Override

@@ -246,8 +246,13 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
    * Any thread may call this.
    */
   public synchronized void keepNewest() throws IOException {
-    while (files.size() > 1) {
-      disk.delete(files.pollFirstEntry().getValue());
+    keep(1);
+  }
+
+  /** A crash may bring a part of an older file back. A start reads only the newest file. */
+  private void keep(int count) throws IOException {
+    while (files.size() > count) {
+      disk.discard(files.pollFirstEntry().getValue(), /* durably= */ false);
     }
   }
 
@@ -349,9 +354,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
     newest = metadata;
     published++;
     damage = Optional.empty();
-    while (files.size() > KEPT) {
-      disk.delete(files.pollFirstEntry().getValue());
-    }
+    keep(KEPT);
     return metadata;
   }
 

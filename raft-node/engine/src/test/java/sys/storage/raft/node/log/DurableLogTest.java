@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.disk.MemoryDisk;
@@ -391,5 +392,27 @@ final class DurableLogTest {
   @Test
   void theFirstStartHasNoHardState() throws IOException {
     assertThat(LogDriver.create(disk).hardState()).isEqualTo(HardState.INITIAL);
+  }
+
+  @Test
+  void smallFramesAreReadTogether() throws IOException {
+    DurableLog log = LogDriver.create(disk);
+    for (int i = 1; i <= 100; i++) {
+      log.write(List.of(append(entries(i, 1, 1, 10))));
+    }
+    var reads = new AtomicInteger();
+    disk.setFault(
+        new MemoryDisk.Fault() {
+          @Override
+          public void before(MemoryDisk.Call call) {}
+
+          @Override
+          public void beforeReading(MemoryDisk.Call call) {
+            reads.incrementAndGet();
+          }
+        });
+
+    assertThat(readAll(log)).hasSize(100);
+    assertThat(reads).hasValueLessThan(10);
   }
 }
