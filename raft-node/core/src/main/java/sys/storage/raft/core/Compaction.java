@@ -11,8 +11,14 @@ import sys.storage.raft.core.log.SnapshotMetadata;
  */
 final class Compaction {
 
-  /** The largest factor by which the tail may grow for slow peers. */
+  /** The factor by which the tail may grow for slow peers. */
   private static final int PATIENCE = 4;
+
+  /**
+   * A slow peer may also lag by one entry per this many bytes of the snapshot. Large snapshots are
+   * far apart, and a peer that is receiving one must not need the next one too.
+   */
+  private static final int SNAPSHOT_BYTES_PER_ENTRY = 1 << 10;
 
   private final Node node;
   private final Applying applying;
@@ -48,9 +54,10 @@ final class Compaction {
     long trailing = node.options.trailingEntries();
     long needed =
         leader.map(leading -> leading.replication().slowestActiveMatch()).orElse(Long.MAX_VALUE);
+    long longestTail =
+        Math.max(PATIENCE * trailing, snapshot.sizeBytes() / SNAPSHOT_BYTES_PER_ENTRY);
     long upTo =
-        Math.max(
-            Math.min(snapshot.index() - trailing, needed), snapshot.index() - PATIENCE * trailing);
+        Math.max(Math.min(snapshot.index() - trailing, needed), snapshot.index() - longestTail);
     if (upTo >= node.log.firstIndex()) {
       node.log.compactTo(upTo);
       node.turn.compact(node.log.firstIndex() - 1);

@@ -9,6 +9,8 @@ import static sys.storage.raft.core.driver.CoreDriver.command;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.driver.CoreDriver;
 import sys.storage.raft.core.log.Entry;
@@ -70,5 +72,25 @@ class CompactionTest {
 
     assertThat(again.persist().orElseThrow().compactTo()).hasValue(4);
     assertThat(core.status().firstIndex()).isEqualTo(11);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 20001", "2000000000, 21"})
+  void aLargeSnapshotKeepsMoreEntriesForAPeerThatCatchesUp(long snapshotBytes, long firstIndex) {
+    Entry[] entries =
+        LongStream.rangeClosed(21, 100_000)
+            .mapToObj(index -> command(index, 1))
+            .toArray(Entry[]::new);
+    core.receive(core.append(B, 1, 20, 1, 100_000, entries));
+    core.sync();
+    core.lead(B);
+    core.receive(core.accepted(B, 100_001), core.accepted(C, 20));
+
+    core.step(
+        new Event.SnapshotSaved(
+            new SnapshotMetadata(
+                100_000, 1, 0, 1, 0, Configuration.of(List.of(A, B, C)), snapshotBytes)));
+
+    assertThat(core.status().firstIndex()).isEqualTo(firstIndex);
   }
 }
