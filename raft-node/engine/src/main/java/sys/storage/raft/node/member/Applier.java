@@ -45,6 +45,7 @@ final class Applier implements Work {
   private final PendingRequests pending;
   private final Mailbox mailbox;
   private final StateHashes hashes;
+  private final ReplayClock replay;
 
   private final LaneQueue<Task> waiting;
   private List<Task> taken = List.of();
@@ -81,6 +82,7 @@ final class Applier implements Work {
       PendingRequests pending,
       Mailbox mailbox,
       StateHashes hashes,
+      ReplayClock replay,
       long maxApplyBytes) {
     this.waiting = new LaneQueue<>(execution);
     this.state = state;
@@ -88,6 +90,7 @@ final class Applier implements Work {
     this.pending = pending;
     this.mailbox = mailbox;
     this.hashes = hashes;
+    this.replay = replay;
     // The core limits the bytes of entries that it has handed out but not yet seen applied.
     // Progress is reported by half of that limit, so that the core can always hand out more.
     this.mostUntoldBytes = Math.min(MOST_UNTOLD_BYTES, maxApplyBytes / 2);
@@ -232,10 +235,12 @@ final class Applier implements Work {
 
   /** Applies some of the first entries, answers their proposers, and returns their number. */
   private int apply(List<Entry> entries) {
+    replay.beginBatch();
     List<ApplyResult> results =
         mayWait
             ? state.apply(entries, MAX_REPLY_BYTES)
             : state.applyAtOnce(entries, MAX_REPLY_BYTES);
+    replay.endBatch();
     for (int i = 0; i < results.size(); i++) {
       untoldBytes += entries.get(i).size();
     }

@@ -40,7 +40,7 @@ final class DiskSpaceMonitor {
   private boolean full;
   private boolean unreadable;
   private boolean shortOfRoom;
-  private boolean logIsLong;
+  private double logRatio;
   private long unsavedBytes;
 
   DiskSpaceMonitor(String member, NodeStorage storage, Mailbox mailbox, CapacityCheck room) {
@@ -107,7 +107,10 @@ final class DiskSpaceMonitor {
     // A refused write triggers a snapshot, even if there is still space for smaller writes.
     shortOfRoom = usedUp || refused;
     unsavedBytes = use.unsavedBytes();
-    logIsLong = use.unsavedBytes() > use.shareBytes() || (usedUp && snapshotHelps);
+    logRatio =
+        usedUp && snapshotHelps
+            ? Double.POSITIVE_INFINITY
+            : (double) unsavedBytes / Math.max(1, use.unsavedLimitBytes());
   }
 
   /**
@@ -153,9 +156,9 @@ final class DiskSpaceMonitor {
     return shortOfRoom;
   }
 
-  /** Whether a snapshot is due because the log's growth takes up too much of the volume. */
-  boolean isLogLong() {
-    return logIsLong;
+  /** The unsaved log, relative to the size above which the volume needs a snapshot. */
+  double logRatio() {
+    return logRatio;
   }
 
   /** Bytes of the log that the newest snapshot does not hold. */

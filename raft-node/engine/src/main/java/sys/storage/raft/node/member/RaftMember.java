@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -121,9 +122,17 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
     mailbox = new Mailbox(loop, options.queuedRequests(), options.queuedMessages());
     requests = new RequestSubmitter(self.name(), pending, mailbox);
     admission = dependencies.admission();
+    var replay = new ReplayClock(lanes::nanos);
     applier =
         new Applier(
-            execution, state, storage, pending, mailbox, hashes, options.core().maxApplyBytes());
+            execution,
+            state,
+            storage,
+            pending,
+            mailbox,
+            hashes,
+            replay,
+            options.core().maxApplyBytes());
     logWriter = new LogWriter(disk, lanes, storage, mailbox, dependencies.listener());
     turns =
         new CoreLoop(
@@ -138,9 +147,23 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
     memoryQuota = MemoryLimit.fullAt(options.stateBytes());
     var volume = new DiskSpaceMonitor(self.name(), storage, mailbox, capacity);
     var memory = new MemoryMonitor(self.name(), state, capacity, options.stateBytes());
+    var policy =
+        new SnapshotPolicy(
+            options.snapshotLogBytes(), new SplittableRandom(self.incarnation().hashCode()));
     snapshots =
         new SnapshotScheduler(
-            snapshotLane, lanes, storage, state, volume, memory, mailbox, hashes, options);
+            snapshotLane,
+            lanes,
+            storage,
+            state,
+            volume,
+            memory,
+            mailbox,
+            hashes,
+            capacity,
+            replay,
+            policy,
+            options);
     memorySnapshots = new MemorySnapshots(clusterId, state, hashes);
   }
 
@@ -389,6 +412,10 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
   @Override
   public OpenSnapshotFile holdSnapshotInMemory() throws IOException {
     return memorySnapshots.hold();
+  }
+
+  public SnapshotStatus snapshotStatus() {
+    return snapshots.status();
   }
 
   SnapshotMetadata newestSnapshot() {

@@ -17,8 +17,8 @@ import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
- * Saves snapshots periodically, or earlier when the log has grown, the volume is low on space, or
- * the newest snapshot is damaged. Between snapshots, it monitors the free space.
+ * Saves snapshots on request, or when the {@link SnapshotPolicy} says so, the volume is low on
+ * space, or the newest snapshot is damaged. Between snapshots, it monitors the free space.
  */
 final class SnapshotScheduler implements Work {
 
@@ -48,6 +48,9 @@ final class SnapshotScheduler implements Work {
 
   private record Order(CompletableFuture<SnapshotMetadata> result, int mebibytesPerSecond) {}
 
+  /** A snapshot that has been started, and the measurement that preceded it. */
+  private record Started(StateMachine.Capture capture, SnapshotPolicy.Sample sample) {}
+
   private final Lane lane;
   private final Lanes clock;
   private final NodeStorage storage;
@@ -56,6 +59,9 @@ final class SnapshotScheduler implements Work {
   private final MemoryMonitor memory;
   private final Mailbox mailbox;
   private final StateHashes hashes;
+  private final CapacityCheck capacity;
+  private final ReplayClock replay;
+  private final SnapshotPolicy policy;
   private final MemberOptions options;
 
   /** Requests for a snapshot that has not been started yet. */
@@ -64,7 +70,8 @@ final class SnapshotScheduler implements Work {
   private boolean stopped;
 
   private List<Order> served = List.of();
-  private Optional<StateMachine.Capture> capture = Optional.empty();
+  private volatile Optional<Started> started = Optional.empty();
+  private volatile double dueRatio;
   private long lookedNanos;
   private long lookedBytes;
   private long intervalNanos = LOOK_INTERVAL_NANOS;
@@ -81,6 +88,9 @@ final class SnapshotScheduler implements Work {
       MemoryMonitor memory,
       Mailbox mailbox,
       StateHashes hashes,
+      CapacityCheck capacity,
+      ReplayClock replay,
+      SnapshotPolicy policy,
       MemberOptions options) {
     this.lane = lane;
     this.clock = clock;
@@ -90,6 +100,9 @@ final class SnapshotScheduler implements Work {
     this.memory = memory;
     this.mailbox = mailbox;
     this.hashes = hashes;
+    this.capacity = capacity;
+    this.replay = replay;
+    this.policy = policy;
     this.options = options;
     this.lookedNanos = clock.nanos();
     this.begunNanos = lookedNanos;
@@ -133,6 +146,12 @@ final class SnapshotScheduler implements Work {
     return order(TransferThrottle.UNLIMITED);
   }
 
+  /** Any thread may call this. */
+  SnapshotStatus status() {
+    return new SnapshotStatus(
+        dueRatio, started.isPresent(), storage.logBytesAfter(storage.newestSnapshot().index()));
+  }
+
   /** Stops starting new snapshots, and fails the requests that are still queued. */
   synchronized void stop() {
     stopped = true;
@@ -165,11 +184,32 @@ final class SnapshotScheduler implements Work {
     boolean quiet = written < LITTLE_BYTES && !failed && !volume.isShortOfRoom();
     intervalNanos = quiet ? IDLE_INTERVAL_NANOS : LOOK_INTERVAL_NANOS;
     lookedBytes = volume.unsavedBytes();
-    if ((isDue() || !served.isEmpty()) && improvesOnNewest()) {
+    SnapshotPolicy.Sample sample = sample();
+    double intervals = (double) (lookedNanos - begunNanos) / options.snapshotInterval().toNanos();
+    double ratio = policy.dueRatio(sample, intervals);
+    boolean improves = improvesOnNewest();
+    dueRatio = improves ? Math.min(1, ratio) : 0;
+    if (improves && (isDue(ratio > 1, intervals > 1) || !served.isEmpty())) {
       begunNanos = lookedNanos;
-      capture = Optional.of(state.capture());
+      started = Optional.of(new Started(state.capture(), sample));
     }
-    return capture.isPresent() || !served.isEmpty();
+    return started.isPresent() || !served.isEmpty();
+  }
+
+  private SnapshotPolicy.Sample sample() {
+    SnapshotMetadata newest = storage.newestSnapshot();
+    long applied = state.appliedIndex();
+    // During a replay, a snapshot would cover only the applied part of the log.
+    long logBytes =
+        Math.max(0, storage.logBytesAfter(newest.index()) - storage.logBytesAfter(applied));
+    return new SnapshotPolicy.Sample(
+        newest.index(),
+        newest.sizeBytes(),
+        applied,
+        state.memoryBytes(),
+        logBytes,
+        replay.nanos(),
+        volume.logRatio());
   }
 
   private boolean improvesOnNewest() {
@@ -181,20 +221,18 @@ final class SnapshotScheduler implements Work {
    * Whether to take a snapshot now. On a full volume, snapshots are retried repeatedly, because
    * only a snapshot shows how much space deletions have freed.
    */
-  private boolean isDue() {
-    long now = lookedNanos;
-    boolean time = now - begunNanos > options.snapshotInterval().toNanos();
-    boolean size = volume.isLogLong() || volume.unsavedBytes() > options.snapshotLogBytes();
-    boolean rested = now - endedNanos > Math.max(SHORTEST_REST_NANOS, endedNanos - begunNanos);
-    boolean needed = size || volume.isShortOfRoom() || storage.snapshotDamage().isPresent();
-    return time || (size && !failed) || (needed && rested);
+  private boolean isDue(boolean worthwhile, boolean intervalPassed) {
+    boolean rested =
+        lookedNanos - endedNanos > Math.max(SHORTEST_REST_NANOS, endedNanos - begunNanos);
+    boolean needed = worthwhile || volume.isShortOfRoom() || storage.snapshotDamage().isPresent();
+    return (worthwhile && !failed) || (needed && (rested || intervalPassed));
   }
 
   @Override
   public void carryOut() {
     try {
-      if (capture.isPresent()) {
-        save(capture.get());
+      if (started.isPresent()) {
+        save(started.get().capture, started.get().sample);
       }
       SnapshotMetadata newest = storage.newestSnapshot();
       served.forEach(order -> order.result.complete(newest));
@@ -209,12 +247,14 @@ final class SnapshotScheduler implements Work {
     served = List.of();
   }
 
-  private void save(StateMachine.Capture captured) throws IOException {
-    capture = Optional.empty();
+  private void save(StateMachine.Capture captured, SnapshotPolicy.Sample sample)
+      throws IOException {
     try (captured) {
       captured.hash().ifPresent(hashes::keepOfSnapshot);
-      SnapshotMetadata saved = storage.save(captured.metadata(), paced(captured));
+      SnapshotMetadata saved = storage.save(captured.metadata(), paced(captured, sample));
       failed = false;
+      policy.beginCycle(saved.index(), sample);
+      dueRatio = 0;
       mailbox.post(new Event.SnapshotSaved(saved));
       log.info(
           "snapshot at index {} saved: {} bytes in {} ms",
@@ -223,30 +263,41 @@ final class SnapshotScheduler implements Work {
           (clock.nanos() - begunNanos) / 1_000_000);
     } finally {
       endedNanos = clock.nanos();
+      started = Optional.empty();
     }
   }
 
-  /**
-   * Applies the requested rate limit, but only if the snapshot serves exactly one request and the
-   * volume has space to spare.
-   */
-  private SnapshotBodyWriter paced(SnapshotBodyWriter content) {
+  /** Limits the rate, unless several requests wait, or the member needs the snapshot. */
+  private SnapshotBodyWriter paced(StateMachine.Capture content, SnapshotPolicy.Sample sample) {
     int rate =
-        served.size() == 1 ? served.getFirst().mebibytesPerSecond : TransferThrottle.UNLIMITED;
-    if (rate == TransferThrottle.UNLIMITED || volume.isLogLong() || volume.isShortOfRoom()) {
+        switch (served.size()) {
+          case 0 -> sample.mebibytesPerSecond();
+          case 1 -> served.getFirst().mebibytesPerSecond;
+          default -> TransferThrottle.UNLIMITED;
+        };
+    if (rate == TransferThrottle.UNLIMITED
+        || volume.isShortOfRoom()
+        || storage.snapshotDamage().isPresent()) {
       return content;
     }
-    long logLimit = storage.logBytes() + MOST_PACED_LOG_BYTES;
+    // The room is measured again only after the snapshot, so writes must not use it up meanwhile.
+    double room =
+        Math.min(
+            capacity.left(CapacityCheck.Resource.MEMORY),
+            capacity.left(CapacityCheck.Resource.VOLUME));
+    long logLimit = Math.min(MOST_PACED_LOG_BYTES, (long) room / 4);
+    long index = content.metadata().index();
     return body ->
         content.writeTo(
             new DataOutputStream(
-                new ThrottledOutput(body, new TransferThrottle(rate), () -> isUrgent(logLimit))));
+                new ThrottledOutput(
+                    body, new TransferThrottle(rate), () -> isUrgent(index, logLimit))));
   }
 
-  private boolean isUrgent(long logLimit) {
+  private boolean isUrgent(long index, long logLimit) {
     return isAwaited()
         || clock.nanos() - begunNanos > LONGEST_PACED_NANOS
-        || storage.logBytes() > logLimit;
+        || storage.logBytesAfter(index) > logLimit;
   }
 
   /** Whether a shutdown or another request waits for the current snapshot to end. */

@@ -1,9 +1,12 @@
 package sys.storage.raft.node.member;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sys.storage.raft.core.CoreStatus;
+import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.disk.DiskTrouble;
 
 /**
@@ -16,6 +19,9 @@ public final class SnapshotScrubber {
 
   /** The average rate of reading. A larger snapshot is verified less often. */
   private static final long BYTES_PER_SECOND = 1 << 20;
+
+  /** The rate while a peer may need the snapshot, because that peer refuses a damaged file. */
+  private static final long NEEDED_BYTES_PER_SECOND = 64 << 20;
 
   private final RaftNode node;
   private long verifiedNanos = System.nanoTime();
@@ -31,7 +37,13 @@ public final class SnapshotScrubber {
 
   private boolean isDue(RaftMember member) {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - verifiedNanos);
-    return seconds >= member.newestSnapshot().sizeBytes() / BYTES_PER_SECOND;
+    return seconds >= intervalSeconds(member.newestSnapshot(), member.status().peers());
+  }
+
+  static long intervalSeconds(SnapshotMetadata snapshot, List<CoreStatus.PeerStatus> peers) {
+    boolean needed =
+        peers.stream().anyMatch(peer -> peer.active() && peer.matchIndex() < snapshot.index());
+    return snapshot.sizeBytes() / (needed ? NEEDED_BYTES_PER_SECOND : BYTES_PER_SECOND);
   }
 
   private void verify(RaftMember member) {

@@ -378,6 +378,11 @@ public final class NodeStorage implements Closeable {
     return log.bytes();
   }
 
+  /** See {@link DurableLog#bytesAfter}. */
+  public long logBytesAfter(long index) {
+    return log.bytesAfter(index);
+  }
+
   /**
    * Closes the log and the snapshots, but not the data directory. All writes, saves and reads must
    * have finished.

@@ -22,7 +22,7 @@ public record VolumeUse(
   private static final int SECTOR_BYTES = 512;
 
   private static final long MAX_SHARE_BYTES = 128L << 20;
-  private static final long MAX_LOG_BYTES = 1L << 30;
+  private static final long USUAL_LOG_BYTES = 1L << 30;
 
   /** Limits the segment size to 1/64 of the member's capacity, but to no less than 4 KiB. */
   static int segmentBytes(long capacityBytes, int largest) {
@@ -41,10 +41,18 @@ public record VolumeUse(
   /**
    * Returns 1/16 of the capacity, but at most 128 MiB. This much space is reserved for the writes
    * that are never refused (deletions, membership changes and elections), and has to last until a
-   * snapshot frees space. The log may also grow by this much before a snapshot is due.
+   * snapshot frees space.
    */
   public long shareBytes() {
     return Math.min(capacityBytes() / 16, MAX_SHARE_BYTES);
+  }
+
+  /**
+   * Returns the {@link #unsavedBytes} above which the volume needs a snapshot. The limit leaves
+   * room for the writes that arrive during that snapshot.
+   */
+  public long unsavedLimitBytes() {
+    return Math.max(shareBytes(), Math.min(capacityBytes() / 8, roomBytes() / 2));
   }
 
   /**
@@ -69,12 +77,13 @@ public record VolumeUse(
   }
 
   /**
-   * Returns the size limit for the log. The limit is at most a quarter of the capacity and at most
-   * 1 GiB, and is lower when the volume is short of space.
+   * Returns the size limit for the log. The limit is at most a quarter of the capacity, and is
+   * lower when the volume is short of space. It exceeds 1 GiB only for a large snapshot, so that a
+   * peer that has received the previous snapshot can continue from the log.
    */
   public long logLimitBytes() {
-    return Math.min(
-        Math.min(capacityBytes() / 4, MAX_LOG_BYTES), logBytes - Math.max(0, missingBytes()));
+    long useful = Math.max(USUAL_LOG_BYTES, newestSnapshotBytes / 3 * 2);
+    return Math.min(Math.min(capacityBytes() / 4, useful), logBytes - Math.max(0, missingBytes()));
   }
 
   private long missingBytes() {

@@ -58,6 +58,7 @@ class ApplierTest {
             public void end() {}
           };
       var hashes = new StateHashes();
+      var replay = new ReplayClock(() -> state.appliedIndex() * 1_000_000_000);
       var applier =
           new Applier(
               neverBegun,
@@ -66,6 +67,7 @@ class ApplierTest {
               new PendingRequests(),
               new Mailbox(neverBegun, 1, 1),
               hashes,
+              replay,
               1 << 20);
       Lists.partition(log.subList(APPLIED, log.size()), 3)
           .forEach(batch -> applier.submit(new Effects.ToApply.Entries(batch)));
@@ -79,6 +81,7 @@ class ApplierTest {
       assertThat(applier.take()).isTrue();
       applier.carryOut();
       assertThat(state.revision()).isEqualTo(log.size());
+      assertThat(replay.nanos() / 1e9).as("seconds, at one per entry").isBetween(5.99, 6.0);
       assertThat(applier.isShort()).isTrue();
       assertThat(hashes.latest())
           .extracting(StateHash::appliedIndex)

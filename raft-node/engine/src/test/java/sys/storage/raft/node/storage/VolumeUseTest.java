@@ -49,4 +49,15 @@ class VolumeUseTest {
     assertThat(use(1024, 32, 0, 440).roomBytes()).isPositive();
     assertThat(use(1024, 32, 0, 470).roomBytes()).isNegative();
   }
+
+  @ParameterizedTest
+  @CsvSource({"81920, 10240", "5120, 248", "4500, 128"})
+  void theLogMayGrowWhileTheVolumeHasRoom(long capacity, long limit) {
+    assertThat(use(capacity, 200, 200, 2048).unsavedLimitBytes()).isEqualTo(limit * MIB);
+  }
+
+  @Test
+  void theLogOfALargeStoreMayReachBackToThePreviousSnapshot() {
+    assertThat(use(81920, 3000, 0, 6000).logLimitBytes()).isEqualTo(3000 * MIB);
+  }
 }

@@ -1,0 +1,63 @@
+package sys.storage.raft.node.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static sys.storage.harness.patience.Eventually.await;
+import static sys.storage.raft.node.testing.TestCluster.PATIENCE;
+import static sys.storage.raft.node.testing.TestCluster.ok;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.client.Member;
+import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.node.TestNode;
+import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.member.RaftMember;
+import sys.storage.raft.node.snapshot.TransferThrottle;
+import sys.storage.raft.node.testing.DiskNodes;
+import sys.storage.raft.node.testing.Http;
+import sys.storage.raft.node.testing.TestCluster;
+
+class LargeStoreSnapshotTest {
+  private static final String VALUE = "v".repeat(512 << 10);
+
+  @Test
+  void aLargeStoreSavesAfterEnoughWritesAndNotAfterTheInterval(@TempDir Path directory)
+      throws Exception {
+    MemberOptions usual = TestNode.options();
+    var options =
+        new MemberOptions(
+            usual.core(),
+            usual.storage(),
+            usual.state(),
+            Duration.ofMillis(100),
+            usual.snapshotLogBytes(),
+            usual.stateBytes(),
+            usual.queuedRequests(),
+            usual.queuedMessages(),
+            usual.stateComparisonInterval());
+    try (TestNode node = TestNode.start("n0", directory, options, new TestNode.Addresses())) {
+      ok(
+          node.admin()
+              .bootstrap(new AdminRequest.Bootstrap(TestCluster.ID, 1, Member.of(node.id()))));
+      RaftMember member = node.process().node().member().orElseThrow();
+      put(node, 70);
+      long saved = member.takeSnapshot(TransferThrottle.UNLIMITED).get().index();
+
+      put(node, 10);
+      await().atMost(PATIENCE).until(() -> member.snapshotStatus().dueRatio() > 0.1);
+      assertThat(member.snapshotStatus().dueRatio()).isLessThan(0.5);
+      assertThat(member.snapshotStatus().unsavedLogBytes()).isGreaterThan(10L * VALUE.length());
+
+      put(node, 70);
+      await().atMost(PATIENCE).until(() -> member.status().snapshotIndex() > saved);
+    }
+  }
+
+  private static void put(TestNode node, int keys) throws Exception {
+    for (int i = 0; i < keys; i++) {
+      assertThat(Http.put(DiskNodes.key(node, "k" + i), VALUE).statusCode()).isEqualTo(200);
+    }
+  }
+}
