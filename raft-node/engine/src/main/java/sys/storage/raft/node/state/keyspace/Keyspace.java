@@ -328,7 +328,11 @@ public final class Keyspace implements AutoCloseable {
     return new Slice(items, Optional.empty());
   }
 
-  /** Counts the keys of a range as of a revision, without visiting them all. */
+  /**
+   * Counts the keys of a range as of a revision, without visiting them all.
+   *
+   * @param at the history must hold all changes after this revision
+   */
   public long count(KeyRange range, long at) {
     return range.isEmpty() ? 0 : records.count(range) - countHistory.growthAfter(at, range);
   }

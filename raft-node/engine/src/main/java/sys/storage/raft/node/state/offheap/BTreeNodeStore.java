@@ -15,7 +15,7 @@ import org.mapdb.Store;
  * space only for a record of the same size, and never release memory.
  *
  * <p>This class is not a {@code StoreBinary}. With such a store, a lookup in MapDB 3.1.0 descends
- * to the left neighbour of the right child, and so reads about twice as many nodes.
+ * to the left neighbour of the correct child, and so reads about twice as many nodes.
  */
 @NullUnmarked // MapDB's API is not null-marked.
 final class BTreeNodeStore implements Store {
