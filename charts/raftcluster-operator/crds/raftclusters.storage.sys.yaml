@@ -566,8 +566,8 @@ spec:
                 - name
                 x-kubernetes-list-type: map
                 x-kubernetes-validations:
-                - message: "env must not set RAFT_NAME, RAFT_PLACE, RAFT_BIND_ADDRESS, RAFT_DATA_DIR, RAFT_PEER_HOST, RAFT_CLIENT_PORT, RAFT_ETCD_PORT, RAFT_PEER_PORT, RAFT_ADMIN_PORT, RAFT_ADMIN_SECRETS, RAFT_TLS_DIR, RAFT_ELECTION_TIMEOUT_MILLIS, RAFT_SNAPSHOT_INTERVAL, RAFT_SAFETY_MODE, RAFT_READ_REPLICA: the operator sets them"
-                  rule: "self.all(e, !(e.name in 'RAFT_NAME, RAFT_PLACE, RAFT_BIND_ADDRESS, RAFT_DATA_DIR, RAFT_PEER_HOST, RAFT_CLIENT_PORT, RAFT_ETCD_PORT, RAFT_PEER_PORT, RAFT_ADMIN_PORT, RAFT_ADMIN_SECRETS, RAFT_TLS_DIR, RAFT_ELECTION_TIMEOUT_MILLIS, RAFT_SNAPSHOT_INTERVAL, RAFT_SAFETY_MODE, RAFT_READ_REPLICA'.split(', ')))"
+                - message: "env must not set RAFT_NAME, RAFT_PLACE, RAFT_BIND_ADDRESS, RAFT_DATA_DIR, RAFT_PEER_HOST, RAFT_CLIENT_PORT, RAFT_ETCD_PORT, RAFT_PEER_PORT, RAFT_ADMIN_PORT, RAFT_ADMIN_SECRETS, RAFT_TLS_DIR, RAFT_ELECTION_TIMEOUT_MILLIS, RAFT_SNAPSHOT_INTERVAL, RAFT_HISTORY_RETENTION, RAFT_SAFETY_MODE, RAFT_READ_REPLICA: the operator sets them"
+                  rule: "self.all(e, !(e.name in 'RAFT_NAME, RAFT_PLACE, RAFT_BIND_ADDRESS, RAFT_DATA_DIR, RAFT_PEER_HOST, RAFT_CLIENT_PORT, RAFT_ETCD_PORT, RAFT_PEER_PORT, RAFT_ADMIN_PORT, RAFT_ADMIN_SECRETS, RAFT_TLS_DIR, RAFT_ELECTION_TIMEOUT_MILLIS, RAFT_SNAPSHOT_INTERVAL, RAFT_HISTORY_RETENTION, RAFT_SAFETY_MODE, RAFT_READ_REPLICA'.split(', ')))"
                 - message: "RAFT_LOG_LEVEL in env is not one of error, warn, info, debug"
                   rule: "self.all(e, e.name != 'RAFT_LOG_LEVEL' || !has(e.value) || e.value in 'error, warn, info, debug'.split(', '))"
                 - message: "RAFT_LOG_FORMAT in env is not one of text, json"
@@ -587,6 +587,13 @@ spec:
                     - messageExpression: "'afterSeconds %d is outside 1..604800'.format([self])"
                       rule: self >= 1 && self <= 604800
                 type: object
+              historyRetention:
+                description: "How long the members keep past revisions for reads and watches, within a quarter of their memory for data. If unset, 10m. A change restarts the members one by one"
+                maxLength: 16
+                type: string
+                x-kubernetes-validations:
+                - messageExpression: "'historyRetention ' + self + ' is not a number with one of the units s, m, h in 0s..24h, for example 10m'"
+                  rule: "self.matches('^[0-9]{1,5}(s|m|h)$') && duration(self) <= duration('24h')"
               image:
                 description: "Container image of the members, for example local/raft-node:latest"
                 maxLength: 512

@@ -235,19 +235,37 @@ public record RaftClusterSpec(
             "Lets the operator replace a member whose volume or Kubernetes node is lost, and move"
                 + " voters out of a node or zone that holds a majority. Off if unset")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = HealingSpec.class)
-        HealingSpec healing) {
+        HealingSpec healing,
+    @JsonPropertyDescription(
+            "How long the members keep past revisions for reads and watches, within a quarter of"
+                + " their memory for data. If unset, 10m. A change restarts the members one by one")
+        @Size(max = 16)
+        @ValidationRule(
+            value =
+                "self.matches('^[0-9]{1,5}(s|m|h)$') && duration(self) <= duration('"
+                    + RaftClusterSpec.LONGEST_HISTORY_RETENTION
+                    + "')",
+            messageExpression =
+                "'historyRetention ' + self + ' is not a number with one of the units s, m, h"
+                    + " in 0s.."
+                    + RaftClusterSpec.LONGEST_HISTORY_RETENTION
+                    + ", for example 10m'")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        String historyRetention) {
 
   /** Variables of a node's container that only the operator sets. */
   public static final String RESERVED_NAMES =
       "RAFT_NAME, RAFT_PLACE, RAFT_BIND_ADDRESS, RAFT_DATA_DIR, RAFT_PEER_HOST, RAFT_CLIENT_PORT,"
           + " RAFT_ETCD_PORT, RAFT_PEER_PORT, RAFT_ADMIN_PORT, RAFT_ADMIN_SECRETS,"
           + " RAFT_TLS_DIR, RAFT_ELECTION_TIMEOUT_MILLIS, RAFT_SNAPSHOT_INTERVAL,"
-          + " RAFT_SAFETY_MODE, RAFT_READ_REPLICA";
+          + " RAFT_HISTORY_RETENTION, RAFT_SAFETY_MODE, RAFT_READ_REPLICA";
 
   private static final String SHORTEST_SNAPSHOT_INTERVAL =
       SettingLimits.SHORTEST_SNAPSHOT_INTERVAL_MILLIS + "ms";
   private static final String LONGEST_SNAPSHOT_INTERVAL =
       SettingLimits.LONGEST_SNAPSHOT_INTERVAL_HOURS + "h";
+  private static final String LONGEST_HISTORY_RETENTION =
+      SettingLimits.LONGEST_HISTORY_RETENTION_HOURS + "h";
 
   public RaftClusterSpec {
     image = image == null ? "" : image;
@@ -275,6 +293,7 @@ public record RaftClusterSpec(
     restoreFrom = restoreFrom == null ? RestoreSpec.NONE : restoreFrom;
     replicaOf = replicaOf == null ? ReplicaOfSpec.NONE : replicaOf;
     healing = healing == null ? HealingSpec.NONE : healing;
+    historyRetention = historyRetention == null ? "" : historyRetention;
   }
 
   /** A specification without TLS, backups, read replicas, a primary and healing. */
@@ -333,7 +352,8 @@ public record RaftClusterSpec(
         RestoreSpec.NONE,
         0,
         ReplicaOfSpec.NONE,
-        HealingSpec.NONE);
+        HealingSpec.NONE,
+        "");
   }
 
   /** The same order in every process: what is built from it is compared as text. */

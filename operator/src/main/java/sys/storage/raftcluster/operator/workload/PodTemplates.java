@@ -195,6 +195,10 @@ final class PodTemplates {
     environment.add(
         value("RAFT_ELECTION_TIMEOUT_MILLIS", Integer.toString(spec.electionTimeoutMs())));
     environment.add(value("RAFT_SNAPSHOT_INTERVAL", spec.snapshotInterval()));
+    // The field has no default, because a new variable would restart the members of every cluster.
+    if (!spec.historyRetention().isEmpty()) {
+      environment.add(value("RAFT_HISTORY_RETENTION", spec.historyRetention()));
+    }
     environment.add(
         value("RAFT_ADMIN_SECRETS", ADMIN_DIRECTORY + "/" + AdminSecretContents.ACCEPTED));
     environment.add(value("RAFT_SAFETY_MODE", spec.safetyMode().text()));

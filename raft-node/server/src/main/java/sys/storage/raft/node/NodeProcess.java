@@ -65,6 +65,8 @@ import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standbylink.StandbyLink;
 import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
+import sys.storage.raft.node.state.settings.MemoryLimit;
 import sys.storage.raft.node.store.Store;
 import sys.storage.raft.node.telemetry.MemoryMetrics;
 import sys.storage.raft.node.telemetry.NodeMetrics;
@@ -193,9 +195,14 @@ public final class NodeProcess implements AutoCloseable {
     var node = new RaftNode(directory, options);
     var addresses = new AdvertisingPeerAddresses(hosts, node, settings.advertisedUrls());
     var standbyFiles = new StandbyFiles(directory.root());
+    Duration retention =
+        settings.historyRetention.orElse(HistoryRetention.defaultTime(options.state()));
     var state =
         new KeyValueState(
-            options.state(), standbyFiles, HistoryPins.Limits.of(options.stateBytes()));
+            options.state(),
+            standbyFiles,
+            HistoryPins.Limits.of(options.stateBytes()),
+            MemoryLimit.retention(retention, options.stateBytes()));
     var metrics = new NodeMetrics(node, state, options.safetyMode());
     MemoryAccount account = MemoryAccount.ofThisProcess(directory.root());
     MemoryMetrics.register(metrics.registry(), account);

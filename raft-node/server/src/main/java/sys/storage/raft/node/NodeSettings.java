@@ -25,6 +25,8 @@ final class NodeSettings {
       Duration.ofMillis(SettingLimits.SHORTEST_SNAPSHOT_INTERVAL_MILLIS);
   private static final Duration LONGEST_SNAPSHOT_INTERVAL =
       Duration.ofHours(SettingLimits.LONGEST_SNAPSHOT_INTERVAL_HOURS);
+  private static final Duration LONGEST_HISTORY_RETENTION =
+      Duration.ofHours(SettingLimits.LONGEST_HISTORY_RETENTION_HOURS);
 
   /**
    * The valid values of {@code --place}. The value appears in HTTP headers and in messages, so it
@@ -199,9 +201,20 @@ final class NodeSettings {
       paramLabel = "COUNT",
       defaultValue = "${env:RAFT_HISTORY_REVISIONS:-100000}",
       description =
-          "Number of revisions kept for watches and historical reads. The leader's value applies"
+          "Number of revisions kept regardless of their age, within 16 MiB. The leader's value applies"
               + " to all members. RAFT_HISTORY_REVISIONS; default 100000.")
   long historyRevisions = 100_000;
+
+  @Option(
+      names = "--history-retention",
+      paramLabel = "DURATION",
+      defaultValue = "${env:RAFT_HISTORY_RETENTION}",
+      converter = Spellings.OfDuration.class,
+      description =
+          "How long this member keeps revisions for watches and historical reads, within a quarter"
+              + " of its memory for data. RAFT_HISTORY_RETENTION; default 10m, or 0s if"
+              + " --history-revisions is below its default.")
+  Optional<Duration> historyRetention = Optional.empty();
 
   @Option(
       names = "--connections-per-client",
@@ -334,6 +347,11 @@ final class NodeSettings {
         historyRevisions >= 0 && historyRevisions <= SettingLimits.MOST_HISTORY_REVISIONS,
         "--history-revisions %d is outside 0..%d"
             .formatted(historyRevisions, SettingLimits.MOST_HISTORY_REVISIONS));
+    Duration retention = historyRetention.orElse(Duration.ZERO);
+    require(
+        !retention.isNegative() && retention.compareTo(LONGEST_HISTORY_RETENTION) <= 0,
+        "--history-retention of %s is outside 0s..%dh"
+            .formatted(retention, SettingLimits.LONGEST_HISTORY_RETENTION_HOURS));
     require(
         connectionsPerClient == 0 || connectionsPerClient >= FEWEST_CONNECTIONS_PER_CLIENT,
         "--connections-per-client %d must be 0 or at least %d"

@@ -76,7 +76,8 @@ public final class Specs {
         spec.restoreFrom(),
         readReplicas,
         replicaOf,
-        healing);
+        healing,
+        spec.historyRetention());
   }
 
   /** In safe mode, without limits on the pace. */

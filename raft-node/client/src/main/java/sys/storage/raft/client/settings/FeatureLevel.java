@@ -45,6 +45,9 @@ public enum FeatureLevel {
 
   /** The etcd API hashes only the keys, at any revision that can be read. */
   HASHES_BY_REVISION(11),
+
+  /** Members retain history beyond the replicated limits, and a client may compact it. */
+  RETAINED_HISTORY(11),
   /** Members that have an admin secret prove it on the peer port. */
   PEER_SECRET(11),
   /** Every leader takes lease grants and queries on its peer port. */

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
@@ -35,7 +36,7 @@ import sys.storage.raft.node.state.format.SnapshotBody;
 import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
-import sys.storage.raft.node.state.keyspace.HistoryCompactor;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.keyspace.Leases;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -61,6 +62,9 @@ import sys.storage.raft.node.state.standby.StandbyStorage;
  * <p>An event loop may call only the methods that never block; see {@link StateLock}.
  */
 public final class KeyValueState implements StateMachine, ReadableState, AutoCloseable {
+
+  /** The caller of {@link #reclaimMemory} has other duties, so one call frees only this much. */
+  private static final int RECLAIMED_SLICES = 2048;
 
   private final StateLock lock = new StateLock();
   private final LongReads longReads = new LongReads();
@@ -88,6 +92,8 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
       long keysHash,
       int featureLevel,
       long memoryBytes,
+      long historyBytes,
+      OptionalLong oldestNanos,
       boolean hasSurplus,
       int leaseCount,
       Leases leases,
@@ -102,14 +108,18 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
 
   /** Creates an empty state, for a process without a memory limit. */
   public KeyValueState(HistoryLimits options, StandbyStorage storage) {
-    this(options, storage, HistoryPins.Limits.DEFAULTS);
+    this(options, storage, HistoryPins.Limits.DEFAULTS, HistoryRetention.NONE);
   }
 
   /** Creates an empty state. */
-  public KeyValueState(HistoryLimits options, StandbyStorage storage, HistoryPins.Limits pinned) {
+  public KeyValueState(
+      HistoryLimits options,
+      StandbyStorage storage,
+      HistoryPins.Limits pinned,
+      HistoryRetention retention) {
     this.pins = new HistoryPins(pinned);
     this.subscriptions = new ChangeSubscriptions(pins);
-    this.data = new StoredData(options);
+    this.data = new StoredData(options, retention);
     this.executor = new EntryExecutor(data, storage);
     this.keyspace = data.keyspace();
     publish();
@@ -172,7 +182,7 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   private void publish() {
     keyspace = data.keyspace();
     keyspace.compactor().keepFor(pins);
-    long surplusBytes = keyspace.compactor().surplusBytes();
+
     summary =
         new Summary(
             applied.index(),
@@ -183,8 +193,10 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
             keyspace.hash(),
             keyspace.keysHash(),
             data.sessions().level(),
-            keyspace.memoryBytes() - surplusBytes,
-            surplusBytes > 0,
+            keyspace.memoryBytes() - keyspace.compactor().dispensableBytes(),
+            keyspace.history().memoryBytes(),
+            keyspace.compactor().retained().oldestNanos(),
+            keyspace.compactor().surplusBytes() > 0,
             keyspace.leases().count(),
             keyspace.leases(),
             keyspace.rights(),
@@ -225,34 +237,43 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
    */
   @Override
   public StateCapture capture() {
+    return capture(Long.MAX_VALUE);
+  }
+
+  @Override
+  public StateCapture capture(long roomBytes) {
     return captureWith(
-        compactor -> {
-          compactor.pin();
+        roomBytes,
+        first -> {
+          keyspace.compactor().pin(first);
           return Optional.empty();
         });
   }
 
   @Override
   public StateCapture captureForClient() {
-    return captureWith(compactor -> Optional.of(pins.add(compactor.firstWatched())));
+    return captureWith(0, first -> Optional.of(pins.add(first)));
   }
 
   private StateCapture captureWith(
-      Function<HistoryCompactor, Optional<HistoryPins.Pin>> keepHistory) {
+      long roomBytes, LongFunction<Optional<HistoryPins.Pin>> keepHistory) {
     lock.lockWrite();
     try {
       var bytes = new ByteArrayOutputStream();
       data.sessions().write(new DataOutputStream(bytes));
+      // A standby has its own secret, even while its primary is at a lower level.
+      int secretLevel = secret().exists() ? FeatureLevel.CLUSTER_SECRET.number() : 0;
+      int version = SnapshotBody.version(Math.max(secretLevel, featureLevel()));
+      long firstChanged = SnapshotBody.firstChanged(version, keyspace, roomBytes);
       return new StateCapture(
           this,
           keyspace,
           applied,
           bytes.toByteArray(),
-          // A standby has its own secret, even while its primary is at a lower level.
-          SnapshotBody.version(
-              secret().exists() ? FeatureLevel.CLUSTER_SECRET.number() : featureLevel()),
+          version,
+          firstChanged,
           executor,
-          keepHistory.apply(keyspace.compactor()));
+          keepHistory.apply(firstChanged));
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     } finally {
@@ -361,6 +382,19 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   }
 
   @Override
+  public Duration oldestRevisionAge() {
+    OptionalLong written = summary.oldestNanos();
+    return written.isPresent()
+        ? Duration.ofNanos(System.nanoTime() - written.getAsLong())
+        : Duration.ZERO;
+  }
+
+  @Override
+  public long historyBytes() {
+    return summary.historyBytes();
+  }
+
+  @Override
   public long size() {
     return summary.size();
   }
@@ -378,7 +412,8 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   @Override
   public void reclaimMemory() {
     boolean more = summary.hasSurplus();
-    while (more) {
+    for (int slice = 0; more && slice < RECLAIMED_SLICES; slice++) {
+      lock.yieldToWaiters();
       lock.lockWrite();
       try {
         more = keyspace.compactor().discardSlice();

@@ -16,6 +16,7 @@ import sys.storage.raft.node.state.format.SnapshotBody;
 import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.history.RetainedHistory;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.lineage.Lineage;
@@ -45,7 +46,9 @@ public final class StateCapture implements StateMachine.Capture {
   private final SortedMap<Long, Long> leases;
   private final long revision;
   private final HistoryCompactor.Reach reach;
+  private final RetainedHistory.Saved retained;
   private final long firstChanged;
+  private final long historyStart;
   private final long historyEnd;
   private final StateHash hash;
   private final Lineage lineage;
@@ -62,6 +65,7 @@ public final class StateCapture implements StateMachine.Capture {
       SnapshotMetadata metadata,
       byte[] sessions,
       int version,
+      long firstChanged,
       EntryExecutor executor,
       Optional<HistoryPins.Pin> pin) {
     this.state = state;
@@ -73,7 +77,10 @@ public final class StateCapture implements StateMachine.Capture {
     this.leases = keyspace.leases().granted();
     this.revision = keyspace.revision();
     this.reach = keyspace.compactor().reach();
-    this.firstChanged = SnapshotBody.firstChanged(version, keyspace.compactor());
+    this.firstChanged = firstChanged;
+    boolean hasRetained = firstChanged < keyspace.compactor().firstRequired();
+    this.retained = keyspace.compactor().retained().save(hasRetained ? keyspace.dataBytes() : 0);
+    this.historyStart = keyspace.history().startOf(firstChanged);
     this.historyEnd = keyspace.history().end();
     this.hash = new StateHash(keyspace.hash(), metadata.index());
     this.lineage = executor.lineage();
@@ -108,10 +115,10 @@ public final class StateCapture implements StateMachine.Capture {
   public SnapshotCursor start() {
     return body -> {
       var out = new SnapshotBody.Writer(body, version);
-      out.start(revision, reach, firstChanged, sessions, lineage, secret);
+      out.start(revision, reach, retained, firstChanged, sessions, lineage, secret);
       out.accounts(accounts);
       out.leases(leases);
-      return Optional.of(historyFrom(read(() -> keyspace.history().startOf(firstChanged))));
+      return Optional.of(historyFrom(historyStart));
     };
   }
 
@@ -121,7 +128,12 @@ public final class StateCapture implements StateMachine.Capture {
     }
     return body -> {
       var out = new SnapshotBody.Writer(body, version);
-      History.Slice slice = read(() -> keyspace.history().slice(position, historyEnd));
+      History.Slice slice =
+          read(() -> keyspace.history().slice(position, historyEnd))
+              .orElseThrow(
+                  () ->
+                      new IOException(
+                          "new data needed the memory of the history while its snapshot was being written: try again"));
       for (HistoryRecord change : slice.changes()) {
         out.change(change);
       }

@@ -1,5 +1,6 @@
 package sys.storage.raft.node.state;
 
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
 
@@ -11,6 +12,8 @@ import java.util.function.BooleanSupplier;
  * free.
  */
 final class StateLock {
+
+  private static final long YIELD_NANOS = 200_000;
 
   private static volatile BooleanSupplier threadMayWait = () -> true;
 
@@ -49,6 +52,15 @@ final class StateLock {
 
   void unlockWrite() {
     lock.writeLock().unlock();
+  }
+
+  /**
+   * Pauses if other threads wait. The lock is not fair, so a loop that takes it would starve them.
+   */
+  void yieldToWaiters() {
+    if (lock.hasQueuedThreads()) {
+      LockSupport.parkNanos(YIELD_NANOS);
+    }
   }
 
   private boolean mayLock() {

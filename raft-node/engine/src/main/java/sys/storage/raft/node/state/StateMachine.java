@@ -47,6 +47,14 @@ public interface StateMachine {
   Capture capture();
 
   /**
+   * Like {@link #capture()}, but omits dispensable history that would enlarge the snapshot beyond a
+   * size.
+   */
+  default Capture capture(long roomBytes) {
+    return capture();
+  }
+
+  /**
    * Captures the current state for a reader that may be slow. The capture may be open beside
    * another one. Reading it fails once later writes need its memory.
    */

@@ -25,6 +25,7 @@ import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.standby.StandbyStorage;
 
 class MemorySnapshotsTest {
@@ -36,7 +37,8 @@ class MemorySnapshotsTest {
       new KeyValueState(
           new HistoryLimits(700, 1 << 20),
           StandbyStorage.inMemory(_ -> {}),
-          new HistoryPins.Limits(PINNED_BYTES, Long.MAX_VALUE));
+          new HistoryPins.Limits(PINNED_BYTES, Long.MAX_VALUE),
+          HistoryRetention.NONE);
   private final MemorySnapshots snapshots = new MemorySnapshots(CLUSTER, state, new StateHashes());
 
   @AfterEach

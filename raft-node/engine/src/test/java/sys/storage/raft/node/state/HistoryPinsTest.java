@@ -19,6 +19,7 @@ import sys.storage.raft.node.state.command.Operation;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.read.PinnedRevision;
 import sys.storage.raft.node.state.read.RangePage;
 import sys.storage.raft.node.state.read.RangeQuery;
@@ -35,7 +36,8 @@ class HistoryPinsTest {
       new KeyValueState(
           SHORT,
           StandbyStorage.inMemory(_ -> {}),
-          new HistoryPins.Limits(Long.MAX_VALUE, STATE_BYTES));
+          new HistoryPins.Limits(Long.MAX_VALUE, STATE_BYTES),
+          HistoryRetention.NONE);
 
   @AfterEach
   void close() {

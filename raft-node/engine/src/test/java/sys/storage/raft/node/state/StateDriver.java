@@ -21,9 +21,12 @@ import sys.storage.raft.node.state.command.Outcome;
 import sys.storage.raft.node.state.command.OutcomeCodec;
 import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.lineage.StandbyCodec;
 import sys.storage.raft.node.state.lineage.StandbyCommand;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
+import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /** Feeds a state machine as the apply thread does. */
 public final class StateDriver implements AutoCloseable {
@@ -32,6 +35,10 @@ public final class StateDriver implements AutoCloseable {
 
   public StateDriver(HistoryLimits options) {
     state = new KeyValueState(options);
+  }
+
+  StateDriver(HistoryLimits options, HistoryPins.Limits pinned, HistoryRetention retention) {
+    state = new KeyValueState(options, StandbyStorage.inMemory(_ -> {}), pinned, retention);
   }
 
   public static StateDriver keepingAll() {

@@ -34,6 +34,7 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 import sys.storage.raft.node.state.standby.StandbyStorage;
 
@@ -55,7 +56,8 @@ class WatchMultiplexerTest {
       new KeyValueState(
           HistoryLimits.DEFAULTS,
           StandbyStorage.inMemory(_ -> {}),
-          new HistoryPins.Limits(SURPLUS_BYTES, Long.MAX_VALUE));
+          new HistoryPins.Limits(SURPLUS_BYTES, Long.MAX_VALUE),
+          HistoryRetention.NONE);
   private final MemoryAccount account = TestAccounts.ordinary();
   private final LargeRevisions largeRevisions = new LargeRevisions(state, account, PIECE_BYTES);
   private final Answers answers = new Answers();

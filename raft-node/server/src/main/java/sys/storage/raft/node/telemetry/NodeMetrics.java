@@ -173,6 +173,11 @@ public final class NodeMetrics {
     gauge("raft.keys", "Number of keys", _ -> state.size());
     gauge("raft.leases", "Leases that were granted", _ -> state.leaseCount());
     gauge("raft.state.bytes", "Memory used by keys and values", m -> m.state().memoryBytes());
+    gauge("raft.history.bytes", "Memory used by the history", _ -> state.historyBytes());
+    gauge(
+        "raft.history.age.seconds",
+        "Age of the oldest revision that this member can read",
+        _ -> state.oldestRevisionAge().toSeconds());
     gauge("raft.full", "1 while the member rejects new data", m -> m.full().isPresent() ? 1 : 0);
     room("volume", RaftMember::volumeRoom);
     room("memory", RaftMember::memoryRoom);

@@ -7,6 +7,7 @@ import static sys.storage.harness.simulation.mutant.Changes.server;
 import java.util.List;
 import sys.storage.harness.mutation.Edit.CallGives;
 import sys.storage.harness.mutation.Edit.CallSkipped;
+import sys.storage.harness.mutation.Edit.CallsInstead;
 import sys.storage.harness.mutation.Mutant;
 
 /** Mutants of the state machine, in which an entry must have the same effect on every member. */
@@ -22,6 +23,13 @@ final class StateMutants {
                 + " missing there for ever.",
             killedBy("StatesAgree"),
             server("state.keyspace.Keyspace", new CallSkipped("goingOnBy", "setLimits"))),
+        mutant(
+            "a transaction reads the history that its member retains",
+            "A member with less memory refuses the transaction, and lacks its write.",
+            killedBy("StatesAgree"),
+            server(
+                "state.etcd.EtcdExecutor",
+                new CallsInstead("checkRange", "oldestForAll", "oldestRevision"))),
         mutant(
             "a cluster that is made of a backup goes on with the next revision",
             "The old one has given it out for other contents: watches go on from there, and are"

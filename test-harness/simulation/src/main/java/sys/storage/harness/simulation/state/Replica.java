@@ -14,6 +14,7 @@ import sys.storage.raft.node.state.KeyValueState;
 import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.standby.StandbyStorage;
 
 /** The state machine of one member, and the settings of its process. */
@@ -21,6 +22,7 @@ public final class Replica implements AutoCloseable {
 
   private final StandbyStorage storage;
   private final HistoryPins.Limits pinned;
+  private final HistoryRetention retention;
   private HistoryLimits settings;
   private KeyValueState state;
 
@@ -31,19 +33,29 @@ public final class Replica implements AutoCloseable {
 
   /** A process that begins without data, and whose storage outlives its restarts. */
   public Replica(HistoryLimits settings, StandbyStorage storage) {
-    this(settings, storage, HistoryPins.Limits.DEFAULTS);
+    this(settings, storage, HistoryPins.Limits.DEFAULTS, HistoryRetention.NONE);
   }
 
   /** A process that begins without data, and keeps a limited history for its watches. */
   public Replica(HistoryLimits settings, HistoryPins.Limits pinned) {
-    this(settings, StandbyStorage.inMemory(_ -> {}), pinned);
+    this(settings, StandbyStorage.inMemory(_ -> {}), pinned, HistoryRetention.NONE);
   }
 
-  private Replica(HistoryLimits settings, StandbyStorage storage, HistoryPins.Limits pinned) {
+  /** A process that begins without data, and retains history beyond the limits. */
+  Replica(HistoryLimits settings, HistoryRetention retention) {
+    this(settings, StandbyStorage.inMemory(_ -> {}), HistoryPins.Limits.DEFAULTS, retention);
+  }
+
+  private Replica(
+      HistoryLimits settings,
+      StandbyStorage storage,
+      HistoryPins.Limits pinned,
+      HistoryRetention retention) {
+    this.retention = retention;
     this.pinned = pinned;
     this.storage = storage;
     this.settings = settings;
-    this.state = new KeyValueState(settings, storage, pinned);
+    this.state = new KeyValueState(settings, storage, pinned, retention);
   }
 
   /** What a snapshot file holds. */
@@ -79,7 +91,7 @@ public final class Replica implements AutoCloseable {
   public void restore(Backup from, HistoryLimits changed) {
     state.close();
     settings = changed;
-    state = new KeyValueState(changed, storage, pinned);
+    state = new KeyValueState(changed, storage, pinned, retention);
     receive(from);
   }
 

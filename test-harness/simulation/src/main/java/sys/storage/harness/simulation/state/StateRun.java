@@ -1,5 +1,6 @@
 package sys.storage.harness.simulation.state;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import sys.storage.harness.simulation.invariant.Violation;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
@@ -32,6 +34,9 @@ public final class StateRun {
   private static final int MEMBERS = 3;
   private static final int ENTRIES_BEFORE = 20;
   private static final int ENTRIES = 250;
+
+  /** Each member retains this much more history than the one before it. */
+  private static final long RETAINED_BYTES = 4_000;
 
   private final long seed;
   private final Draws draws;
@@ -55,7 +60,9 @@ public final class StateRun {
    */
   public void run() {
     for (int member = 0; member < MEMBERS; member++) {
-      replicas.add(new Replica(settings()));
+      var retention =
+          new HistoryRetention(Duration.ofMinutes(1), member * RETAINED_BYTES, Long.MAX_VALUE);
+      replicas.add(new Replica(settings(), retention));
     }
     try {
       execute(

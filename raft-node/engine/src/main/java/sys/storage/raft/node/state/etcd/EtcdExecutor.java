@@ -295,8 +295,8 @@ public final class EtcdExecutor {
     if (revision > keyspace.revision()) {
       throw new EtcdFailure(Reason.FUTURE_REVISION);
     }
-    if (revision < keyspace.oldestForAll()
-        || (revision > 0 && revision == keyspace.oldestForAll())) {
+    long compacted = keyspace.compactor().compacted();
+    if (revision < compacted || (revision > 0 && revision == compacted)) {
       throw new EtcdFailure(Reason.COMPACTED);
     }
     keyspace.compactor().compact(revision);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.node.state.format.SnapshotBody;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.session.Retention;
 import sys.storage.raft.node.state.session.SessionTable;
@@ -18,14 +19,16 @@ import sys.storage.raft.node.state.settings.ReplicatedSettings;
 public final class StoredData implements AutoCloseable {
 
   private final HistoryLimits options;
+  private final HistoryRetention retention;
   private final DeduplicatingExecutor sessions =
       new DeduplicatingExecutor(new SessionTable(Retention.BY_LEVEL));
   private Keyspace keyspace;
   private long putsBeforeSnapshot;
 
-  public StoredData(HistoryLimits options) {
+  public StoredData(HistoryLimits options, HistoryRetention retention) {
+    this.retention = retention;
     this.options = options;
-    this.keyspace = new Keyspace(options);
+    this.keyspace = new Keyspace(options, retention);
   }
 
   /** The current keyspace. {@link #replace} and skipping revisions both create a new object. */
@@ -44,9 +47,11 @@ public final class StoredData implements AutoCloseable {
   /**
    * Executes a client's command.
    *
-   * @param clockMillis the current time on the clock that is used to expire client sessions
+   * @param clockMillis the current time on the clock that is used to expire client sessions and
+   *     history
    */
   byte[] execute(Entry entry, long clockMillis) {
+    keyspace.compactor().retained().setClock(clockMillis);
     return sessions.execute(entry.payload(), clockMillis, keyspace);
   }
 
@@ -72,7 +77,7 @@ public final class StoredData implements AutoCloseable {
     putsBeforeSnapshot = puts();
     keyspace.close(); // Closed first, so that only one keyspace is in memory at a time.
     SnapshotBody.Head head = SnapshotBody.readHead(body, options);
-    keyspace = SnapshotBody.readKeyspace(head, body);
+    keyspace = SnapshotBody.readKeyspace(head, body, retention);
     sessions.read(new DataInputStream(new ByteArrayInputStream(head.sessions())));
     return head;
   }

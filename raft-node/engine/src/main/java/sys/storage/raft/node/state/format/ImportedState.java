@@ -4,12 +4,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.snapshot.SnapshotBodyWriter;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.RetainedHistory;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.session.Retention;
@@ -50,7 +52,9 @@ public record ImportedState(
     var out = new SnapshotBody.Writer(body, SnapshotBody.version(level));
     out.start(
         revision,
-        new HistoryCompactor.Reach(revision, revision, HistoryLimits.DEFAULTS, true),
+        new HistoryCompactor.Reach(
+            revision, revision, HistoryLimits.DEFAULTS, true, OptionalLong.of(revision)),
+        RetainedHistory.Saved.from(revision),
         revision + 1,
         sessions.toByteArray(),
         Lineage.NONE,

@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.auth.Accounts;
@@ -16,6 +17,9 @@ import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryLinker;
 import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.history.HistoryRetention;
+import sys.storage.raft.node.state.history.RetainedHistory;
+import sys.storage.raft.node.state.history.RevisionTimes;
 import sys.storage.raft.node.state.keyspace.ContentHash;
 import sys.storage.raft.node.state.keyspace.HistoryCompactor;
 import sys.storage.raft.node.state.keyspace.KeyRecordStore;
@@ -40,7 +44,8 @@ import sys.storage.raft.node.state.standby.PartialPrimarySnapshot;
  * <p>Each older version lacks what the later ones add. Version 2 adds leases. Version 3 adds users.
  * Version 4 adds how much history is kept, and the changes of the oldest revision. Version 5 adds
  * the lineage and the partial snapshot of the primary. Version 6 adds the secret, and the lineage's
- * standbys.
+ * standbys. Version 7 ends the head with the revision of the last compaction by a client (8) and
+ * the {@link RetainedHistory.Saved}, and its changes may begin before the oldest revision.
  */
 public final class SnapshotBody {
 
@@ -53,6 +58,7 @@ public final class SnapshotBody {
 
   public static final int WITH_LINEAGE = 5;
   static final int WITH_SECRET = 6;
+  static final int WITH_RETENTION = 7;
 
   private static final int END = 0;
   private static final int CHANGE = 1;
@@ -71,6 +77,9 @@ public final class SnapshotBody {
 
   /** Returns the body version that all members can read at a feature level. */
   public static int version(int featureLevel) {
+    if (FeatureLevel.RETAINED_HISTORY.isActiveAt(featureLevel)) {
+      return WITH_RETENTION;
+    }
     if (FeatureLevel.CLUSTER_SECRET.isActiveAt(featureLevel)) {
       return WITH_SECRET;
     }
@@ -86,9 +95,20 @@ public final class SnapshotBody {
     return FeatureLevel.ETCD_API.isActiveAt(featureLevel) ? WITH_LEASES : WITHOUT_LEASES;
   }
 
-  /** The first revision whose changes a body holds. */
-  public static long firstChanged(int version, HistoryCompactor compactor) {
-    return version >= WITH_RULES ? compactor.firstWatched() : compactor.oldest() + 1;
+  /**
+   * Returns the first revision whose changes a body holds.
+   *
+   * @param roomBytes the size up to which retained history may enlarge the body
+   */
+  public static long firstChanged(int version, Keyspace keyspace, long roomBytes) {
+    HistoryCompactor compactor = keyspace.compactor();
+    if (version < WITH_RULES) {
+      return compactor.oldest() + 1;
+    }
+    long historyBytes = roomBytes - keyspace.dataBytes();
+    return keyspace
+        .history()
+        .firstWithin(historyBytes, compactor.firstWatched(), compactor.firstRequired());
   }
 
   /** Writes a body, part by part. */
@@ -109,6 +129,7 @@ public final class SnapshotBody {
     public void start(
         long revision,
         HistoryCompactor.Reach reach,
+        RetainedHistory.Saved retained,
         long firstChanged,
         byte[] sessions,
         Lineage lineage,
@@ -133,6 +154,12 @@ public final class SnapshotBody {
       }
       if (version >= WITH_SECRET) {
         lineage.standbys().writeTo(out);
+      }
+      if (version >= WITH_RETENTION) {
+        out.writeLong(reach.compacted().orElse(reach.oldestForAll()));
+        out.writeLong(retained.first());
+        out.writeLong(retained.dataBytes());
+        retained.times().writeTo(out);
       }
     }
 
@@ -207,6 +234,7 @@ public final class SnapshotBody {
       byte[] sessions,
       long firstChanged,
       HistoryCompactor.Reach reach,
+      RetainedHistory.Saved retained,
       Lineage lineage,
       ClusterSecret secret) {}
 
@@ -218,39 +246,43 @@ public final class SnapshotBody {
    */
   public static Head readHead(DataInputStream in, HistoryLimits options) throws IOException {
     int version = in.readInt();
-    if (version < WITHOUT_LEASES || version > WITH_SECRET) {
+    if (version < WITHOUT_LEASES || version > WITH_RETENTION) {
       throw new IOException(
           "the snapshot's body has version %d, but this program reads versions %d to %d"
-              .formatted(version, WITHOUT_LEASES, WITH_SECRET));
+              .formatted(version, WITHOUT_LEASES, WITH_RETENTION));
     }
     long revision = in.readLong();
     ClusterSecret secret = version >= WITH_SECRET ? ClusterSecret.readFrom(in) : ClusterSecret.NONE;
     long oldestRevision = in.readLong();
     byte[] sessions = readBytes(in, MAX_SESSION_BYTES);
     long firstChanged = version >= WITH_RULES ? in.readLong() : oldestRevision + 1;
-    HistoryCompactor.Reach reach =
-        version >= WITH_RULES
-            ? new HistoryCompactor.Reach(
-                oldestRevision,
-                in.readLong(),
-                new HistoryLimits(in.readLong(), in.readLong()),
-                true)
-            : HistoryCompactor.Reach.from(oldestRevision, options);
+    boolean agreed = version >= WITH_RULES;
+    long oldestForAll = agreed ? in.readLong() : oldestRevision;
+    HistoryLimits limits = agreed ? new HistoryLimits(in.readLong(), in.readLong()) : options;
     Lineage lineage = version >= WITH_LINEAGE ? Lineage.readFrom(in) : Lineage.NONE;
     KnownStandbys standbys =
         version >= WITH_SECRET ? KnownStandbys.readFrom(in) : KnownStandbys.NONE;
+    OptionalLong compacted =
+        version >= WITH_RETENTION ? OptionalLong.of(in.readLong()) : OptionalLong.empty();
+    RetainedHistory.Saved retained =
+        version >= WITH_RETENTION
+            ? new RetainedHistory.Saved(in.readLong(), in.readLong(), RevisionTimes.readFrom(in))
+            : RetainedHistory.Saved.from(oldestRevision);
+    var reach = new HistoryCompactor.Reach(oldestRevision, oldestForAll, limits, agreed, compacted);
     return new Head(
-        version, revision, sessions, firstChanged, reach, lineage.with(standbys), secret);
+        version, revision, sessions, firstChanged, reach, retained, lineage.with(standbys), secret);
   }
 
   /** Reads the parts that follow the head, up to the end of the keys. */
-  public static Keyspace readKeyspace(Head head, DataInputStream in) throws IOException {
-    var parts = new Parts(head.firstChanged, head.revision, head.version);
+  public static Keyspace readKeyspace(Head head, DataInputStream in, HistoryRetention retention)
+      throws IOException {
+    var parts = new Parts(head, retention.roomBeside(head.retained.dataBytes()));
     try {
       KeyRecordStore records = parts.read(in);
       var keyspace =
           new Keyspace(
               head.reach,
+              new RetainedHistory(parts.history, retention, head.retained),
               records,
               parts.history,
               parts.hash,
@@ -281,16 +313,20 @@ public final class SnapshotBody {
     private final History history;
     private final Leases leases = new Leases();
     private final long firstChanged;
+    private final long required;
+    private final long historyRoom;
     private final long revision;
     private final int version;
 
     private Accounts accounts = Accounts.NONE;
     private long size;
 
-    Parts(long firstChanged, long revision, int version) {
-      this.firstChanged = firstChanged;
-      this.revision = revision;
-      this.version = version;
+    Parts(Head head, long historyRoom) {
+      this.firstChanged = head.firstChanged;
+      this.required = head.reach.oldest();
+      this.historyRoom = historyRoom;
+      this.revision = head.revision;
+      this.version = head.version;
       history = new History(firstChanged - 1);
     }
 
@@ -342,6 +378,11 @@ public final class SnapshotBody {
         // The first revision has no changes, because a new cluster skipped to it. See
         // ReplicatedSettings.
         history.pass(firstChanged);
+      }
+      // The member that wrote the snapshot may have had more room for retained history.
+      while (history.forgotten() + 1 < Math.min(required, at)
+          && history.bytesFrom(firstChanged) > historyRoom) {
+        history.forgetOldest();
       }
       boolean deletion = in.readBoolean();
       Key key = Key.of(readBytes(in, Key.MAX_BYTES));

@@ -26,8 +26,10 @@ public final class History implements AutoCloseable {
   private final ByteRing ring = new ByteRing();
   private final RecentEvents recentEvents = new RecentEvents();
 
-  /** The position of the first change of each retained revision, as a circular array. */
-  private long[] positions = new long[1024];
+  private final ChangeSamples samples = new ChangeSamples();
+
+  /** The position of the first change of each revision after {@link #forgotten}, in order. */
+  private final ByteRing starts = new ByteRing();
 
   /** The changes up to and including this revision have been discarded. */
   private long forgotten;
@@ -59,7 +61,7 @@ public final class History implements AutoCloseable {
   }
 
   public long memoryBytes() {
-    return ring.memoryBytes();
+    return ring.memoryBytes() + starts.memoryBytes();
   }
 
   /** Returns the newest revision whose changes have been discarded. */
@@ -84,6 +86,7 @@ public final class History implements AutoCloseable {
               .formatted(change.revision(), newest));
     }
     rememberSpan(change.key());
+    samples.offer(change.key(), position);
     byte[] encoded = change.encode();
     ring.append(encoded, encoded.length);
     if (holds(change.previous())) {
@@ -130,15 +133,15 @@ public final class History implements AutoCloseable {
    * Skips revisions that have no changes in this history. All earlier changes must have been
    * discarded.
    *
-   * @param revision the last skipped revision, which becomes the only retained one
+   * @param revision the last skipped revision, which becomes the only held one
    */
   public void pass(long revision) {
     newest = revision;
     forgotten = revision - 1;
-    positions[slot(revision)] = ring.end();
+    rememberPosition(ring.end());
   }
 
-  /** Returns the revision that was given to {@link #pass}, while that revision is retained. */
+  /** Returns the revision that was given to {@link #pass}, while that revision is held. */
   public OptionalLong passed() {
     long oldest = forgotten + 1;
     return oldest <= newest && startOf(oldest) == startOf(oldest + 1)
@@ -146,7 +149,7 @@ public final class History implements AutoCloseable {
         : OptionalLong.empty();
   }
 
-  /** Whether the change at a position is still retained. False for {@link HistoryRecord#NONE}. */
+  /** Whether the change at a position is still held. False for {@link HistoryRecord#NONE}. */
   public boolean holds(long position) {
     return position >= ring.start();
   }
@@ -197,7 +200,7 @@ public final class History implements AutoCloseable {
     ring.overwrite(position + HistoryRecord.PREVIOUS_AT, Longs.toByteArray(previous));
   }
 
-  public long previousOf(long position) {
+  private long previousOf(long position) {
     return number(position + HistoryRecord.PREVIOUS_AT);
   }
 
@@ -207,10 +210,53 @@ public final class History implements AutoCloseable {
    * @param revision greater than {@link #forgotten}, and at most the newest revision plus one
    */
   public long startOf(long revision) {
-    return revision > newest ? ring.end() : positions[slot(revision)];
+    return revision > newest ? ring.end() : starts.number(slot(revision), Long.BYTES);
   }
 
-  /** Returns the size of the retained changes before a revision. */
+  /** Returns the memory that the revisions from the given one on take. */
+  public long bytesFrom(long revision) {
+    long held = Math.max(revision, forgotten + 1);
+    return ring.end() - startOf(held) + starts.end() - slot(held);
+  }
+
+  /**
+   * Returns the first revision in {@code from..to} from which on the history fits into a size, or
+   * {@code to} if there is none.
+   */
+  public long firstWithin(long bytes, long from, long to) {
+    // The steps grow, because the result is usually close to the start.
+    long first = from;
+    while (first < to && bytesFrom(first) > bytes) {
+      long step = 1;
+      while (first + 2 * step < to && bytesFrom(first + 2 * step) > bytes) {
+        step *= 2;
+      }
+      first += step;
+    }
+    return first;
+  }
+
+  /**
+   * Returns the position of a key's first change after a revision. The expected cost does not grow
+   * with the number of the key's changes.
+   *
+   * @param lastChange the position of the key's last change, which must be after that revision
+   * @param revision at least {@link #forgotten}
+   */
+  public long firstChangeAfter(Key key, long lastChange, long revision) {
+    long from = startOf(revision + 1);
+    if (previousOf(lastChange) < from) {
+      return lastChange;
+    }
+    long sampled = samples.firstFrom(key, from).orElse(lastChange);
+    long position = keyAt(sampled).equals(key) ? sampled : lastChange;
+    for (long earlier = previousOf(position); earlier >= from; earlier = previousOf(earlier)) {
+      position = earlier;
+    }
+    return position;
+  }
+
+  /** Returns the size of the held changes before a revision. */
   public long bytesBefore(long revision) {
     return startOf(revision) - ring.start();
   }
@@ -220,11 +266,13 @@ public final class History implements AutoCloseable {
     return ring.end();
   }
 
-  /** Discards the oldest retained revision. */
+  /** Discards the oldest held revision. */
   public void forgetOldest() {
     forgotten++;
     largeRevisions.remove(forgotten);
     ring.dropBefore(startOf(forgotten + 1));
+    starts.dropBefore(slot(forgotten + 1));
+    samples.dropBefore(ring.start());
   }
 
   /**
@@ -234,15 +282,21 @@ public final class History implements AutoCloseable {
    */
   public record Slice(List<HistoryRecord> changes, long next) {}
 
-  /** Reads the changes between two positions. Stops early at the size or count limit of a slice. */
-  public Slice slice(long from, long to) {
+  /**
+   * Reads the changes between two positions. Stops early at the size or count limit of a slice.
+   * Returns empty if the first change has been discarded.
+   */
+  public Optional<Slice> slice(long from, long to) {
+    if (!holds(from)) {
+      return Optional.empty();
+    }
     var changes = new ArrayList<HistoryRecord>();
     long position = from;
     while (position < to && position - from < SLICE_BYTES && changes.size() < SLICE_CHANGES) {
       changes.add(at(position));
       position = after(position);
     }
-    return new Slice(changes, position);
+    return Optional.of(new Slice(changes, position));
   }
 
   private int sizeAt(long position) {
@@ -254,22 +308,16 @@ public final class History implements AutoCloseable {
   }
 
   private void rememberPosition(long position) {
-    if (newest - forgotten > positions.length) {
-      long[] larger = new long[2 * positions.length];
-      for (long revision = forgotten + 1; revision < newest; revision++) {
-        larger[(int) (revision % larger.length)] = positions[slot(revision)];
-      }
-      positions = larger;
-    }
-    positions[slot(newest)] = position;
+    starts.append(Longs.toByteArray(position), Long.BYTES);
   }
 
-  private int slot(long revision) {
-    return (int) (revision % positions.length);
+  private long slot(long revision) {
+    return starts.end() - (newest + 1 - revision) * Long.BYTES;
   }
 
   @Override
   public void close() {
     ring.close();
+    starts.close();
   }
 }

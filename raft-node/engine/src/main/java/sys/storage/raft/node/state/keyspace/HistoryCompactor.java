@@ -1,41 +1,58 @@
 package sys.storage.raft.node.state.keyspace;
 
+import java.util.OptionalLong;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.node.state.StateCapture;
 import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.history.RetainedHistory;
 
 /**
  * Tracks how far back the state can be read and watched, and compacts the history. Not thread-safe.
  *
  * <p>From {@link FeatureLevel#REPLICATED_SETTINGS} on, the log sets the history limits, so that a
  * command sees the same history on all members. Below that level, each member uses its own setting.
+ *
+ * <p>From {@link FeatureLevel#RETAINED_HISTORY} on, a {@link RetainedHistory} precedes the
+ * revisions that the limits require. Still older changes are the surplus, which only running
+ * readers see.
  */
 public final class HistoryCompactor {
 
   /**
-   * How much history one call of {@link #compact} discards at most, besides twice the size of the
-   * newest revision. No write is therefore slow, and discarding outpaces writing.
+   * How much history one write discards at most, besides twice its own size. No write is therefore
+   * slow, and discarding outpaces writing.
    */
-  private static final int DISCARDED_BYTES = 128 << 10;
+  private static final int DISCARDED_BYTES = 1 << 10;
 
-  /** The most revisions that are kept only for pins, because each takes a few bytes of heap. */
+  /** How much history {@link #discardSlice} discards while writes wait. */
+  private static final int SLICE_BYTES = 32 << 10;
+
+  /** The most revisions that are kept only for pins. */
   private static final int SURPLUS_REVISIONS = 400_000;
 
   private static final long NOT_CAPTURED = Long.MAX_VALUE;
 
   private final History history;
   private final KeyRecordStore records;
+  private final RetainedHistory retained;
   private HistoryLimits limits;
   private boolean agreed;
-  private long oldest;
+  private long required;
+  private OptionalLong compacted;
   private long oldestForAll;
   private HistoryPins pins = new HistoryPins(HistoryPins.Limits.DEFAULTS);
 
   /** The first revision whose changes a {@link StateCapture} needs. */
   private long captured = NOT_CAPTURED;
+
+  /**
+   * The first revision that a capture writes. The changes before {@link #captured} give way to
+   * data.
+   */
+  private long capturedRetained = NOT_CAPTURED;
 
   /** The position in the history up to which the tombstones of deletions have been removed. */
   private long swept;
@@ -43,37 +60,65 @@ public final class HistoryCompactor {
   /**
    * The compaction state that a snapshot stores.
    *
-   * @param oldest the oldest revision that this member can read
+   * @param oldest the oldest revision that the limits keep on this member
    * @param oldestForAll the oldest revision that a command may refer to. Every member can read it,
    *     even a member that kept less history than the others before the log set the limits
    * @param limits the history limits
    * @param agreed whether the limits come from the log
+   * @param compacted the revision of the last compaction by a client; empty below {@link
+   *     FeatureLevel#RETAINED_HISTORY}
    */
-  public record Reach(long oldest, long oldestForAll, HistoryLimits limits, boolean agreed) {
+  public record Reach(
+      long oldest,
+      long oldestForAll,
+      HistoryLimits limits,
+      boolean agreed,
+      OptionalLong compacted) {
 
     /** Returns the compaction state of a member whose log has not set the history limits yet. */
     public static Reach from(long oldest, HistoryLimits limits) {
-      return new Reach(oldest, oldest, limits, false);
+      return new Reach(oldest, oldest, limits, false, OptionalLong.empty());
+    }
+
+    Reach skippedTo(long revision) {
+      return new Reach(
+          revision,
+          revision,
+          limits,
+          agreed,
+          compacted.isPresent() ? OptionalLong.of(revision) : compacted);
     }
   }
 
-  HistoryCompactor(History history, KeyRecordStore records, Reach reach) {
+  HistoryCompactor(History history, KeyRecordStore records, Reach reach, RetainedHistory retained) {
     this.history = history;
     this.swept = history.startOf(history.forgotten() + 1);
     this.records = records;
     this.limits = reach.limits();
     this.agreed = reach.agreed();
-    this.oldest = reach.oldest();
+    this.required = reach.oldest();
     this.oldestForAll = reach.oldestForAll();
+    this.compacted = reach.compacted();
+    this.retained = retained;
+    retained.giveUpBefore(history.forgotten(), required);
   }
 
   public Reach reach() {
-    return new Reach(oldest, oldestForAll, limits, agreed);
+    return new Reach(required, oldestForAll, limits, agreed, compacted);
+  }
+
+  public RetainedHistory retained() {
+    return retained;
   }
 
   /** The oldest revision that this member can read. */
   public long oldest() {
-    return oldest;
+    return Math.min(required, retained.first());
+  }
+
+  /** The revision up to which a client's compaction is refused. It is the same on all members. */
+  public long compacted() {
+    return compacted.orElse(oldestForAll);
   }
 
   /** See {@link Reach#oldestForAll}. */
@@ -86,10 +131,17 @@ public final class HistoryCompactor {
    * revision are kept for such watches, unless the history would exceed its size limit.
    */
   public long firstWatched() {
-    if (oldest <= history.forgotten()) {
+    return Math.clamp(retained.first(), history.forgotten() + 1, firstRequired());
+  }
+
+  /** The first revision whose changes the history limits keep. */
+  public long firstRequired() {
+    if (required <= history.forgotten()) {
       return history.forgotten() + 1;
     }
-    return history.end() - history.startOf(oldest) > limits.historyBytes() ? oldest + 1 : oldest;
+    return history.end() - history.startOf(required) > limits.historyBytes()
+        ? required + 1
+        : required;
   }
 
   /** Returns a hash of the fields that the log determines, or 0 until the log sets the limits. */
@@ -98,34 +150,54 @@ public final class HistoryCompactor {
       return 0;
     }
     long kept = ContentHash.mix(limits.historyRevisions() ^ ContentHash.mix(limits.historyBytes()));
-    return ContentHash.mix(oldestForAll ^ kept);
+    return ContentHash.mix(oldestForAll ^ kept) + ContentHash.mix(compacted.orElse(0));
   }
 
-  /** Compacts the revisions that exceed the history limits. */
-  void advance(long newest) {
-    long within = oldest;
+  /**
+   * Compacts the history after a write.
+   *
+   * @param dataBytes the memory of the state without its history
+   */
+  void advance(long newest, long dataBytes) {
+    retained.written(newest);
+    applyLimits(newest, dataBytes);
+    discardUpTo(swept + DISCARDED_BYTES + 2 * history.bytesFrom(newest));
+  }
+
+  private void applyLimits(long newest, long dataBytes) {
+    long within = required;
     while (newest - within > limits.historyRevisions()
         || history.end() - history.startOf(within + 1) > limits.historyBytes()) {
       within++;
     }
-    compact(within, history.end() - history.startOf(Math.max(newest, history.forgotten() + 1)));
+    requireFrom(within);
+    if (compacted.isPresent()) {
+      retained.trim(required, dataBytes);
+    }
   }
 
   /** Compacts the history before a revision, which must exist. That revision stays readable. */
   public void compact(long revision) {
-    compact(revision, 0);
+    requireFrom(revision);
+    retained.giveUpBefore(revision, required);
+    if (compacted.isPresent()) {
+      compacted = OptionalLong.of(revision);
+    }
+    discardUpTo(swept + SLICE_BYTES);
   }
 
-  private void compact(long revision, long newBytes) {
-    oldest = Math.max(oldest, revision);
+  private void requireFrom(long revision) {
+    required = Math.max(required, revision);
     // Even if members kept different amounts of history, each can read from this revision on.
     oldestForAll = Math.max(oldestForAll, revision);
-    discardUpTo(swept + DISCARDED_BYTES + 2 * newBytes);
+    if (compacted.isEmpty()) {
+      retained.giveUpBefore(firstRequired(), required);
+    }
   }
 
   /** Discards one slice of the surplus that no reader needs. Returns whether more may be left. */
   public boolean discardSlice() {
-    long stop = swept + DISCARDED_BYTES;
+    long stop = swept + SLICE_BYTES;
     discardUpTo(stop);
     return swept >= stop;
   }
@@ -145,7 +217,16 @@ public final class HistoryCompactor {
   }
 
   private long firstNeeded() {
-    return Math.max(history.forgotten() + 1, Math.min(firstWatched(), captured));
+    return Math.max(history.forgotten() + 1, Math.min(firstWatched(), capturedRetained));
+  }
+
+  private long firstIndispensable() {
+    return Math.max(history.forgotten() + 1, Math.min(firstRequired(), captured));
+  }
+
+  /** Returns the history's memory without the changes that the limits or a capture require. */
+  public long dispensableBytes() {
+    return history.memoryBytes() - (history.end() - history.startOf(firstIndispensable()));
   }
 
   /** Returns the size of the changes that can be discarded at any time. */
@@ -153,13 +234,22 @@ public final class HistoryCompactor {
     return history.bytesBefore(firstNeeded());
   }
 
-  /** Discards the whole surplus if the state is about to run out of memory. */
+  /** Discards dispensable history, oldest first, while the state is about to run out of memory. */
   void makeRoom(long stateBytes) {
-    if (stateBytes > pins.limits().stateBytes() && surplusBytes() > 0) {
-      long needed = firstNeeded();
-      pins.releaseBefore(needed);
-      forgetAll(needed - 1);
+    long excess = stateBytes - pins.limits().stateBytes();
+    if (excess <= 0) {
+      return;
     }
+    long target = history.memoryBytes() - excess;
+    long kept = firstIndispensable();
+    if (history.forgotten() + 1 == kept) {
+      return;
+    }
+    while (history.memoryBytes() > target && history.forgotten() + 1 < kept) {
+      forgetOldest(Long.MAX_VALUE);
+    }
+    pins.releaseBefore(history.forgotten() + 1);
+    retained.giveUpBefore(history.forgotten() + 1, required);
   }
 
   /** Sets the readers for which a surplus is kept. */
@@ -189,15 +279,18 @@ public final class HistoryCompactor {
   }
 
   /** Adopts the history limits from a log entry, as every member does at that entry. */
-  void setLimits(HistoryLimits named, long newest) {
+  void setLimits(HistoryLimits named, int level, long newest, long dataBytes) {
     if (!agreed) {
       // Until now each member used its own limits, so the newest revision is the only one that
       // every member is certain to have.
       oldestForAll = newest;
       agreed = true;
     }
+    if (compacted.isEmpty() && FeatureLevel.RETAINED_HISTORY.isActiveAt(level)) {
+      compacted = OptionalLong.of(oldestForAll);
+    }
     limits = named;
-    advance(newest);
+    applyLimits(newest, dataBytes);
   }
 
   /** Discards the changes up to a revision, even if a capture or a reader needs them. */
@@ -207,12 +300,16 @@ public final class HistoryCompactor {
     }
   }
 
-  /** Keeps all changes that a snapshot of the current state holds, until {@link #unpin}. */
-  public void pin() {
-    captured = firstWatched();
+  /**
+   * Keeps the changes from a revision on for a snapshot of the current state, until {@link #unpin}.
+   */
+  public void pin(long first) {
+    captured = firstRequired();
+    capturedRetained = first;
   }
 
   public void unpin() {
+    capturedRetained = NOT_CAPTURED;
     captured = NOT_CAPTURED;
   }
 }

@@ -17,6 +17,8 @@ import sys.storage.raft.node.state.command.Value;
 import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryRecord;
+import sys.storage.raft.node.state.history.HistoryRetention;
+import sys.storage.raft.node.state.history.RetainedHistory;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
@@ -48,11 +50,16 @@ public final class Keyspace implements AutoCloseable {
   private PermissionChecker rights = PermissionChecker.OF_ALL;
 
   /** Creates an empty keyspace. */
-  public Keyspace(HistoryLimits limits) {
+  public Keyspace(HistoryLimits limits, HistoryRetention retention) {
+    this(limits, retention, new History(0));
+  }
+
+  private Keyspace(HistoryLimits limits, HistoryRetention retention, History empty) {
     this(
         HistoryCompactor.Reach.from(0, limits),
+        new RetainedHistory(empty, retention, RetainedHistory.Saved.from(0)),
         new KeyRecordStore(),
-        new History(0),
+        empty,
         new ContentHash(),
         new Leases(),
         0,
@@ -64,6 +71,7 @@ public final class Keyspace implements AutoCloseable {
    */
   public Keyspace(
       HistoryCompactor.Reach reach,
+      RetainedHistory retained,
       KeyRecordStore records,
       History history,
       ContentHash hash,
@@ -73,7 +81,7 @@ public final class Keyspace implements AutoCloseable {
     this.records = records;
     this.history = history;
     this.countHistory = new CountHistory(history);
-    this.compactor = new HistoryCompactor(history, records, reach);
+    this.compactor = new HistoryCompactor(history, records, reach, retained);
     this.hash = hash;
     this.leases = leases;
     this.revision = revision;
@@ -91,7 +99,7 @@ public final class Keyspace implements AutoCloseable {
     if (!FeatureLevel.REPLICATED_SETTINGS.isActiveAt(rules.level())) {
       return this;
     }
-    compactor.setLimits(rules.history(), revision);
+    compactor.setLimits(rules.history(), rules.level(), revision, dataBytes());
     return rules.usedRevisions() == 0 ? this : after(rules.lastSkipped(revision));
   }
 
@@ -104,9 +112,9 @@ public final class Keyspace implements AutoCloseable {
     compactor.forgetAll(revision);
     history.pass(last);
     countHistory.close();
-    HistoryCompactor.Reach reach = compactor.reach();
-    var passed = new HistoryCompactor.Reach(last, last, reach.limits(), reach.agreed());
-    var following = new Keyspace(passed, records, history, hash, leases, last, size);
+    HistoryCompactor.Reach passed = compactor.reach().skippedTo(last);
+    RetainedHistory retained = compactor.retained().skippedTo(last);
+    var following = new Keyspace(passed, retained, records, history, hash, leases, last, size);
     following.rights = rights;
     following.puts = puts;
     return following;
@@ -156,6 +164,11 @@ public final class Keyspace implements AutoCloseable {
         + leases.memoryBytes();
   }
 
+  /** Returns the off-heap memory without that of the history. */
+  public long dataBytes() {
+    return memoryBytes() - history.memoryBytes();
+  }
+
   /** The hash of the keys and the revision, which changes only with the revision. */
   public long keysHash() {
     return hash.at(revision);
@@ -175,21 +188,14 @@ public final class Keyspace implements AutoCloseable {
    * @param at from {@link #oldestRevision} to {@link #revision}
    */
   public Optional<KeyValue> get(Key key, long at) {
-    return records.get(key).flatMap(found -> versionAt(found, at));
+    return records.get(key).flatMap(found -> versionAt(key, found, at));
   }
 
-  private Optional<KeyValue> versionAt(KeyRecord found, long at) {
+  private Optional<KeyValue> versionAt(Key key, KeyRecord found, long at) {
     if (found.modRevision() <= at) {
       return found.live();
     }
-    long position = found.lastChange();
-    while (true) {
-      long previous = history.previousOf(position);
-      if (!history.holds(previous) || history.revisionAt(previous) <= at) {
-        return history.at(position).before();
-      }
-      position = previous;
-    }
+    return history.at(history.firstChangeAfter(key, found.lastChange(), at)).before();
   }
 
   /**
@@ -281,7 +287,7 @@ public final class Keyspace implements AutoCloseable {
   /** Completes the next revision, which consists of the changes since the last commit. */
   public void commit() {
     revision++;
-    compactor.advance(revision);
+    compactor.advance(revision, dataBytes());
   }
 
   /**
@@ -297,7 +303,7 @@ public final class Keyspace implements AutoCloseable {
    * @param limit the maximum number of items
    */
   public Slice scan(KeyRange range, Optional<Key> after, long at, int limit) {
-    return scan(range, after, limit, entry -> versionAt(records.read(entry), at));
+    return scan(range, after, limit, entry -> versionAt(entry.key(), records.read(entry), at));
   }
 
   private Slice scan(

@@ -7,23 +7,26 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * An off-heap byte queue. Bytes are appended at the end and dropped from the start. The position of
  * a byte is the total number of bytes that were appended before it.
  *
- * <p>Any number of threads may read concurrently, provided that no thread writes.
+ * <p>Any number of threads may read concurrently, provided that no thread writes. The thread that
+ * appends may also read while another thread drops earlier bytes.
  */
 public final class ByteRing implements AutoCloseable {
 
   private static final int CHUNK_BYTES = 256 << 10;
   private static final int CHUNKS_PER_SPARE = 8;
+  private static final int MAX_SPARES = 9;
   private static final ValueLayout.OfLong BIG_ENDIAN_LONG =
       ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
-  private final List<OffHeapChunk> chunks = new ArrayList<>();
+  /** A circular array whose length is a power of two. Dropping a chunk moves no other chunk. */
+  private OffHeapChunk[] chunks = new OffHeapChunk[16];
+
+  private int chunkCount;
 
   /** Dropped chunks, kept for reuse because freeing a chunk pauses all threads of the JVM. */
   private final ArrayDeque<OffHeapChunk> spare = new ArrayDeque<>();
@@ -45,14 +48,14 @@ public final class ByteRing implements AutoCloseable {
   }
 
   public long memoryBytes() {
-    return (long) (chunks.size() + spare.size()) * CHUNK_BYTES;
+    return (long) (chunkCount + spare.size()) * CHUNK_BYTES;
   }
 
   public void append(byte[] bytes, int length) {
     int done = 0;
     while (done < length) {
-      if (end == (firstChunk + chunks.size()) * CHUNK_BYTES) {
-        chunks.add(spare.isEmpty() ? OffHeapChunk.allocate(CHUNK_BYTES) : spare.pop());
+      if (end == (firstChunk + chunkCount) * CHUNK_BYTES) {
+        addChunk();
       }
       int offset = (int) (end % CHUNK_BYTES);
       int part = Math.min(length - done, CHUNK_BYTES - offset);
@@ -60,6 +63,23 @@ public final class ByteRing implements AutoCloseable {
       end += part;
       done += part;
     }
+  }
+
+  private void addChunk() {
+    if (chunkCount == chunks.length) {
+      var larger = new OffHeapChunk[2 * chunks.length];
+      for (long number = firstChunk; number < firstChunk + chunkCount; number++) {
+        larger[(int) (number % larger.length)] = chunks[slot(number)];
+      }
+      chunks = larger;
+    }
+    chunks[slot(firstChunk + chunkCount)] =
+        spare.isEmpty() ? OffHeapChunk.allocate(CHUNK_BYTES) : spare.pop();
+    chunkCount++;
+  }
+
+  private int slot(long chunkNumber) {
+    return (int) chunkNumber & (chunks.length - 1);
   }
 
   public void read(long position, byte[] target, int length) {
@@ -94,26 +114,24 @@ public final class ByteRing implements AutoCloseable {
   /** Drops all bytes before the position, and frees their chunks except for a few spares. */
   public void dropBefore(long position) {
     start = position;
-    int dropped = (int) (position / CHUNK_BYTES - firstChunk);
-    if (dropped == 0) {
-      return;
+    for (; firstChunk < position / CHUNK_BYTES; firstChunk++) {
+      spare.add(chunks[slot(firstChunk)]);
+      chunkCount--;
     }
-    List<OffHeapChunk> old = chunks.subList(0, Math.min(dropped, chunks.size()));
-    spare.addAll(old);
-    firstChunk += old.size();
-    old.clear();
-    while (spare.size() > 1 + chunks.size() / CHUNKS_PER_SPARE) {
+    while (spare.size() > Math.min(MAX_SPARES, 1 + chunkCount / CHUNKS_PER_SPARE)) {
       spare.pop().close();
     }
   }
 
   private MemorySegment chunk(long position) {
-    return chunks.get((int) (position / CHUNK_BYTES - firstChunk)).memory();
+    return chunks[slot(position / CHUNK_BYTES)].memory();
   }
 
   @Override
   public void close() {
-    chunks.forEach(OffHeapChunk::close);
+    for (int i = 0; i < chunkCount; i++) {
+      chunks[slot(firstChunk + i)].close();
+    }
     spare.forEach(OffHeapChunk::close);
   }
 }

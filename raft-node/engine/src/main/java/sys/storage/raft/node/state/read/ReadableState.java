@@ -19,6 +19,7 @@ import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.settings.ClusterSecret;
@@ -60,6 +61,15 @@ public interface ReadableState {
   /** The oldest revision that can be read. Never blocks. */
   long oldestRevision();
 
+  /**
+   * The time since the oldest readable revision was written, or less if that is not known. Never
+   * blocks.
+   */
+  Duration oldestRevisionAge();
+
+  /** The off-heap memory of the whole history. Never blocks. */
+  long historyBytes();
+
   /** Number of keys. Never blocks. */
   long size();
 
@@ -68,7 +78,8 @@ public interface ReadableState {
 
   /**
    * The off-heap memory of keys, values and history. Excludes the history that is kept only for
-   * {@link HistoryPins}, because that history gives way to new data. Never blocks.
+   * {@link HistoryPins} or by the {@link HistoryRetention}, because that history gives way to new
+   * data. Never blocks.
    */
   long memoryBytes();
 

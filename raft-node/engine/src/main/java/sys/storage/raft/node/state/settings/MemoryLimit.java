@@ -1,8 +1,10 @@
 package sys.storage.raft.node.state.settings;
 
+import java.time.Duration;
 import sys.storage.raft.node.state.StateMachine;
+import sys.storage.raft.node.state.history.HistoryRetention;
 
-/** Computes how much of the state's memory may be filled with new data. */
+/** Computes how much of the state's memory may be filled with new data and with history. */
 public final class MemoryLimit {
 
   /**
@@ -15,7 +17,21 @@ public final class MemoryLimit {
   /** A further reserve, for two commands of maximum size and for the granularity of allocation. */
   private static final long HEADROOM_BYTES = 12 << 20;
 
+  /** The history may take one part in this many of the state's memory. */
+  private static final int HISTORY_PART = 4;
+
   private MemoryLimit() {}
+
+  /**
+   * Returns the retention for a state. The retained history is gone well before the state is full,
+   * because the memory of its tombstones is freed only gradually.
+   *
+   * @param most the maximum off-heap memory of the state, in bytes
+   */
+  public static HistoryRetention retention(Duration time, long most) {
+    long full = fullAt(most);
+    return new HistoryRetention(time, most / HISTORY_PART, full - full / HEADROOM_PART);
+  }
 
   /**
    * Returns the {@link StateMachine#memoryBytes} at which commands that write values may no longer
