@@ -42,6 +42,7 @@ final class DiskSpaceMonitor {
   private boolean shortOfRoom;
   private double logRatio;
   private long unsavedBytes;
+  private long snapshotRoomBytes;
 
   DiskSpaceMonitor(String member, NodeStorage storage, Mailbox mailbox, CapacityCheck room) {
     this.member = member;
@@ -107,6 +108,7 @@ final class DiskSpaceMonitor {
     // A refused write triggers a snapshot, even if there is still space for smaller writes.
     shortOfRoom = usedUp || refused;
     unsavedBytes = use.unsavedBytes();
+    snapshotRoomBytes = use.snapshotRoomBytes();
     logRatio =
         usedUp && snapshotHelps
             ? Double.POSITIVE_INFINITY
@@ -164,5 +166,10 @@ final class DiskSpaceMonitor {
   /** Bytes of the log that the newest snapshot does not hold. */
   long unsavedBytes() {
     return unsavedBytes;
+  }
+
+  /** See {@link VolumeUse#snapshotRoomBytes}. */
+  long snapshotRoomBytes() {
+    return snapshotRoomBytes;
   }
 }

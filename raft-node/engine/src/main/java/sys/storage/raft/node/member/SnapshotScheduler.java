@@ -191,7 +191,7 @@ final class SnapshotScheduler implements Work {
     dueRatio = improves ? Math.min(1, ratio) : 0;
     if (improves && (isDue(ratio > 1, intervals > 1) || !served.isEmpty())) {
       begunNanos = lookedNanos;
-      started = Optional.of(new Started(state.capture(), sample));
+      started = Optional.of(new Started(state.capture(volume.snapshotRoomBytes()), sample));
     }
     return started.isPresent() || !served.isEmpty();
   }

@@ -63,6 +63,14 @@ public record VolumeUse(
     return newestSnapshotBytes + unsavedBytes;
   }
 
+  /**
+   * Returns the size up to which retained history may enlarge a snapshot. Three such snapshots fit
+   * beside the longest log, so that history never makes a write wait for space.
+   */
+  public long snapshotRoomBytes() {
+    return capacityBytes() / 8;
+  }
+
   /** Returns the space left for new data; negative if the next snapshot and reserve do not fit. */
   public long roomBytes() {
     return freeBytes - nextSnapshotBytes() - shareBytes();

@@ -27,6 +27,18 @@ class VolumeUseTest {
   }
 
   @Test
+  void snapshotsThatAreFullOfHistoryLeaveRoomBesideTheLongestLog() {
+    long capacity = 1L << 30;
+    var empty = new VolumeUse(capacity, 0, 0, 0, 0);
+    long snapshot = empty.snapshotRoomBytes();
+    long log = capacity / 4;
+    var use =
+        new VolumeUse(
+            capacity - log - 2 * snapshot, log, empty.unsavedLimitBytes(), 2 * snapshot, snapshot);
+    assertThat(use.roomBytes()).isGreaterThan(capacity / 8);
+  }
+
+  @Test
   void aLogTakesAQuarterOfAVolumeThatHasRoom() {
     VolumeUse use = use(1024, 300, 10, 20);
 
