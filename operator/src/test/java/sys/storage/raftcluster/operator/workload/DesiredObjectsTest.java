@@ -77,6 +77,20 @@ class DesiredObjectsTest {
   }
 
   @Test
+  void theMembersGetTheHistoryRetention() {
+    RaftCluster cluster = cluster();
+    cluster.setSpec(yaml.unmarshal("image: x\nhistoryRetention: 1h", RaftClusterSpec.class));
+    var set =
+        (StatefulSet)
+            new DesiredObjects(cluster, Optional.empty())
+                .build(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE);
+    assertThat(set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv())
+        .filteredOn(variable -> variable.getName().equals("RAFT_HISTORY_RETENTION"))
+        .extracting(EnvVar::getValue)
+        .containsExactly("1h");
+  }
+
+  @Test
   void aWishThatIsWithdrawnShowsInTheDigest() {
     RaftCluster labelled = cluster();
     labelled.setSpec(
