@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.node.http.ClientQuota;
@@ -31,6 +32,7 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.history.ChangeEvent;
 import sys.storage.raft.node.state.history.HistoryPins.Pin;
 import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.watch.RangeChanges;
 
 /**
  * Serves {@code GET /watch}, which streams changes as server-sent events. Any node can serve a
@@ -39,8 +41,8 @@ import sys.storage.raft.node.state.read.ReadableState;
  * <p>An event's id is its revision. A batch write produces several events with the same revision,
  * and only the last of them carries the id. If the stream breaks within a batch, a client that
  * resumes after the last id it saw receives the whole batch. The client loses nothing, but may see
- * some events twice. While nothing changes, periodic {@code progress} events provide an id to
- * resume from.
+ * some events twice. While no watched key changes, periodic {@code progress} events provide an id
+ * to resume from.
  */
 final class WatchRoute {
 
@@ -50,7 +52,7 @@ final class WatchRoute {
   /**
    * After sending events, a watch pauses for this time multiplied by the number of other open
    * watches. With more watches, each one therefore sends larger batches less often. Without the
-   * pause, every write would wake every watch, and many watches would use all CPUs.
+   * pause, a write would wake every watch of its key, and many such watches would use all CPUs.
    */
   private static final long PAUSE_NANOS_PER_WATCH = 50_000;
 
@@ -58,10 +60,10 @@ final class WatchRoute {
   private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * A watch sends a progress event after this many waits of {@link #LOOK_INTERVAL} in which nothing
-   * changed. The time between two such events must stay below the connection's idle timeout.
+   * A watch sends a progress event after this time without an event. The time must stay below the
+   * connection's idle timeout.
    */
-  private static final int LOOKS_PER_PROGRESS = 10;
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
   private final LeaderRouter router;
   private final MemoryAccount account;
@@ -119,7 +121,11 @@ final class WatchRoute {
       if (!HeadAsGetHandler.isHead(ctx)) {
         KeyRange range = prefix.map(KeyRange::withPrefix).orElse(KeyRange.ALL);
         Runnable requireRead = () -> RequestAuth.of(ctx).requireRead(ctx, prefix);
-        new Feed(range, requireRead, pin, from, out, memory).follow(SpooledResponse.of(ctx));
+        var changed = new Semaphore(0);
+        try (var changes =
+            new RangeChanges(router.state(), range, from, Optional.of(pin), changed::release)) {
+          new Feed(changes, changed, requireRead, out, memory).follow(SpooledResponse.of(ctx));
+        }
       }
     } catch (IOException | MemoryExhaustedException e) {
       // Either the client disconnected, which is how a watch normally ends, or the member has no
@@ -150,57 +156,81 @@ final class WatchRoute {
   /** The events of one watch. */
   private final class Feed {
 
-    private final ReadableState state = router.state();
-    private final KeyRange range;
+    private final RangeChanges changes;
+    private final Semaphore changed;
     private final Runnable requireRead;
     private final OutputStream out;
     private final Reservation memory;
-    private final Pin pin;
-    private ChangePosition next;
+    private long lastSentNanos = System.nanoTime();
 
     /** The last event so far. It is held back until it is known whether it ends its revision. */
     private Optional<ChangeEvent> last = Optional.empty();
 
     private Feed(
-        KeyRange range,
+        RangeChanges changes,
+        Semaphore changed,
         Runnable requireRead,
-        Pin pin,
-        long from,
         OutputStream out,
         Reservation memory) {
-      this.range = range;
+      this.changes = changes;
+      this.changed = changed;
       this.requireRead = requireRead;
-      this.pin = pin;
-      this.next = ChangePosition.startOf(from);
       this.out = out;
       this.memory = memory;
     }
 
     private void follow(SpooledResponse answer) throws IOException, InterruptedException {
-      int quietLooks = 0;
       while (!closed) {
-        if (!state.awaitRevision(next.revision(), LOOK_INTERVAL)) {
-          if (endIfForbidden()) {
-            return;
-          }
-          if (++quietLooks % LOOKS_PER_PROGRESS == 0) {
-            long revision = Math.min(next.revision() - 1, state.revision());
-            ServerSentEvents.write(
-                out, "progress", Optional.of(revision), Map.of("revision", revision));
-            out.flush();
-          }
-        } else if (!writeBatch()) {
+        long sentBefore = lastSentNanos;
+        if (!writeBatch()) {
           return;
-        } else if (!next.isWithinRevision()) {
+        }
+        if (changes.position().isWithinRevision()) {
           // Within a large revision, the last event is still in memory. The rest of that revision
-          // is
-          // therefore spooled without this wait for the client.
-          memory.giveBack();
-          pin.advanceTo(next.revision());
+          // is therefore spooled without a wait for the client.
+          continue;
+        }
+        boolean paused = changes.pause();
+        memory.giveBack();
+        if (isProgressDue()) {
+          writeProgress();
+        }
+        // A watch that is only passing other keys reads on. After a sleep it would be behind again.
+        if (paused || lastSentNanos != sentBefore) {
           answer.awaitTaken();
           TimeUnit.NANOSECONDS.sleep(PAUSE_NANOS_PER_WATCH * (open() - 1));
         }
+        if (paused && !awaitChange()) {
+          return;
+        }
       }
+    }
+
+    /** Waits until a watched key changes or progress is due. Returns false if the watch ends. */
+    private boolean awaitChange() throws IOException, InterruptedException {
+      while (!changed.tryAcquire(LOOK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)
+          && !isProgressDue()) {
+        if (closed || endIfForbidden()) {
+          return false;
+        }
+      }
+      changes.resume();
+      return true;
+    }
+
+    private boolean isProgressDue() {
+      return System.nanoTime() - lastSentNanos >= PROGRESS_INTERVAL.toNanos();
+    }
+
+    private void writeProgress() throws IOException {
+      long revision = Math.min(changes.position().revision() - 1, router.state().revision());
+      ServerSentEvents.write(out, "progress", Optional.of(revision), Map.of("revision", revision));
+      send();
+    }
+
+    private void send() throws IOException {
+      out.flush();
+      lastSentNanos = System.nanoTime();
     }
 
     /** Writes a last event and returns true if the user may not read the keys any more. */
@@ -222,9 +252,7 @@ final class WatchRoute {
 
     /** Writes the next events, or returns false if they are compacted or forbidden. */
     private boolean writeBatch() throws IOException {
-      ChangesResult read =
-          memory.read(
-              () -> state.changes(range, next, MAX_CHUNK_BYTES, false, pin), ChangesResult::bytes);
+      ChangesResult read = memory.read(() -> changes.read(MAX_CHUNK_BYTES), ChangesResult::bytes);
       // The check follows the read, so no event from after a revocation is sent.
       if (endIfForbidden()) {
         return false;
@@ -235,10 +263,10 @@ final class WatchRoute {
             writeLast(event.revision());
             last = Optional.of(event);
           }
-          next = following;
-          if (!next.isWithinRevision() && last.isPresent()) {
-            writeLast(next.revision());
-            out.flush();
+          changes.advanceTo(following);
+          if (!following.isWithinRevision() && last.isPresent()) {
+            writeLast(following.revision());
+            send();
           }
           return true;
         }

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.state.changes.ChangePosition;
-import sys.storage.raft.node.state.changes.ChangeSubscriptions;
 import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
 import sys.storage.raft.node.state.history.ChangeEvent;
 import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.watch.RangeChanges;
 
 /**
  * Reads the changes of a key range from this member's state, one at a time, and blocks until there
@@ -17,39 +17,30 @@ import sys.storage.raft.node.state.read.ReadableState;
  */
 final class ChangeCursor implements AutoCloseable {
 
-  private final ReadableState state;
-  private final KeyRange range;
   private final CallWaiter waiter;
-  private final ChangeSubscriptions.Subscription subscription;
-  private ChangePosition position;
+  private final RangeChanges changes;
 
   /**
    * @param after the header of a read. The cursor starts at the revision that follows that read
    */
   ChangeCursor(ReadableState state, KeyRange range, ResponseHeader after, CallWaiter waiter) {
-    this.state = state;
-    this.range = range;
     this.waiter = waiter;
-    this.position =
-        ChangePosition.startOf(after.getRevision() - EtcdRangeReader.FIRST_REVISION + 1);
-    this.subscription = state.subscribe(waiter::signal);
-    subscription.resume();
-    subscription.add(range);
+    long from = after.getRevision() - EtcdRangeReader.FIRST_REVISION + 1;
+    this.changes = new RangeChanges(state, range, from, Optional.empty(), waiter::signal);
   }
 
   /** Returns the next change, or empty if that change has been compacted. */
   Optional<ChangeEvent> next() throws InterruptedException {
     // With a size limit of 0, a batch has at most one event.
-    while (state.changes(range, position, 0, false, subscription.pin())
+    while (changes.read(0)
         instanceof ChangesResult.Events(List<ChangeEvent> events, ChangePosition following)) {
-      position = following;
-      subscription.advanceTo(position.revision());
+      changes.advanceTo(following);
       if (!events.isEmpty()) {
         return Optional.of(events.getFirst());
       }
-      if (!position.isWithinRevision() && subscription.pause(position.revision())) {
+      if (changes.pause()) {
         waiter.await();
-        position = ChangePosition.startOf(Math.max(position.revision(), subscription.resume()));
+        changes.resume();
       }
     }
     return Optional.empty();
@@ -57,6 +48,6 @@ final class ChangeCursor implements AutoCloseable {
 
   @Override
   public void close() {
-    subscription.close();
+    changes.close();
   }
 }

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.Json;
 import sys.storage.raft.node.TestNode;
@@ -258,6 +260,24 @@ class KeyValueApiTest extends SharedCluster {
 
     List<String> rest = watch("/watch?prefix=watched", Optional.of(Long.toString(before)), 2);
     assertThat(rest).isEqualTo(all.subList(1, 3));
+  }
+
+  @Test
+  @Tag("slow")
+  void aWatchReportsProgressWhileOnlyOtherKeysChange() throws Exception {
+    URI other = leader("/kv/other");
+    long before = json(Http.put(other, "v")).path("revision").asLong();
+    var events =
+        new FutureTask<>(() -> watch("/watch?prefix=quiet&from=" + before, Optional.empty(), 1));
+    Thread.startVirtualThread(events);
+
+    await()
+        .atMost(TestCluster.PATIENCE)
+        .until(() -> Http.put(other, "v").statusCode() == 200 && events.isDone());
+
+    String event = events.get().getFirst();
+    assertThat(event).contains("event: progress");
+    assertThat(Long.parseLong(event.replaceAll("(?s).*id: (\\d+).*", "$1"))).isGreaterThan(before);
   }
 
   @Test
