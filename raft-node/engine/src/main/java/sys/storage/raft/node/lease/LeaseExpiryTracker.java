@@ -1,15 +1,13 @@
 package sys.storage.raft.node.lease;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
+import java.util.function.LongFunction;
 
 /**
  * The expiry times of leases, which the leader tracks on its own monotonic clock. Followers know
@@ -20,7 +18,7 @@ final class LeaseExpiryTracker {
 
   private static final long SECOND = 1_000_000_000;
 
-  private final Map<Long, Deadline> deadlines = new HashMap<>();
+  private final LeaseQueue<Deadline> deadlines = new LeaseQueue<>(Deadline::compare);
 
   /**
    * The lease ids for which a grant is in progress. A client may reuse the id of an older lease, so
@@ -29,23 +27,33 @@ final class LeaseExpiryTracker {
   private final Set<Long> uncertain = new HashSet<>();
 
   private final long intervalNanos;
+  private final LongFunction<OptionalLong> secondsOf;
   private long term = -1;
   private long lastLook;
+
+  /** The total length of the pauses of this process. */
+  private long pausedNanos;
 
   /**
    * The expiry time of one lease.
    *
    * @param seconds the granted TTL
+   * @param nanos the expiry time, on the clock of {@link #withoutPauses}
    * @param over whether the lease has expired and is being revoked, so that it cannot be renewed
    */
-  private record Deadline(long seconds, long nanos, boolean over) {
+  private record Deadline(long id, long seconds, long nanos, boolean over) {
 
-    static Deadline after(long seconds, long now) {
-      return new Deadline(seconds, now + seconds * SECOND, false);
+    static Deadline after(long id, long seconds, long now) {
+      return new Deadline(id, seconds, now + seconds * SECOND, false);
     }
 
-    Deadline later(long nanosMore) {
-      return new Deadline(seconds, nanos + nanosMore, over);
+    /** Compares by the difference of the times, because the clock may overflow. */
+    int compare(Deadline other) {
+      return nanos == other.nanos ? Long.compare(id, other.id) : Long.signum(nanos - other.nanos);
+    }
+
+    Deadline expired() {
+      return new Deadline(id, seconds, nanos, true);
     }
 
     boolean isDue(long now) {
@@ -57,45 +65,85 @@ final class LeaseExpiryTracker {
    * Creates an empty set of deadlines.
    *
    * @param intervalNanos the longest time between two expiry checks, unless the process is paused
+   * @param secondsOf gives the granted TTL of a lease that exists, and never blocks
    */
-  LeaseExpiryTracker(long intervalNanos) {
+  LeaseExpiryTracker(long intervalNanos, LongFunction<OptionalLong> secondsOf) {
     this.intervalNanos = intervalNanos;
+    this.secondsOf = secondsOf;
   }
 
   /**
-   * Checks the granted leases for expiry.
+   * Brings the deadlines up to date for an expiry check.
    *
-   * @param granted the TTL in seconds, by lease id
+   * @param changed the ids of the leases that were granted or revoked since the previous check; of
+   *     all leases in the first check of a term
    * @param leading the term in which this member is the leader
-   * @return the ids of the leases that are due. They can be renewed until {@link #expire} is called
    */
-  synchronized List<Long> look(SortedMap<Long, Long> granted, long leading, long now) {
+  void look(Collection<Long> changed, long leading, long now) {
+    advance(leading, now);
+    // The lock is taken for each lease, because Raft's event loop needs it to complete a renewal.
+    changed.forEach(id -> update(id, leading, now));
+  }
+
+  private synchronized void advance(long leading, long now) {
     enter(leading, now);
     long pause = now - lastLook;
     if (pause > 2 * intervalNanos) {
       // The process was paused. Extend all deadlines by the length of the pause, because renewals
       // may have arrived meanwhile and still be unread.
-      deadlines.replaceAll((_, deadline) -> deadline.later(pause));
+      pausedNanos += pause;
     }
     lastLook = now;
-    deadlines.keySet().retainAll(granted.keySet());
-    var due = new ArrayList<Long>();
-    granted.forEach(
-        (id, seconds) -> {
-          if (!uncertain.contains(id) && look(id, seconds, now).isDue(now)) {
-            due.add(id);
-          }
-        });
-    return due;
   }
 
-  private Deadline look(long id, long seconds, long now) {
-    Deadline known = deadlines.get(id);
-    // A different TTL means that a new lease has since been granted with the same id.
-    Deadline present =
-        known == null || known.seconds() != seconds ? Deadline.after(seconds, now) : known;
-    deadlines.put(id, present);
-    return present;
+  private long withoutPauses(long nanos) {
+    return nanos - pausedNanos;
+  }
+
+  private synchronized void update(long id, long leading, long now) {
+    if (leading != term) {
+      return;
+    }
+    OptionalLong seconds = secondsOf.apply(id);
+    if (seconds.isEmpty()) {
+      deadlines.remove(id);
+    } else if (deadlines.get(id).filter(it -> it.seconds() == seconds.getAsLong()).isEmpty()) {
+      // A different TTL means that a new lease has since been granted with the same id.
+      deadlines.put(id, Deadline.after(id, seconds.getAsLong(), withoutPauses(now)));
+    }
+  }
+
+  /** Drops all deadlines, in place of a check. The next {@link #look} needs all leases. */
+  synchronized void suspend(long leading, long now) {
+    advance(leading, now);
+    deadlines.clear();
+  }
+
+  /** Returns the ids of all leases that have a deadline. */
+  synchronized List<Long> ids() {
+    return deadlines.stream().map(Deadline::id).toList();
+  }
+
+  /**
+   * Returns the first leases that were due at the time of a check, the most overdue first. They can
+   * be renewed until {@link #expire} is called.
+   */
+  synchronized List<Long> due(long checkedNanos, int limit) {
+    return deadlines.stream()
+        .takeWhile(it -> it.isDue(withoutPauses(checkedNanos)))
+        .map(Deadline::id)
+        .filter(id -> !uncertain.contains(id))
+        .limit(limit)
+        .toList();
+  }
+
+  /** Drops the deadline of a lease that does not exist. Returns whether the lease is gone. */
+  synchronized boolean dropIfGone(long id) {
+    boolean gone = secondsOf.apply(id).isEmpty();
+    if (gone) {
+      deadlines.remove(id);
+    }
+    return gone;
   }
 
   private void enter(long leading, long now) {
@@ -113,28 +161,28 @@ final class LeaseExpiryTracker {
    */
   synchronized boolean renew(long id, long seconds, long leading, long now) {
     enter(leading, now);
-    Deadline known = deadlines.get(id);
-    if (known != null && known.over()) {
+    Optional<Deadline> known = deadlines.get(id);
+    if (known.isPresent() && known.get().over()) {
       return false;
     }
-    deadlines.put(id, Deadline.after(seconds, now));
+    deadlines.put(id, Deadline.after(id, seconds, withoutPauses(now)));
     return true;
   }
 
   /**
-   * Expires a lease that a check has found due, unless the lease has been renewed or granted again
-   * since.
+   * Expires a lease that a check has found due, unless the lease has been renewed, revoked or
+   * granted again since.
    *
    * @param leading the term of that check
    * @param checkedNanos the time of that check
    * @return whether the lease must be revoked
    */
   synchronized boolean expire(long id, long leading, long checkedNanos) {
-    Deadline known = deadlines.get(id);
-    if (leading != term || known == null || !known.isDue(checkedNanos) || uncertain.contains(id)) {
+    Optional<Deadline> due = deadlines.get(id).filter(it -> it.isDue(withoutPauses(checkedNanos)));
+    if (leading != term || due.isEmpty() || uncertain.contains(id) || dropIfGone(id)) {
       return false;
     }
-    deadlines.put(id, new Deadline(known.seconds(), known.nanos(), true));
+    deadlines.put(id, due.get().expired());
     return true;
   }
 
@@ -151,7 +199,7 @@ final class LeaseExpiryTracker {
    */
   synchronized void granted(long id, OptionalLong seconds, long now) {
     uncertain.remove(id);
-    seconds.ifPresent(whole -> deadlines.put(id, Deadline.after(whole, now)));
+    seconds.ifPresent(whole -> deadlines.put(id, Deadline.after(id, whole, withoutPauses(now))));
   }
 
   /** Sorts leases by expiry time. Leases that have no deadline on this member yet come last. */
@@ -162,15 +210,14 @@ final class LeaseExpiryTracker {
   }
 
   private long fromLastLook(long id) {
-    Deadline known = deadlines.get(id);
-    return known == null ? Long.MAX_VALUE : known.nanos() - lastLook;
+    return deadlines.get(id).map(it -> it.nanos() - withoutPauses(lastLook)).orElse(Long.MAX_VALUE);
   }
 
   /** Returns a lease's remaining whole seconds, or empty if it has no deadline here yet. */
   synchronized OptionalLong secondsLeft(long id, long now) {
-    Deadline known = deadlines.get(id);
-    return known == null
+    Optional<Deadline> known = deadlines.get(id);
+    return known.isEmpty()
         ? OptionalLong.empty()
-        : OptionalLong.of(Math.max(0, known.nanos() - now) / SECOND);
+        : OptionalLong.of(Math.max(0, known.get().nanos() - withoutPauses(now)) / SECOND);
   }
 }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -14,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Reply;
 import sys.storage.raft.core.Role;
@@ -22,10 +22,14 @@ import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.member.Scheduler;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.keyspace.LeaseJournal;
 
 /**
  * Renews leases and revokes expired leases, while this member is the leader. Thread-safe. Only
  * {@link #look} may block.
+ *
+ * <p>A check reads only the leases that have changed or are due. Due leases are revoked in batches,
+ * one after the other, so that the writes of clients get their turn in between.
  */
 public final class Lessor {
 
@@ -38,9 +42,15 @@ public final class Lessor {
   /** The longest time that clients get to renew, after the leader could not renew leases. */
   private static final long LONGEST_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** The most leases in a batch of revocations. */
+  private static final int BATCH_LEASES = 256;
+
+  /** A batch ends with the lease at which it reaches this many keys. */
+  private static final int BATCH_KEYS = 1_024;
+
   private final Leases leases;
   private final Scheduler clock;
-  private final LeaseExpiryTracker deadlines = new LeaseExpiryTracker(LOOK_NANOS);
+  private final LeaseExpiryTracker deadlines;
 
   /**
    * The pending revocations by lease id, each with a future that completes when it ends. Prevents a
@@ -53,11 +63,20 @@ public final class Lessor {
 
   private final AtomicLong lastTerm = new AtomicLong();
 
+  /** The deadlines reflect the grants and revocations up to this position. */
+  private volatile LeaseJournal.Position followed = LeaseJournal.Position.NONE;
+
   /** The leases in the replicated state. */
   public interface Leases {
 
     /** Returns a copy of the granted TTLs in seconds, by lease id. */
     SortedMap<Long, Long> granted();
+
+    /** Returns the leases that were granted or revoked after a position. */
+    LeaseJournal.Changes changes(LeaseJournal.Position since);
+
+    /** Counts the keys that are attached to a lease, up to a limit. */
+    int countKeys(long id, int limit);
 
     /** Returns the granted TTL of a lease in seconds, or empty if the lease does not exist. */
     OptionalLong secondsOf(long id);
@@ -78,26 +97,76 @@ public final class Lessor {
   public Lessor(Leases leases, Scheduler clock) {
     this.leases = leases;
     this.clock = clock;
+    this.deadlines = new LeaseExpiryTracker(LOOK_NANOS, leases::secondsOf);
   }
 
-  /** Revokes the expired leases, if the member is the leader. */
+  /** Revokes the expired leases, if the member is the leader. Calls must not overlap. */
   public void look(RaftMember member) {
     CoreStatus status = member.status();
-    if (status.role() == Role.LEADER) {
+    if (status.role() != Role.LEADER) {
+      return;
+    }
+    long term = status.term();
+    if (lastTerm.getAndSet(term) != term) {
+      followed = LeaseJournal.Position.NONE;
+      // A revocation of an earlier term may wait for an index that an idle log never reaches.
+      List.copyOf(ending.values()).forEach(revocation -> revocation.complete(false));
+    }
+    if (member.admission().writeRefusal().isPresent()) {
       // Track no deadlines while writes are refused, as in a standby cluster. Each lease then
       // starts with its full TTL when the standby is promoted.
-      SortedMap<Long, Long> granted =
-          member.admission().writeRefusal().isEmpty() ? leases.granted() : new TreeMap<>();
-      long term = status.term();
-      if (lastTerm.getAndSet(term) != term) {
-        // A revocation of an earlier term may wait for an index that an idle log never reaches.
-        List.copyOf(ending.values()).forEach(revocation -> revocation.complete(false));
-      }
-      long now = clock.nanos();
-      List<Long> due = deadlines.look(granted, term, now);
-      if (!due.isEmpty() && confirming.compareAndSet(false, true)) {
-        whenAbleToRenew(member, term, () -> due.forEach(id -> revoke(member, id, term, now)));
-      }
+      followed = LeaseJournal.Position.NONE;
+      deadlines.suspend(term, clock.nanos());
+      return;
+    }
+    LeaseJournal.Changes changes = leases.changes(followed);
+    followed = changes.end();
+    List<Long> changed = changes.ids().orElseGet(this::grantedOrTracked);
+    long now = clock.nanos();
+    deadlines.look(changed, term, now);
+    expire(member, nextBatch(now), term, now);
+  }
+
+  private List<Long> grantedOrTracked() {
+    return Stream.concat(leases.granted().keySet().stream(), deadlines.ids().stream()).toList();
+  }
+
+  /** Leases stay at the front until they are gone, so no further batch starts during a slow one. */
+  private List<Long> nextBatch(long checkedNanos) {
+    List<Long> due = deadlines.due(checkedNanos, BATCH_LEASES);
+    int size = 0;
+    for (int keys = 0; size < due.size() && keys < BATCH_KEYS; size++) {
+      keys += leases.countKeys(due.get(size), BATCH_KEYS - keys);
+    }
+    return due.subList(0, size);
+  }
+
+  private void expire(RaftMember member, List<Long> batch, long term, long checkedNanos) {
+    if (batch.isEmpty() || !confirming.compareAndSet(false, true)) {
+      return;
+    }
+    whenAbleToRenew(
+        member,
+        term,
+        () -> {
+          CompletableFuture<?>[] revocations =
+              batch.stream()
+                  .map(id -> revoke(member, id, term, checkedNanos))
+                  .toArray(CompletableFuture<?>[]::new);
+          // The thread that completes a revocation must not wait for the state.
+          var _ =
+              CompletableFuture.allOf(revocations)
+                  .thenRun(
+                      () -> clock.after(0, () -> continueAfter(member, batch, term, checkedNanos)));
+        });
+  }
+
+  private void continueAfter(RaftMember member, List<Long> batch, long term, long checkedNanos) {
+    batch.forEach(deadlines::dropIfGone);
+    List<Long> next = nextBatch(checkedNanos);
+    // Refused revocations wait for the next check, so that they are not repeated without a pause.
+    if (!next.equals(batch)) {
+      expire(member, next, term, checkedNanos);
     }
   }
 
@@ -116,17 +185,18 @@ public final class Lessor {
                     clock.after(
                         Math.min(clock.nanos() - begin, LONGEST_GRACE_NANOS),
                         () -> {
+                          confirming.set(false);
                           if (reply instanceof Reply.ReadReady && member.status().term() == term) {
                             expiry.run();
                           }
-                          confirming.set(false);
                         }));
   }
 
-  private void revoke(RaftMember member, long id, long term, long checkedNanos) {
+  private CompletableFuture<?> revoke(RaftMember member, long id, long term, long checkedNanos) {
     var outcome = new CompletableFuture<Boolean>();
-    if (ending.putIfAbsent(id, outcome) != null) {
-      return;
+    CompletableFuture<Boolean> pending = ending.putIfAbsent(id, outcome);
+    if (pending != null) {
+      return pending;
     }
     CompletableFuture<?> revocation =
         deadlines.expire(id, term, checkedNanos)
@@ -135,6 +205,7 @@ public final class Lessor {
     // After a failure, the next check finds the lease still expired and tries again.
     var unused = outcome.thenRun(() -> ending.remove(id));
     var _ = revocation.whenComplete((_, failure) -> outcome.complete(failure == null));
+    return outcome;
   }
 
   /**

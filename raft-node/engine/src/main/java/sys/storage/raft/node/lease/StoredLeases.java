@@ -15,6 +15,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.keyspace.LeaseJournal;
 import sys.storage.raft.node.state.read.ReadableState;
 
 /** The leases of a {@link ReadableState}, which commands of the etcd API grant and revoke. */
@@ -24,6 +25,16 @@ public record StoredLeases(ReadableState state) implements Lessor.Leases {
   @Override
   public SortedMap<Long, Long> granted() {
     return state.leases();
+  }
+
+  @Override
+  public LeaseJournal.Changes changes(LeaseJournal.Position since) {
+    return state.leaseChanges(since);
+  }
+
+  @Override
+  public int countKeys(long id, int limit) {
+    return state.keysOfLease(id, Optional.empty(), limit).size();
   }
 
   @Override

@@ -38,6 +38,7 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.keyspace.LeaseJournal;
 import sys.storage.raft.node.state.keyspace.Leases;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.read.LongReads;
@@ -556,6 +557,11 @@ public final class KeyValueState implements StateMachine, ReadableState, AutoClo
   @Override
   public SortedMap<Long, Long> leases() {
     return read(() -> keyspace.leases().granted());
+  }
+
+  @Override
+  public LeaseJournal.Changes leaseChanges(LeaseJournal.Position since) {
+    return read(() -> keyspace.leases().changesSince(since));
   }
 
   @Override

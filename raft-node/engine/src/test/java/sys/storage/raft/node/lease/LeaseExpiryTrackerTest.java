@@ -3,6 +3,7 @@ package sys.storage.raft.node.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,14 +15,25 @@ class LeaseExpiryTrackerTest {
   private static final long INTERVAL = SECOND / 4;
   private static final long TERM = 3;
 
-  private final LeaseExpiryTracker deadlines = new LeaseExpiryTracker(INTERVAL);
+  private final LeaseExpiryTracker deadlines = new LeaseExpiryTracker(INTERVAL, this::secondsOf);
   private final SortedMap<Long, Long> granted = new TreeMap<>();
   private long now = Long.MAX_VALUE - SECOND; // It overflows in the middle.
+
+  private OptionalLong secondsOf(long id) {
+    Long seconds = granted.get(id);
+    return seconds == null ? OptionalLong.empty() : OptionalLong.of(seconds);
+  }
+
+  /** Reports lease 7 as changed, and returns the due leases. */
+  private List<Long> look(long term) {
+    deadlines.look(List.of(7L), term, now);
+    return deadlines.due(now, Integer.MAX_VALUE);
+  }
 
   /** Looks as often as the leader does. */
   private void pass(long nanos) {
     for (long end = now + nanos; now - end < 0; now += INTERVAL) {
-      assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+      assertThat(look(TERM)).isEmpty();
     }
   }
 
@@ -29,19 +41,19 @@ class LeaseExpiryTrackerTest {
   void aLeaseEndsWhenItsTimeIsOver() {
     granted.put(7L, 5L);
     pass(5 * SECOND);
-    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(look(TERM)).containsExactly(7L);
     assertThat(deadlines.expire(7, TERM, now)).isTrue();
     assertThat(deadlines.renew(7, 5, TERM, now)).as("its end is on its way").isFalse();
 
     granted.clear();
-    assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+    assertThat(look(TERM)).isEmpty();
   }
 
   @Test
   void aRenewalSavesALeaseThatIsDueButHasNotExpired() {
     granted.put(7L, 5L);
     pass(5 * SECOND);
-    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(look(TERM)).containsExactly(7L);
     assertThat(deadlines.renew(7, 5, TERM, now + SECOND)).isTrue();
     assertThat(deadlines.expire(7, TERM, now)).isFalse();
   }
@@ -53,14 +65,14 @@ class LeaseExpiryTrackerTest {
     assertThat(deadlines.renew(7, 5, TERM, now)).isTrue();
     assertThat(deadlines.secondsLeft(7, now)).hasValue(5);
     pass(5 * SECOND);
-    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(look(TERM)).containsExactly(7L);
   }
 
   @Test
   void aNewTermGivesTheWholeTime() {
     granted.put(7L, 5L);
     pass(4 * SECOND);
-    assertThat(deadlines.look(granted, TERM + 1, now)).isEmpty();
+    assertThat(look(TERM + 1)).isEmpty();
     assertThat(deadlines.secondsLeft(7, now)).hasValue(5);
   }
 
@@ -82,12 +94,35 @@ class LeaseExpiryTrackerTest {
     deadlines.grants(7);
     deadlines.granted(7, OptionalLong.of(5), now);
     pass(5 * SECOND);
-    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(look(TERM)).containsExactly(7L);
 
     deadlines.grants(7);
     deadlines.granted(7, OptionalLong.of(5), now);
     assertThat(deadlines.expire(7, TERM, now)).isFalse();
-    assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+    assertThat(look(TERM)).isEmpty();
+  }
+
+  @Test
+  void theMostOverdueLeasesComeFirstAcrossAnOverflowOfTheClock() {
+    granted.putAll(Map.of(1L, 9_000_000_000L, 2L, 3L, 3L, 2L, 4L, 1L, 5L, 2L));
+    deadlines.look(granted.keySet(), TERM, now);
+    assertThat(deadlines.due(now + 3 * SECOND, 9)).containsExactly(4L, 3L, 5L, 2L);
+    assertThat(deadlines.due(now + 3 * SECOND, 2)).containsExactly(4L, 3L);
+  }
+
+  @Test
+  void aRenewalThatARevocationHasOvertakenLeavesNothingToRevoke() {
+    assertThat(deadlines.renew(7, 5, TERM, now)).isTrue();
+    assertThat(deadlines.expire(7, TERM, now + 5 * SECOND)).isFalse();
+    assertThat(deadlines.ids()).isEmpty();
+  }
+
+  @Test
+  void aLateCheckOfAnEarlierTermSetsNoDeadline() {
+    assertThat(look(TERM + 1)).isEmpty();
+    granted.put(7L, 5L);
+    deadlines.look(List.of(7L), TERM, now - SECOND);
+    assertThat(deadlines.ids()).isEmpty();
   }
 
   /** So etcd lists them. Many may be granted between two looks. */
@@ -106,10 +141,10 @@ class LeaseExpiryTrackerTest {
     granted.put(7L, 5L);
     pass(5 * SECOND);
     deadlines.grants(7);
-    assertThat(deadlines.look(granted, TERM, now)).isEmpty();
+    assertThat(look(TERM)).isEmpty();
 
     deadlines.granted(7, OptionalLong.empty(), now);
-    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(look(TERM)).containsExactly(7L);
   }
 
   /** A new leader sees at first what was executed, which may be less than what was committed. */
@@ -119,16 +154,16 @@ class LeaseExpiryTrackerTest {
     pass(4 * SECOND);
     granted.put(7L, 20L);
     pass(20 * SECOND);
-    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(look(TERM)).containsExactly(7L);
   }
 
   @Test
   void whatWasOverInAnEarlierTermCanBeRenewed() {
     granted.put(7L, 5L);
     pass(5 * SECOND);
-    assertThat(deadlines.look(granted, TERM, now)).containsExactly(7L);
+    assertThat(look(TERM)).containsExactly(7L);
     assertThat(deadlines.expire(7, TERM, now)).isTrue();
     assertThat(deadlines.renew(7, 5, TERM + 2, now)).isTrue();
-    assertThat(deadlines.look(granted, TERM + 2, now)).isEmpty();
+    assertThat(look(TERM + 2)).isEmpty();
   }
 }

@@ -65,6 +65,11 @@ final class LeaseMutants {
             killedBy("Liveness", "LeasesEndInTime"),
             server("lease.Lessor", new CallsInstead("revoke", "remove", "get"))),
         mutant(
+            "a leader tracks only the leases that it has granted or renewed",
+            "The leases of earlier leaders, and grants with an unknown outcome, must expire too.",
+            killedBy("Liveness", "LeasesEndInTime"),
+            server("lease.LeaseExpiryTracker", new CallSkipped("update", "put"))),
+        mutant(
             "a lease lasts twice as long as it was granted for",
             "Others wait for the lock of a client that has died until its lease ends.",
             killedBy("LeasesEndInTime"),

@@ -32,6 +32,7 @@ import sys.storage.raft.core.quorum.MajorityQuorum;
 import sys.storage.raft.core.quorum.Quorum;
 import sys.storage.raft.core.replication.Progress;
 import sys.storage.raft.etcd.api.WatchResponse;
+import sys.storage.raft.node.lease.LeaseQueue;
 import sys.storage.raft.node.member.PendingRequests;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.standby.CommittedLogReader;
@@ -189,14 +190,13 @@ public final class Replacements {
 
   private static final Map<Object, Map<Object, Object>> WAITING = new WeakHashMap<>();
 
-  /** Delays each put into the owner's map until the next put of the same key. */
-  public static synchronized Object putWithTheNext(
-      Map<Object, Object> map, Object key, Object value, Object owner) {
-    Object before = WAITING.computeIfAbsent(owner, _ -> new HashMap<>()).put(key, value);
+  /** Delays each put into the owner's queue until the next put for the same lease. */
+  public static synchronized void putWithTheNext(
+      LeaseQueue<Object> queue, long id, Object value, Object owner) {
+    Object before = WAITING.computeIfAbsent(owner, _ -> new HashMap<>()).put(id, value);
     if (before != null) {
-      map.put(key, before);
+      queue.put(id, before);
     }
-    return value;
   }
 
   /** Allows a read without confirming that the member is still the leader. */

@@ -9,11 +9,16 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import sys.storage.raft.node.state.keyspace.LeaseJournal;
 
 /** The granted leases and the keys attached to them. */
 final class LeaseTable {
 
+  /** So small that the journal sometimes overflows between two checks of the leader. */
+  private static final int JOURNAL_CAPACITY = 2;
+
   private final SortedMap<Long, Lease> leases = new TreeMap<>();
+  private LeaseJournal journal = new LeaseJournal(JOURNAL_CAPACITY);
 
   private record Lease(long seconds, SortedSet<Integer> keys) {}
 
@@ -29,7 +34,19 @@ final class LeaseTable {
           }
           case LeaseCommand.Revoke revoke -> leases.remove(revoke.id()) != null;
         };
+    if (done && !(command instanceof LeaseCommand.Attach)) {
+      journal.add(command.id());
+    }
     return LeaseCommand.reply(done);
+  }
+
+  LeaseJournal.Changes changes(LeaseJournal.Position since) {
+    return journal.since(since);
+  }
+
+  boolean hasKeys(long id) {
+    Lease lease = leases.get(id);
+    return lease != null && !lease.keys().isEmpty();
   }
 
   /** A copy of each lease's TTL in seconds, by lease ID. */
@@ -64,6 +81,7 @@ final class LeaseTable {
   /** Replaces the leases with those in the stream, which is read to its end. */
   void readFrom(DataInputStream in) throws IOException {
     leases.clear();
+    journal = new LeaseJournal(JOURNAL_CAPACITY);
     for (int keys = in.read(); keys >= 0; keys = in.read()) {
       long id = in.readLong();
       var lease = new Lease(in.readLong(), new TreeSet<>());

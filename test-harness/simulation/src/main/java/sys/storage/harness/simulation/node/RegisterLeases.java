@@ -9,6 +9,7 @@ import sys.storage.raft.node.lease.Lessor;
 import sys.storage.raft.node.member.RaftMember;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
+import sys.storage.raft.node.state.keyspace.LeaseJournal;
 
 /** The leases of a {@link RegisterMachine}, which has no users and no permissions. */
 record RegisterLeases(LeaseTable table) implements Lessor.Leases {
@@ -16,6 +17,17 @@ record RegisterLeases(LeaseTable table) implements Lessor.Leases {
   @Override
   public SortedMap<Long, Long> granted() {
     return table.granted();
+  }
+
+  @Override
+  public LeaseJournal.Changes changes(LeaseJournal.Position since) {
+    return table.changes(since);
+  }
+
+  @Override
+  public int countKeys(long id, int limit) {
+    // A key stands for a whole batch, so that the few leases of a run expire in several batches.
+    return table.hasKeys(id) ? limit : 0;
   }
 
   @Override

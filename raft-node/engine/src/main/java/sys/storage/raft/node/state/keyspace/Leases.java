@@ -30,6 +30,11 @@ public final class Leases implements AutoCloseable {
 
   private static final int NO_NUMBER = 0;
 
+  /** The leader reads the journal four times a second, so this allows 65,000 changes a second. */
+  private static final int JOURNAL_CAPACITY = 16_384;
+
+  private final LeaseJournal journal = new LeaseJournal(JOURNAL_CAPACITY);
+
   /** The granted TTL in seconds, by lease id. */
   private final SortedMap<Long, Long> granted = new ConcurrentSkipListMap<>();
 
@@ -65,9 +70,14 @@ public final class Leases implements AutoCloseable {
     return new TreeMap<>(granted);
   }
 
+  public LeaseJournal.Changes changesSince(LeaseJournal.Position position) {
+    return journal.since(position);
+  }
+
   public void grant(long id, long seconds) {
     granted.put(id, seconds);
     sum += hash(id, seconds);
+    journal.add(id);
   }
 
   /** Removes a lease, which must have no keys left. */
@@ -75,6 +85,7 @@ public final class Leases implements AutoCloseable {
     Long seconds = granted.remove(id);
     if (seconds != null) {
       sum -= hash(id, seconds);
+      journal.add(id);
     }
   }
 

@@ -21,6 +21,7 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.keyspace.Keyspace;
+import sys.storage.raft.node.state.keyspace.LeaseJournal;
 import sys.storage.raft.node.state.lineage.Lineage;
 import sys.storage.raft.node.state.settings.ClusterSecret;
 import sys.storage.raft.node.state.settings.SkippedRevisions;
@@ -145,6 +146,9 @@ public interface ReadableState {
 
   /** Returns the granted TTL of each lease in seconds, by lease id. */
   SortedMap<Long, Long> leases();
+
+  /** Returns the leases that were granted or revoked after a position. */
+  LeaseJournal.Changes leaseChanges(LeaseJournal.Position since);
 
   /**
    * Returns the granted TTL of a lease in seconds, or empty if the lease does not exist. Never
