@@ -37,7 +37,7 @@ public final class StateDriver implements AutoCloseable {
     state = new KeyValueState(options);
   }
 
-  StateDriver(HistoryLimits options, HistoryPins.Limits pinned, HistoryRetention retention) {
+  public StateDriver(HistoryLimits options, HistoryPins.Limits pinned, HistoryRetention retention) {
     state = new KeyValueState(options, StandbyStorage.inMemory(_ -> {}), pinned, retention);
   }
 

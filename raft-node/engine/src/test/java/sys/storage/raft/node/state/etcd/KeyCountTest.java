@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -19,7 +20,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.harness.seeds.TestSeed;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.log.Entry;
@@ -41,6 +42,8 @@ import sys.storage.raft.node.state.StateDriver;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.history.HistoryRetention;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /** Compares counts and pages with a model that keeps the set of live keys of every revision. */
@@ -92,14 +95,15 @@ final class KeyCountTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 5, 120, 1_000})
-  void everyWayToCountAgreesWithTheModel(int historyRevisions) throws Exception {
+  @CsvSource({"0, 0", "5, 0", "120, 0", "1000, 0", "10, 12000000"})
+  void everyWayToCountAgreesWithTheModel(int historyRevisions, int retainedBytes) throws Exception {
     Random random = new Random(TestSeed.ofCase(historyRevisions));
     var limits = new HistoryLimits(historyRevisions, 1 << 30);
-    try (var driver = driver(limits)) {
+    try (var driver = driver(limits, retainedBytes)) {
       KeyValueState state = driver.state;
       var live = new BitSet();
       var model = new HashMap<>(Map.of(0L, new BitSet()));
+      boolean readRetained = false;
       for (int step = 1; step <= 400; step++) {
         long past = random.nextLong(state.oldestRevision(), state.revision() + 1);
         BitSet then = Objects.requireNonNull(model.get(past));
@@ -109,9 +113,14 @@ final class KeyCountTest {
         question.check(readInParts(state, request), then);
         question.check(readInTxn(state, request), then);
 
+        // A command cannot read the history that a member retains beyond the replicated limits.
+        long recent = Math.max(past, state.revision() - historyRevisions);
+        readRetained |= past < recent;
+        RequestOp earlier = range(question.at(recent + EtcdRangeReader.FIRST_REVISION));
         TxnResponse written =
-            write(state, List.of(change(random, live), range(request), range(question.at(0))));
-        question.check(written.getResponses(1).getResponseRange(), then);
+            write(state, List.of(change(random, live), earlier, range(question.at(0))));
+        question.check(
+            written.getResponses(1).getResponseRange(), Objects.requireNonNull(model.get(recent)));
         question.check(written.getResponses(2).getResponseRange(), live);
         model.put(state.revision(), (BitSet) live.clone());
 
@@ -125,6 +134,7 @@ final class KeyCountTest {
                   CompactionRequest.newBuilder().setRevision(past).build());
         }
       }
+      assertThat(readRetained).isEqualTo(retainedBytes > 0);
     }
   }
 
@@ -137,7 +147,7 @@ final class KeyCountTest {
   }
 
   private long bytesAllocatedByPages(int keys) throws Exception {
-    try (var driver = driver(LONG_HISTORY)) {
+    try (var driver = driver(LONG_HISTORY, 0)) {
       for (int first = 0; first < keys; first += 100) {
         var unused =
             write(
@@ -157,8 +167,12 @@ final class KeyCountTest {
     }
   }
 
-  private static StateDriver driver(HistoryLimits limits) {
-    var driver = new StateDriver(limits);
+  private static StateDriver driver(HistoryLimits limits, int retainedBytes) {
+    var retention =
+        retainedBytes == 0
+            ? HistoryRetention.NONE
+            : new HistoryRetention(Duration.ofHours(1), retainedBytes, 1 << 30);
+    var driver = new StateDriver(limits, HistoryPins.Limits.DEFAULTS, retention);
     driver.goOnBy(new ReplicatedSettings(FeatureLevel.HIGHEST, limits));
     return driver;
   }
