@@ -169,6 +169,18 @@ public final class NodeMetrics {
     load("raft.queued.writes", "Batches queued for the disk", MemberLoad::queuedWrites);
     load("raft.queued.applies", "Batches to be executed", MemberLoad::queuedApplies);
     load("raft.log.bytes", "Bytes of the log's segments", MemberLoad::logBytes);
+    gauge(
+        "raft.log.unsaved.bytes",
+        "Bytes of the log after the newest snapshot",
+        m -> m.snapshotStatus().unsavedLogBytes());
+    gauge(
+        "raft.snapshot.due.ratio",
+        "Rises from 0 to 1, at which the next snapshot starts",
+        m -> m.snapshotStatus().dueRatio());
+    gauge(
+        "raft.snapshot.in.progress",
+        "1 while the member saves a snapshot",
+        m -> m.snapshotStatus().inProgress() ? 1 : 0);
     gauge("raft.revision", "Newest revision of the store", m -> m.state().revision());
     gauge("raft.keys", "Number of keys", _ -> state.size());
     gauge("raft.leases", "Leases that were granted", _ -> state.leaseCount());
