@@ -961,7 +961,7 @@ spec:
                 type: object
               snapshotInterval:
                 default: 30s
-                description: "Interval between a member's snapshots, for example 30s"
+                description: "Interval between a member's snapshots, for example 30s. A store above 32 MiB saves less often"
                 maxLength: 16
                 type: string
                 x-kubernetes-validations:

@@ -64,7 +64,8 @@ public record RaftClusterSpec(
                 + " changed once a volume exists")
         @Size(max = 253)
         String storageClassName,
-    @JsonPropertyDescription("Interval between a member's snapshots, for example 30s")
+    @JsonPropertyDescription(
+            "Interval between a member's snapshots, for example 30s. A store above 32 MiB saves less often")
         @Default("30s")
         @Size(max = 16)
         @ValidationRule(

@@ -181,7 +181,8 @@ final class NodeSettings {
       defaultValue = "${env:RAFT_SNAPSHOT_INTERVAL:-30s}",
       converter = Spellings.OfDuration.class,
       description =
-          "Interval between snapshots, for example 500ms, 30s, 5m or 1h. RAFT_SNAPSHOT_INTERVAL;"
+          "Interval between snapshots, for example 500ms, 30s, 5m or 1h. A store above 32 MiB"
+              + " saves less often. RAFT_SNAPSHOT_INTERVAL;"
               + " default 30s.")
   Duration snapshotInterval = Duration.ofSeconds(30);
 

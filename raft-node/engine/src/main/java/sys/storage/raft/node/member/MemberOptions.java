@@ -10,9 +10,10 @@ import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 
 /**
- * @param snapshotInterval the time between snapshots, provided that the state has changed
- * @param snapshotLogBytes a snapshot is taken early once the log has grown by this many bytes. A
- *     small volume lowers this threshold
+ * @param snapshotInterval the time between snapshots, provided that the state has changed enough:
+ *     see {@link SnapshotPolicy}
+ * @param snapshotLogBytes a snapshot does not wait for the interval once the log has grown by this
+ *     many bytes
  * @param stateBytes memory outside the heap that keys, values and history may take
  * @param queuedRequests how many client requests may wait for the core; further ones are refused
  * @param queuedMessages how many peer messages may wait for the core; at this limit, the member
