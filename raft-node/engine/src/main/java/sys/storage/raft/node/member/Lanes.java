@@ -23,6 +23,9 @@ public interface Lanes {
   /** The monotonic clock. */
   long nanos();
 
+  /** The CPU time of the calling thread; a constant if it cannot be measured. */
+  long threadCpuNanos();
+
   /** The wall clock, since 1970. */
   long wallNanos();
 }

@@ -122,7 +122,7 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
     mailbox = new Mailbox(loop, options.queuedRequests(), options.queuedMessages());
     requests = new RequestSubmitter(self.name(), pending, mailbox);
     admission = dependencies.admission();
-    var replay = new ReplayClock(lanes::nanos);
+    var replay = new ReplayClock(lanes::threadCpuNanos);
     applier =
         new Applier(
             execution,

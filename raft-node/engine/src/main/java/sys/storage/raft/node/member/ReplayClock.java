@@ -9,15 +9,20 @@ import java.util.function.LongSupplier;
  */
 final class ReplayClock {
   /**
-   * The time of each batch that does not count. A lightly loaded member executes each entry with
-   * cold processor caches, whereas a replay does not.
+   * The first part of each batch, which is divided by {@link #COLD_SLOWDOWN}. A lightly loaded
+   * member executes each entry with cold processor caches, whereas a replay does not.
    */
   private static final long WARM_UP_NANOS = 200_000;
+
+  private static final int COLD_SLOWDOWN = 5;
 
   private final LongSupplier clock;
   private final AtomicLong nanos = new AtomicLong();
   private long begunNanos;
 
+  /**
+   * @param clock the CPU time of the calling thread, because a replay waits for no reader
+   */
   ReplayClock(LongSupplier clock) {
     this.clock = clock;
   }
@@ -27,7 +32,9 @@ final class ReplayClock {
   }
 
   void endBatch() {
-    nanos.addAndGet(Math.max(0, clock.getAsLong() - begunNanos - WARM_UP_NANOS));
+    long taken = clock.getAsLong() - begunNanos;
+    long cold = Math.min(taken, WARM_UP_NANOS);
+    nanos.addAndGet(cold / COLD_SLOWDOWN + taken - cold);
   }
 
   /** The total since the member started. */

@@ -1,5 +1,7 @@
 package sys.storage.raft.node.member;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Executor;
 
 /**
@@ -9,6 +11,7 @@ import java.util.concurrent.Executor;
 public final class ThreadLanes implements Lanes {
 
   private final FatalErrorHandler fatal;
+  private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
   public ThreadLanes(FatalErrorHandler fatal) {
     this.fatal = fatal;
@@ -50,6 +53,11 @@ public final class ThreadLanes implements Lanes {
   @Override
   public long nanos() {
     return System.nanoTime();
+  }
+
+  @Override
+  public long threadCpuNanos() {
+    return threads.getCurrentThreadCpuTime();
   }
 
   @Override

@@ -79,6 +79,12 @@ final class SimulatedLanes implements Lanes {
     return clock.nanos();
   }
 
+  /** Code takes no virtual time. */
+  @Override
+  public long threadCpuNanos() {
+    return 0;
+  }
+
   @Override
   public long wallNanos() {
     return clock.wallNanos();
