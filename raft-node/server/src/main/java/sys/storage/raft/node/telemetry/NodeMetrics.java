@@ -305,25 +305,25 @@ public final class NodeMetrics {
   }
 
   private void status(String name, String description, ToLongFunction<CoreStatus> value) {
-    gauge(name, description, member -> value.applyAsLong(member.status()));
+    gauge(name, description, member -> (double) value.applyAsLong(member.status()));
   }
 
   private void load(String name, String description, ToLongFunction<MemberLoad> value) {
-    gauge(name, description, member -> value.applyAsLong(member.load()));
+    gauge(name, description, member -> (double) value.applyAsLong(member.load()));
   }
 
-  private void gauge(String name, String description, ToLongFunction<RaftMember> value) {
+  private void gauge(String name, String description, ToDoubleFunction<RaftMember> value) {
     Gauge.builder(name, node, n -> member(n, value)).description(description).register(registry);
   }
 
-  private void total(String name, String description, ToLongFunction<RaftMember> value) {
+  private void total(String name, String description, ToDoubleFunction<RaftMember> value) {
     FunctionCounter.builder(name, node, n -> member(n, value))
         .description(description)
         .register(registry);
   }
 
-  private static double member(RaftNode node, ToLongFunction<RaftMember> value) {
-    return node.member().map(member -> (double) value.applyAsLong(member)).orElse(0.0);
+  private static double member(RaftNode node, ToDoubleFunction<RaftMember> value) {
+    return node.member().map(value::applyAsDouble).orElse(0.0);
   }
 
   public void logWritten(long nanos) {
