@@ -11,6 +11,7 @@ import sys.storage.harness.lab.bench.BenchOptions.Part;
 import sys.storage.harness.lab.cluster.Cluster;
 import sys.storage.harness.lab.cluster.Members;
 import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.lab.compare.LargeStores;
 import sys.storage.harness.lab.compare.NewClusters;
 import sys.storage.harness.lab.compare.Rivals;
 import sys.storage.harness.lab.compare.StorePairs;
@@ -33,6 +34,7 @@ public final class Bench {
   private final Optional<NewClusters> newClusters;
   private final Optional<Rivals> rivals;
   private final Optional<StorePairs> pairs;
+  private final Optional<LargeStores> largeStores;
   private final OwnClusters ownClusters;
 
   /**
@@ -56,6 +58,10 @@ public final class Bench {
     this.newClusters =
         options.parts().contains(Part.ORDINARY)
             ? Optional.of(new NewClusters(projectRoot, stores))
+            : Optional.empty();
+    this.largeStores =
+        options.parts().contains(Part.LARGE)
+            ? Optional.of(new LargeStores(projectRoot, stores, options.stores()))
             : Optional.empty();
     this.rivals =
         options.parts().contains(Part.COMPARE)
@@ -83,12 +89,16 @@ public final class Bench {
       begin(Part.ORDINARY);
       new Ordinary(newClusters.get(), terminal, results).run(options);
     }
+    if (largeStores.isPresent()) {
+      begin(Part.LARGE);
+      new Large(largeStores.get(), terminal, results, options).run();
+    }
     if (rivals.isPresent()) {
       begin(Part.COMPARE);
       new Comparison(rivals.get(), terminal, results).run(options);
     }
     List<Part> parts = new ArrayList<>(options.parts());
-    parts.removeAll(List.of(Part.WORKLOADS, Part.COMPARE, Part.ORDINARY));
+    parts.removeAll(List.of(Part.WORKLOADS, Part.COMPARE, Part.ORDINARY, Part.LARGE));
     if (!parts.isEmpty()) {
       laboratory.start(_ -> {});
     }
@@ -133,7 +143,7 @@ public final class Bench {
               new Snapshots(laboratory, cluster, members, terminal, results).run(options);
           case BACKUP -> new Backups(laboratory, members, terminal, results).run(options);
           case SCALE -> new Scale(cluster, members, terminal, results, options).run();
-          case WORKLOADS, ORDINARY, COMPARE, REPLICAS, STANDBY ->
+          case WORKLOADS, ORDINARY, LARGE, COMPARE, REPLICAS, STANDBY ->
               throw new IllegalArgumentException(part + " does not use this cluster");
         }
       }
@@ -144,6 +154,7 @@ public final class Bench {
   public void stop() {
     pairs.ifPresent(StorePairs::close);
     newClusters.ifPresent(NewClusters::close);
+    largeStores.ifPresent(LargeStores::close);
     rivals.ifPresent(Rivals::close);
     try {
       // The local test cluster is stopped as a whole, which keeps the logs of a failed run.

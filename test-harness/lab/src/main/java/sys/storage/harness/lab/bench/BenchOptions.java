@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import sys.storage.harness.lab.compare.LargeStores;
 
 /**
  * The options of a benchmark run.
@@ -17,6 +18,8 @@ import java.util.Locale;
  * @param directory where the results are written
  * @param delay the round-trip time between a primary and its standby
  * @param switches how often the primary role moves to the standby and back
+ * @param megabytes the size of the values in the large benchmark
+ * @param stores the stores that the large benchmark measures, in order
  */
 public record BenchOptions(
     Path resource,
@@ -26,12 +29,15 @@ public record BenchOptions(
     List<State> states,
     Path directory,
     Duration delay,
-    int switches) {
+    int switches,
+    int megabytes,
+    List<LargeStores.Kind> stores) {
 
   /** A benchmark that can be run on its own. */
   public enum Part {
     WORKLOADS,
     ORDINARY,
+    LARGE,
     STEADY_STATE,
     FAILOVER,
     RECONFIGURATION,
@@ -60,5 +66,6 @@ public record BenchOptions(
   public BenchOptions {
     parts = List.copyOf(parts);
     states = List.copyOf(states);
+    stores = List.copyOf(stores);
   }
 }

@@ -72,9 +72,14 @@ final class PacedLoad {
   /** Measures for as long as an action takes. */
   static Rate during(KvClient client, Demand demand, Runnable action) throws InterruptedException {
     byte[] value = value(demand);
+    return during(demand, random -> operation(client, demand, value, random), action);
+  }
+
+  /** Measures a custom client, which must be thread-safe, for as long as an action takes. */
+  static Rate during(Demand demand, Caller caller, Runnable action) throws InterruptedException {
     var load = new PacedLoad(demand, Duration.ZERO, Duration.ofHours(1));
     return load.measure(
-        _ -> random -> operation(client, demand, value, random),
+        _ -> caller,
         () -> {
           try {
             action.run();

@@ -69,6 +69,10 @@ final class Results {
    */
   void show(String name, String svg) throws IOException {
     WholeFile.write(directory.resolve(name + ".svg"), svg);
+    updatePage();
+  }
+
+  void updatePage() throws IOException {
     WholeFile.write(directory.resolve(PAGE), Gallery.of(directory));
   }
 }

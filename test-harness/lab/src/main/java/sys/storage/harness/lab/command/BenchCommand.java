@@ -3,6 +3,7 @@ package sys.storage.harness.lab.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -19,6 +20,7 @@ import sys.storage.harness.lab.bench.Bench;
 import sys.storage.harness.lab.bench.BenchOptions;
 import sys.storage.harness.lab.bench.BenchOptions.Part;
 import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.lab.compare.LargeStores;
 import sys.storage.harness.lab.compare.Rivals;
 import sys.storage.harness.lab.compare.StorePairs;
 import sys.storage.harness.lab.laboratory.Laboratory;
@@ -48,11 +50,15 @@ import sys.storage.harness.lab.terminal.Terminal;
       "'ordinary' compares with etcd on new clusters under light load, which is what users see"
           + " first. 'compare' compares peak write and read throughput with etcd. Both need etcd"
           + " (or ETCD_BIN); 'compare' also needs h2load.",
+      "'large' compares with etcd on gigabytes of data under a light load: disk writes, latency,"
+          + " lists, restarts and memory. It also measures a snapshot cycle, and scales 3 -> 5 -> 3."
+          + " It runs once, and needs Linux and etcd (or ETCD_BIN).",
       "Each result is saved as soon as it is measured, so Ctrl-C keeps the results so far."
     })
 final class BenchCommand implements Callable<Integer> {
 
   private static final int MOST_KEYS = 100_000_000;
+  private static final int MOST_MEGABYTES = 16_000;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -62,7 +68,7 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "PART",
       arity = "0..*",
       description =
-          "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except scale, backup,"
+          "Benchmarks to run: ${COMPLETION-CANDIDATES}. Default: all except large, scale, backup,"
               + " replicas and standby. By default, workloads, ordinary and compare run only if"
               + " their programs are installed and --quick is not set.")
   private List<Part> parts = List.of();
@@ -115,6 +121,23 @@ final class BenchCommand implements Callable<Integer> {
   private Optional<Integer> switches = Optional.empty();
 
   @Option(
+      names = "--megabytes",
+      paramLabel = "N",
+      description =
+          "Size of the data in the large benchmark (default: 2000, or 100 with --quick). The machine"
+              + " needs about eight times as much memory.")
+  private Optional<Integer> megabytes = Optional.empty();
+
+  @Option(
+      names = "--store",
+      paramLabel = "NAME",
+      split = ",",
+      defaultValue = "raftcluster,etcd",
+      description =
+          "Stores that the large benchmark measures, in order (default: ${DEFAULT-VALUE}).")
+  private List<LargeStores.Kind> stores = new ArrayList<>();
+
+  @Option(
       names = "--output",
       paramLabel = "DIR",
       description = "Directory for the results (default: bench-results).")
@@ -133,6 +156,7 @@ final class BenchCommand implements Callable<Integer> {
     within("--runs", runs.orElse(1), 1_000);
     keys.forEach(count -> within("--keys", count, MOST_KEYS));
     within("--value-bytes", valueBytes, 1 << 20);
+    within("--megabytes", megabytes.orElse(1), MOST_MEGABYTES);
     within("--switches", switches.orElse(1), 100);
     within("--delay in ms", (int) delay.toMillis(), 1_000);
     var terminal = Terminal.standardOutput();
@@ -162,7 +186,9 @@ final class BenchCommand implements Callable<Integer> {
             states(),
             directory,
             delay,
-            switches.orElse(quick ? 2 : 10));
+            switches.orElse(quick ? 2 : 10),
+            megabytes.orElse(quick ? 100 : 2_000),
+            stores.stream().distinct().toList());
     var bench = new Bench(laboratory, Place.root(), terminal, options);
     try (Interruption _ = Interruption.during(terminal, bench::stop)) {
       bench.run();
@@ -203,7 +229,7 @@ final class BenchCommand implements Callable<Integer> {
     }
     return Stream.of(Part.values())
         .filter(part -> workloads || part != Part.WORKLOADS)
-        .filter(part -> part != Part.SCALE && part != Part.BACKUP)
+        .filter(part -> part != Part.LARGE && part != Part.SCALE && part != Part.BACKUP)
         .filter(part -> part != Part.REPLICAS && part != Part.STANDBY)
         .filter(part -> compares || (part != Part.ORDINARY && part != Part.COMPARE))
         .toList();

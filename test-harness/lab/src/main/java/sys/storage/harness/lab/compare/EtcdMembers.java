@@ -12,16 +12,16 @@ import sys.storage.harness.lab.laboratory.BackgroundProcess;
  * @param addresses the addresses of the members' etcd API, with the leader first
  * @param httpPut a write to the leader that does not use gRPC
  */
-record EtcdMembers(
+public record EtcdMembers(
     String store, List<URI> addresses, HttpPut httpPut, List<BackgroundProcess> processes) {
 
   /** Returns the total CPU time of all members since they started. */
-  long processorNanos() {
+  public long processorNanos() {
     return processes.stream().mapToLong(Metrics::processorNanos).sum();
   }
 
   /** Returns the highest resident memory of any member. */
-  long residentBytes() {
+  public long residentBytes() {
     return processes.stream()
         .flatMapToLong(process -> ResidentMemory.bytesOf(process.pid()).stream())
         .max()

@@ -39,9 +39,9 @@ final class EtcdStore implements HttpStore {
   private static final int MEMBERS = 3;
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private record Member(BackgroundProcess process, URI client) {}
+  private record Member(BackgroundProcess process, URI client, List<String> command) {}
 
-  private final Path program;
+  private final List<String> program;
   private final LabHome home;
   private final Launcher launcher;
   private final Optional<LoopbackCertificate> certificate;
@@ -52,6 +52,11 @@ final class EtcdStore implements HttpStore {
   private String version = "";
 
   EtcdStore(Path program, LabHome home, Optional<LoopbackCertificate> certificate) {
+    this(List.of(program.toString()), home, certificate);
+  }
+
+  /** Prepares a cluster whose members start with the given program and flags. */
+  EtcdStore(List<String> program, LabHome home, Optional<LoopbackCertificate> certificate) {
     this.certificate = certificate;
     this.http = LoopbackCertificate.httpClient(certificate);
     this.program = program;
@@ -77,10 +82,9 @@ final class EtcdStore implements HttpStore {
   }
 
   private Member start(int number, String client, String peer, String cluster) {
-    var command = new ArrayList<String>();
+    var command = new ArrayList<>(program);
     Collections.addAll(
         command,
-        program.toString(),
         "--name=" + name(number),
         "--data-dir=" + home.directory().resolve(name(number)),
         "--log-level=error",
@@ -90,7 +94,22 @@ final class EtcdStore implements HttpStore {
         "--initial-advertise-peer-urls=" + peer,
         "--initial-cluster=" + cluster);
     certificate.ifPresent(it -> command.addAll(tlsFlags(it.directory())));
-    return new Member(launcher.start(name(number), command, Map.of()), URI.create(client));
+    return new Member(launcher.start(name(number), command, Map.of()), URI.create(client), command);
+  }
+
+  @Override
+  public BackgroundProcess restart(int position) {
+    Member member = leaderFirst().get(position);
+    int number = members.indexOf(member);
+    member.process().kill();
+    BackgroundProcess process = launcher.start(name(number), member.command(), Map.of());
+    members.set(number, new Member(process, member.client(), member.command()));
+    return process;
+  }
+
+  private List<Member> leaderFirst() {
+    URI first = leader.orElse(members.getFirst()).client();
+    return members.stream().sorted(Comparator.comparing(it -> !it.client().equals(first))).toList();
   }
 
   /** Members present certificates to each other, and clients need none, as in a RaftCluster. */
@@ -130,8 +149,7 @@ final class EtcdStore implements HttpStore {
 
   @Override
   public EtcdMembers members() {
-    List<Member> leaderFirst = new ArrayList<>(members);
-    leaderFirst.sort(Comparator.comparing(member -> !leader.filter(member::equals).isPresent()));
+    List<Member> leaderFirst = leaderFirst();
     return new EtcdMembers(
         name(),
         leaderFirst.stream().map(Member::client).toList(),

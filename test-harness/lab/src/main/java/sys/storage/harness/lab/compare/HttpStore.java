@@ -3,9 +3,10 @@ package sys.storage.harness.lab.compare;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import sys.storage.harness.lab.laboratory.BackgroundProcess;
 
 /** A store that {@link H2load} can use. */
-interface HttpStore extends Store {
+public interface HttpStore extends Store {
 
   /** Returns the request body, which is empty for a request without one. */
   byte[] body(Access access);
@@ -21,4 +22,11 @@ interface HttpStore extends Store {
   void start() throws IOException;
 
   EtcdMembers members();
+
+  /**
+   * Kills a member with SIGKILL and starts it again, without waiting until it serves.
+   *
+   * @param position the member's position in {@link #members}
+   */
+  BackgroundProcess restart(int position);
 }

@@ -7,6 +7,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.function.ToDoubleFunction;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LaboratoryException;
 
@@ -24,16 +25,21 @@ public final class Metrics implements AutoCloseable {
    * @throws LaboratoryException if the member does not export the metric
    */
   public long read(URI member, String name) {
+    return (long) read(member).applyAsDouble(name);
+  }
+
+  /** Returns the values of one scrape, by name. */
+  ToDoubleFunction<String> read(URI member) {
     HttpRequest request = HttpRequest.newBuilder(member.resolve("/metrics")).timeout(LIMIT).build();
     try {
-      return http.send(request, BodyHandlers.ofString())
-          .body()
-          .lines()
-          .filter(line -> line.startsWith(name + " "))
-          .map(line -> (long) Double.parseDouble(line.substring(name.length() + 1)))
-          .findFirst()
-          .orElseThrow(
-              () -> new LaboratoryException(member + " does not export the metric " + name));
+      String page = http.send(request, BodyHandlers.ofString()).body();
+      return name ->
+          page.lines()
+              .filter(line -> line.startsWith(name + " "))
+              .map(line -> Double.parseDouble(line.substring(name.length() + 1)))
+              .findFirst()
+              .orElseThrow(
+                  () -> new LaboratoryException(member + " does not export the metric " + name));
     } catch (IOException e) {
       throw new UncheckedIOException(member + " does not serve its metrics", e);
     } catch (InterruptedException e) {

@@ -5,19 +5,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import sys.storage.harness.lab.laboratory.BackgroundProcess;
+import sys.storage.harness.lab.laboratory.ClusterFormation;
 import sys.storage.harness.lab.laboratory.LabHome;
 import sys.storage.harness.lab.laboratory.LocalMembers;
 import sys.storage.harness.lab.laboratory.LoopbackCertificate;
 
 /** A cluster of this project. */
-final class RaftStore implements HttpStore {
+public final class RaftStore implements HttpStore {
 
   private final Metrics metrics = new Metrics();
   private final LocalMembers members;
-  private List<LocalMembers.Node> nodes = List.of();
+  private final List<LocalMembers.Node> nodes = new ArrayList<>();
 
   /**
    * Prepares the cluster without starting it.
@@ -25,12 +30,41 @@ final class RaftStore implements HttpStore {
    * @param node the program that starts a member
    */
   RaftStore(Path node, LabHome home, Optional<LoopbackCertificate> certificate) {
-    this.members = new LocalMembers(List.of(node.toString()), home, certificate);
+    this(List.of(node.toString()), home, certificate);
+  }
+
+  /** Prepares a cluster whose members start with the given command. */
+  RaftStore(List<String> command, LabHome home, Optional<LoopbackCertificate> certificate) {
+    this.members = new LocalMembers(command, home, certificate);
   }
 
   @Override
   public void start() throws IOException {
-    nodes = members.start(Map.of());
+    nodes.addAll(members.start(Map.of()));
+  }
+
+  @Override
+  public BackgroundProcess restart(int position) {
+    nodes.get(position).process().kill();
+    nodes.set(position, members.launch(position + 1, Map.of()));
+    return nodes.get(position).process();
+  }
+
+  /** Adds or removes the last members, and returns once the new voters are committed. */
+  public void resize(int voters, Duration limit) {
+    while (nodes.size() < voters) {
+      nodes.add(members.launch(nodes.size() + 1, Map.of()));
+    }
+    nodes.forEach(LocalMembers::awaitStart);
+    ClusterFormation.resize(nodes.stream().map(LocalMembers.Node::admin).toList(), voters, limit);
+    while (nodes.size() > voters) {
+      nodes.removeLast().process().kill();
+    }
+  }
+
+  /** Returns the current metrics of the member at a position in {@link #members}, by name. */
+  public ToDoubleFunction<String> metrics(int position) {
+    return metrics.read(nodes.get(position).api());
   }
 
   URI leader() {

@@ -2,9 +2,12 @@ package sys.storage.harness.lab.laboratory;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import sys.storage.harness.patience.Patience;
 import sys.storage.raft.client.Answer;
@@ -15,7 +18,7 @@ import sys.storage.raft.client.admin.AdminRequest;
 import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.VoterChange;
 
-/** Forms a new cluster from blank members, with the same steps as the operator. */
+/** Forms a cluster from blank members, or resizes one, with the same steps as the operator. */
 public final class ClusterFormation {
 
   static final long EPOCH = 1;
@@ -33,14 +36,37 @@ public final class ClusterFormation {
    * @throws LaboratoryException if a step fails
    */
   public static void form(UUID cluster, List<? extends AdminApi> members, Duration limit) {
+    SortedMap<String, AdminApi> byName = byName(members);
+    reach(
+        new VoterChange.Goal(new TreeSet<>(byName.keySet()), Optional.of(cluster), false),
+        byName,
+        limit);
+  }
+
+  /**
+   * Makes the members with the lowest names the voters of their cluster, and removes the others.
+   *
+   * @throws LaboratoryException if a step fails
+   */
+  public static void resize(List<? extends AdminApi> members, int voters, Duration limit) {
+    SortedMap<String, AdminApi> byName = byName(members);
+    var names = new TreeSet<>(byName.keySet().stream().limit(voters).toList());
+    reach(new VoterChange.Goal(names, Optional.empty(), true), byName, limit);
+  }
+
+  private static SortedMap<String, AdminApi> byName(List<? extends AdminApi> members) {
     var byName = new TreeMap<String, AdminApi>();
     members.forEach(member -> byName.put(done(member.status(false)).member().name(), member));
-    var goal = new VoterChange.Goal(byName.navigableKeySet(), Optional.of(cluster), false);
+    return byName;
+  }
+
+  private static void reach(VoterChange.Goal goal, Map<String, AdminApi> byName, Duration limit) {
     try {
       new VoterChange(goal, name -> Objects.requireNonNull(byName.get(name)), _ -> {})
           .run(Patience.stretched(limit));
     } catch (Steps.Failure e) {
-      throw new LaboratoryException("the cluster was not formed: " + e.getMessage(), e);
+      throw new LaboratoryException(
+          "the cluster was not formed from %s: %s".formatted(goal.voters(), e.getMessage()), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LaboratoryException("interrupted", e);

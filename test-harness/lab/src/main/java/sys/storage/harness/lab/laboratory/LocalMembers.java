@@ -121,7 +121,8 @@ public final class LocalMembers implements AutoCloseable {
         new AdminClient(http, URI.create(host + ports.admin()), TIMEOUT));
   }
 
-  private static void awaitStart(Node node) {
+  /** Returns once the member answers on its admin port. */
+  public static void awaitStart(Node node) {
     Waiting.until(
         "node",
         node.process(),

@@ -1,0 +1,128 @@
+package sys.storage.harness.lab.bench;
+
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ObjDoubleConsumer;
+import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.lab.compare.Figure;
+import sys.storage.harness.lab.compare.HttpStore;
+import sys.storage.harness.lab.compare.LargeStores;
+import sys.storage.harness.lab.compare.LargeStores.Kind;
+import sys.storage.harness.lab.compare.RaftStore;
+import sys.storage.harness.lab.laboratory.BackgroundProcess;
+import sys.storage.harness.lab.laboratory.LaboratoryException;
+import sys.storage.harness.lab.terminal.Terminal;
+
+/** Compares with etcd on a large data set under a light load. Each store is filled once. */
+final class Large {
+
+  private static final int KEYS_PER_MEGABYTE = (1 << 20) / LargeLoad.VALUE_BYTES;
+
+  private final LargeStores stores;
+  private final Terminal terminal;
+  private final Results results;
+  private final BenchOptions options;
+  private final LargeTable table = new LargeTable();
+  private final List<Figure> measured = new ArrayList<>();
+
+  Large(LargeStores stores, Terminal terminal, Results results, BenchOptions options) {
+    this.stores = stores;
+    this.terminal = terminal;
+    this.results = results;
+    this.options = options;
+  }
+
+  void run() throws IOException, InterruptedException {
+    try {
+      for (Kind kind : options.stores()) {
+        try (HttpStore store = stores.start(kind, options.megabytes())) {
+          measure(store, (row, value) -> report(kind, store.name(), row, value));
+        }
+      }
+    } finally {
+      terminal.line();
+      table.lines(options.megabytes()).forEach(terminal::line);
+    }
+    if (table.bars().isEmpty()) {
+      results.updatePage();
+    } else {
+      results.draw(
+          "large",
+          "%,d MB of data, as multiples of etcd's figures".formatted(options.megabytes()),
+          table.bars());
+    }
+  }
+
+  private void measure(HttpStore store, ObjDoubleConsumer<LargeRow> figures)
+      throws IOException, InterruptedException {
+    var keys = new ExpectedKeys(options.megabytes() * KEYS_PER_MEGABYTE);
+    Path logs = options.directory().resolve("large-logs");
+    terminal.line("  %s, %,d values of 2 KiB".formatted(store.name(), keys.count()));
+    try (var load = new LargeLoad(store.members().addresses(), keys)) {
+      long term = load.term();
+      runSteps(store, load, figures);
+      figures.accept(LargeRow.ELECTIONS, (double) (load.term() - term));
+      figures.accept(LargeRow.FAILURES, (double) load.failures());
+    } catch (StepFailed | StatusRuntimeException | LaboratoryException | UncheckedIOException e) {
+      throw new LaboratoryException(
+          "%s: %s; the members' logs are in %s".formatted(store.name(), e.getMessage(), logs), e);
+    } finally {
+      keepLogs(store, logs);
+    }
+  }
+
+  private void runSteps(HttpStore store, LargeLoad load, ObjDoubleConsumer<LargeRow> figures)
+      throws InterruptedException {
+    Duration length = Duration.ofSeconds(options.quick() ? 15 : 90);
+    var use = new LargeUse(store, load, figures);
+    use.fill();
+    if (store instanceof RaftStore ours) {
+      var snapshots = new LargeSnapshots(ours, load, figures);
+      List<SnapshotCycle.Reading> before = snapshots.settle();
+      use.steady(length);
+      snapshots.countSince(before);
+      use.list();
+      // The cycle comes before the restarts, which leave a member with a cold JVM.
+      snapshots.measureCycle();
+      use.restart(load.followers().getFirst(), LargeRow.RESTART);
+      use.restart(snapshots.growLongestLog(), LargeRow.LONGEST_RESTART);
+      new LargeScaling(ours, load, figures).run();
+    } else {
+      use.steady(length);
+      use.list();
+      use.restart(load.followers().getFirst(), LargeRow.RESTART);
+    }
+  }
+
+  private static void keepLogs(HttpStore store, Path directory) throws IOException {
+    Files.createDirectories(directory);
+    for (BackgroundProcess member : store.members().processes()) {
+      Path log = member.log();
+      if (Files.exists(log)) { // Ctrl-C removes the cluster from another thread.
+        Files.copy(log, directory.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+  }
+
+  private void report(Kind kind, String store, LargeRow row, double value) {
+    terminal.line("    %-58s %s".formatted(row.text, row.format(value)));
+    table.add(kind, row, value);
+    measured.add(new Figure(store, row.text, row.unit, value));
+    try {
+      results.write(
+          "large.json",
+          Map.of("megabytes", options.megabytes(), "table", table.lines(options.megabytes())),
+          measured);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package sys.storage.harness.lab.bench;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ObjDoubleConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import sys.storage.harness.lab.cluster.Await;
+import sys.storage.harness.lab.cluster.StepFailed;
+import sys.storage.harness.lab.compare.EtcdMembers;
+import sys.storage.harness.lab.compare.HttpStore;
+import sys.storage.harness.lab.laboratory.BackgroundProcess;
+import sys.storage.harness.lab.laboratory.Waiting;
+
+/** The measurements with a large data set that are the same for both stores. */
+final class LargeUse {
+
+  static final Duration LIMIT = Duration.ofMinutes(10);
+
+  private static final Duration WARM_UP = Duration.ofSeconds(10);
+  private static final int WARM_UP_READS = 2_000;
+  private static final int COUNTS = 5;
+  private static final int PAGES = 20;
+
+  private final HttpStore store;
+  private final LargeLoad load;
+  private final ObjDoubleConsumer<LargeRow> figures;
+
+  LargeUse(HttpStore store, LargeLoad load, ObjDoubleConsumer<LargeRow> figures) {
+    this.store = store;
+    this.load = load;
+    this.figures = figures;
+  }
+
+  /** Writes all keys, and then warms up the client and the members for single requests. */
+  void fill() throws InterruptedException {
+    long client = clientNanos();
+    figures.accept(LargeRow.LOADING, seconds(() -> load.bulk(load.keys().count())));
+    figures.accept(LargeRow.LOADING_CLIENT, (clientNanos() - client) / 1e9);
+    IntStream.range(0, WARM_UP_READS).parallel().forEach(_ -> load.read());
+    load.during(() -> Await.pause(WARM_UP.toMillis()));
+  }
+
+  void steady(Duration length) throws InterruptedException {
+    EtcdMembers members = store.members();
+    int size = members.processes().size();
+    long revision = load.member(0).revision();
+    long written = written();
+    long machine = LinuxCounters.writtenByMachine();
+    long processor = members.processorNanos();
+    long client = clientNanos();
+    Rate puts = load.during(() -> Await.pause(length.toMillis()));
+    double memberMillis = (double) size * length.toMillis();
+    figures.accept(LargeRow.CLIENT_CPU, 100.0 * (clientNanos() - client) / length.toNanos());
+    figures.accept(LargeRow.CPU, 100.0 * (members.processorNanos() - processor) / length.toNanos());
+    figures.accept(LargeRow.DISK, (written() - written) / memberMillis);
+    figures.accept(
+        LargeRow.MACHINE_DISK, (LinuxCounters.writtenByMachine() - machine) / memberMillis);
+    figures.accept(LargeRow.P50, puts.p50Millis());
+    figures.accept(LargeRow.P99, puts.p99Millis());
+    figures.accept(
+        LargeRow.COMPACTED,
+        (double)
+            IntStream.range(0, size).filter(it -> load.member(it).hasCompacted(revision)).count());
+    figures.accept(
+        LargeRow.ANONYMOUS_MEMORY,
+        members.processes().stream().mapToLong(LinuxCounters::anonymousMemory).max().orElseThrow()
+            / 1e6);
+    figures.accept(LargeRow.MEMORY, members.residentBytes() / 1e6);
+  }
+
+  /** Reports medians, because the client's first requests of each kind run uncompiled code. */
+  void list() {
+    MemberClient member = load.member(load.followers().getFirst());
+    List<Double> counts =
+        Stream.generate(() -> seconds(() -> count(member))).limit(COUNTS).toList();
+    figures.accept(LargeRow.COUNT, Spread.of(counts, it -> it * 1e3).median());
+    var times = new ArrayList<Double>();
+    for (var pages = member.pages(); pages.hasNext() && times.size() < PAGES; ) {
+      times.add(seconds(pages::next));
+    }
+    figures.accept(LargeRow.PAGE, Spread.of(times, it -> it * 1e3).median());
+  }
+
+  private void count(MemberClient member) {
+    long count = member.count();
+    if (count != load.keys().count()) {
+      throw new StepFailed(
+          "a member counts %,d keys instead of %,d".formatted(count, load.keys().count()));
+    }
+  }
+
+  /** Kills a member, and reports the time from its new start until it answers a read. */
+  void restart(int position, LargeRow row) {
+    BackgroundProcess process = store.restart(position);
+    figures.accept(
+        row,
+        seconds(
+            () ->
+                Waiting.until("restarted member", process, LIMIT, load.member(position)::serves)));
+  }
+
+  private long written() {
+    return store.members().processes().stream().mapToLong(LinuxCounters::written).sum();
+  }
+
+  private static long clientNanos() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+  }
+
+  private static double seconds(Runnable action) {
+    long start = System.nanoTime();
+    action.run();
+    return (System.nanoTime() - start) / 1e9;
+  }
+}
