@@ -76,7 +76,10 @@ final class CommittedLog {
     return entries.size();
   }
 
-  /** Writes a line of JSON for each entry. A command has its protobuf request and that type. */
+  /**
+   * Writes a line of JSON for each entry. A command has its protobuf request and that type. {@link
+   * LogPadding} has neither, because the model would keep a state for each such request.
+   */
   void save(Path file) throws IOException {
     try (Writer out = Files.newBufferedWriter(file)) {
       for (Entry entry : entries) {
@@ -84,8 +87,10 @@ final class CommittedLog {
             Json.MAPPER.createObjectNode().put("index", entry.index()).put("term", entry.term());
         if (entry.kind() == Entry.Kind.COMMAND) {
           MessageLite request = request(entry);
-          line.put("type", request.getClass().getSimpleName())
-              .put("request", Base64.getEncoder().encodeToString(request.toByteArray()));
+          if (!request.equals(LogPadding.REQUEST)) {
+            line.put("type", request.getClass().getSimpleName())
+                .put("request", Base64.getEncoder().encodeToString(request.toByteArray()));
+          }
         }
         out.append(line.toString()).append('\n');
       }

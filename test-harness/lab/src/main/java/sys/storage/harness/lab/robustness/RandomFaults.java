@@ -33,6 +33,17 @@ record RandomFaults(long seed) implements Story {
   @Override
   public String play(Stage stage) throws IOException {
     stage.awaitRevision(0, CALM_REVISIONS);
+    // Two seeds in three: any two consecutive runs include a transfer, and both kinds of traffic
+    // meet one.
+    if (seed % 3 == 0) {
+      return scale(stage);
+    }
+    String transfer = LaggingFollower.inject(stage.laboratory(), stage.cluster());
+    stage.awaitReady(3);
+    return transfer + ", then " + scale(stage);
+  }
+
+  private String scale(Stage stage) throws IOException {
     try (var journal = new HistoryRecorder(stage.journal())) {
       return new ScalingUnderFaults(
               stage.laboratory(), stage.cluster(), stage.members(), journal, stage.terminal())
