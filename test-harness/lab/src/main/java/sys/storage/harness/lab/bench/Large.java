@@ -84,6 +84,7 @@ final class Large {
     Duration length = Duration.ofSeconds(options.quick() ? 15 : 90);
     var use = new LargeUse(store, load, figures);
     use.fill();
+    use.warmUp();
     if (store instanceof RaftStore ours) {
       var snapshots = new LargeSnapshots(ours, load, figures);
       List<SnapshotCycle.Reading> before = snapshots.settle();
@@ -94,6 +95,7 @@ final class Large {
       snapshots.measureCycle();
       use.restart(load.followers().getFirst(), LargeRow.RESTART);
       use.restart(snapshots.growLongestLog(), LargeRow.LONGEST_RESTART);
+      use.warmUp();
       new LargeScaling(ours, load, figures).run();
     } else {
       use.steady(length);

@@ -33,11 +33,14 @@ final class LargeUse {
     this.figures = figures;
   }
 
-  /** Writes all keys, and then warms up the client and the members for single requests. */
-  void fill() throws InterruptedException {
+  void fill() {
     long client = clientNanos();
     figures.accept(LargeRow.LOADING, seconds(() -> load.bulk(load.keys().count())));
     figures.accept(LargeRow.LOADING_CLIENT, (clientNanos() - client) / 1e9);
+  }
+
+  /** Gets the client and newly started members to compile the paths of single requests. */
+  void warmUp() throws InterruptedException {
     IntStream.range(0, WARM_UP_READS).parallel().forEach(_ -> load.read());
     load.during(() -> Await.pause(WARM_UP.toMillis()));
   }
