@@ -74,6 +74,9 @@ public final class KeyRecordStore implements AutoCloseable {
   void put(Key key, OptionalInt block, KeyRecord written) {
     byte[] encoded = written.encode();
     boolean isLive = written.live().isPresent();
+    if (!isLive) {
+      counts.deleted(key, written.modRevision());
+    }
     if (block.isEmpty()) {
       index.add(key.bytes(), blocks.add(encoded, encoded.length));
       counts.added(key, isLive, this);
@@ -131,6 +134,18 @@ public final class KeyRecordStore implements AutoCloseable {
   /** Iterates in key order, starting at a key. The iterator is valid until the next change. */
   Iterator<Entry> from(Key key, boolean inclusive) {
     return from(key.bytes(), inclusive);
+  }
+
+  /**
+   * Advances an iterator past the spans whose keys were all deleted by a revision.
+   *
+   * @param last the key that the iterator returned last
+   */
+  Iterator<Entry> skipDeleted(Iterator<Entry> entries, Key last, long revision) {
+    return counts
+        .nextCandidate(last, revision)
+        .map(next -> next.equals(last) ? entries : from(next, true))
+        .orElseGet(Collections::emptyIterator);
   }
 
   private Iterator<Entry> from(byte[] start, boolean inclusive) {

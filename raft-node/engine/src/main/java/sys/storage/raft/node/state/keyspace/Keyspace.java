@@ -36,6 +36,9 @@ public final class Keyspace implements AutoCloseable {
    */
   private static final int SLICE_RECORDS = 512;
 
+  /** Looking for a run of tombstones costs as much as reading a few records. */
+  private static final int RECORDS_BETWEEN_SKIPS = 16;
+
   private static final int SLICE_BYTES = 256 << 10;
 
   private final KeyRecordStore records;
@@ -253,6 +256,7 @@ public final class Keyspace implements AutoCloseable {
     return scan(
         range,
         after,
+        revision(),
         Integer.MAX_VALUE,
         entry -> {
           KeyRecord old = records.read(entry);
@@ -303,12 +307,13 @@ public final class Keyspace implements AutoCloseable {
    * @param limit the maximum number of items
    */
   public Slice scan(KeyRange range, Optional<Key> after, long at, int limit) {
-    return scan(range, after, limit, entry -> versionAt(entry.key(), records.read(entry), at));
+    return scan(range, after, at, limit, entry -> versionAt(entry.key(), records.read(entry), at));
   }
 
   private Slice scan(
       KeyRange range,
       Optional<Key> after,
+      long at,
       int limit,
       Function<KeyRecordStore.Entry, Optional<KeyValue>> visit) {
     var items = new ArrayList<KeyValue>();
@@ -329,6 +334,9 @@ public final class Keyspace implements AutoCloseable {
       looked++;
       if (looked == SLICE_RECORDS || items.size() == limit || bytes >= SLICE_BYTES) {
         return new Slice(items, Optional.of(key));
+      }
+      if (found.isEmpty() && looked % RECORDS_BETWEEN_SKIPS == 0) {
+        entries = records.skipDeleted(entries, key, at);
       }
     }
     return new Slice(items, Optional.empty());

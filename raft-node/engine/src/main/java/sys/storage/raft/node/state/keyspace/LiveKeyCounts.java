@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 
@@ -26,6 +27,9 @@ final class LiveKeyCounts {
     private final Key start;
     private int records;
     private int live;
+
+    /** No key of the span was deleted after this revision. */
+    private long lastDeletion;
 
     private Span(Key start) {
       this.start = start;
@@ -58,6 +62,26 @@ final class LiveKeyCounts {
   /** Notes that a tombstone has replaced a live key, or the reverse. */
   void replaced(Key key, boolean isLive) {
     spans.get(indexOf(key)).live += isLive ? 1 : -1;
+  }
+
+  void deleted(Key key, long revision) {
+    Span span = spans.get(indexOf(key));
+    span.lastDeletion = Math.max(span.lastDeletion, revision);
+  }
+
+  /**
+   * Returns the lowest key after a deleted one that may exist at a revision, or the deleted key
+   * itself if its own span may have such a key.
+   */
+  Optional<Key> nextCandidate(Key deleted, long revision) {
+    int own = indexOf(deleted);
+    for (int i = own; i < spans.size(); i++) {
+      Span span = spans.get(i);
+      if (span.live > 0 || span.lastDeletion > revision) {
+        return Optional.of(i == own ? deleted : span.start);
+      }
+    }
+    return Optional.empty();
   }
 
   void tombstoneRemoved(Key key) {
@@ -107,6 +131,7 @@ final class LiveKeyCounts {
     var upper = new Span(entries.next().key());
     upper.records = span.records - SPAN_RECORDS;
     upper.live = span.live - live;
+    upper.lastDeletion = span.lastDeletion;
     span.records = SPAN_RECORDS;
     span.live = live;
     return upper;
@@ -117,8 +142,10 @@ final class LiveKeyCounts {
         && index + 1 < spans.size()
         && spans.get(index).records + spans.get(index + 1).records <= SPAN_RECORDS) {
       Span next = spans.remove(index + 1);
-      spans.get(index).records += next.records;
-      spans.get(index).live += next.live;
+      Span span = spans.get(index);
+      span.records += next.records;
+      span.live += next.live;
+      span.lastDeletion = Math.max(span.lastDeletion, next.lastDeletion);
     }
   }
 

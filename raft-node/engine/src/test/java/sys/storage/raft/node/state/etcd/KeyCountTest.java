@@ -146,6 +146,35 @@ final class KeyCountTest {
     assertThat(bytesAllocatedByPages(200_000)).isLessThan(2 * few);
   }
 
+  /** A queue or a lock leaves a tombstone for each use, for as long as the history reaches. */
+  @Test
+  void aPageCostsAboutTheSameAmongTenTimesTheDeletedKeys() throws Exception {
+    long few = bytesAllocatedAmongDeletedKeys(5_000);
+
+    assertThat(bytesAllocatedAmongDeletedKeys(50_000)).isLessThan(2 * few);
+  }
+
+  private long bytesAllocatedAmongDeletedKeys(int keys) throws Exception {
+    try (var driver = driver(LONG_HISTORY, 0)) {
+      for (int first = 0; first < keys; first += 100) {
+        var unused =
+            write(
+                driver.state,
+                IntStream.range(first, first + 100).mapToObj(it -> put(it, 0)).toList());
+      }
+      var unused = write(driver.state, List.of(delete(0, keys / 2), delete(keys / 2 + 1, keys)));
+      var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+      var allocated = new ArrayList<Long>();
+      for (int i = 0; i < 3; i++) {
+        long before = threads.getCurrentThreadAllocatedBytes();
+        assertThat(read(driver.state, new Question(0, keys, 500, false).at(0)).getKvsCount())
+            .isOne();
+        allocated.add(threads.getCurrentThreadAllocatedBytes() - before);
+      }
+      return Collections.min(allocated);
+    }
+  }
+
   private long bytesAllocatedByPages(int keys) throws Exception {
     try (var driver = driver(LONG_HISTORY, 0)) {
       for (int first = 0; first < keys; first += 100) {
@@ -183,10 +212,7 @@ final class KeyCountTest {
     if (random.nextInt(5) == 0) {
       int to = from + random.nextInt(1 << random.nextInt(5, 14));
       live.clear(from, to);
-      return RequestOp.newBuilder()
-          .setRequestDeleteRange(
-              DeleteRangeRequest.newBuilder().setKey(key(from)).setRangeEnd(key(to)))
-          .build();
+      return delete(from, to);
     }
     var puts = TxnRequest.newBuilder();
     int stride = 1 << random.nextInt(6);
@@ -208,6 +234,13 @@ final class KeyCountTest {
             PutRequest.newBuilder()
                 .setKey(key(number))
                 .setValue(ByteString.copyFrom(new byte[valueBytes])))
+        .build();
+  }
+
+  private static RequestOp delete(int from, int to) {
+    return RequestOp.newBuilder()
+        .setRequestDeleteRange(
+            DeleteRangeRequest.newBuilder().setKey(key(from)).setRangeEnd(key(to)))
         .build();
   }
 
