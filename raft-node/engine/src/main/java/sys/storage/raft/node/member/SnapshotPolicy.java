@@ -101,9 +101,14 @@ final class SnapshotPolicy {
     limitShare = random.nextDouble(EARLIEST, 1);
   }
 
-  /** Deletions add little to the log, but a restart would load all the data that they removed. */
+  /**
+   * Log that has only added data does not count, because a snapshot would hold the same bytes
+   * again. Deletions add little to the log, but a restart would load all the data that they
+   * removed.
+   */
   private double changedRatio(Sample now) {
-    double written = (double) now.logBytes / now.dataBytes();
+    long addedBytes = Math.max(0, now.memoryBytes - now.snapshotBytes);
+    double written = (double) (now.logBytes - addedBytes) / now.dataBytes();
     double deleted =
         (double) (peakMemoryBytes - now.memoryBytes) / Math.max(peakMemoryBytes, SMALL_STORE_BYTES);
     return Math.max(written, deleted) / CHANGED_SHARE;

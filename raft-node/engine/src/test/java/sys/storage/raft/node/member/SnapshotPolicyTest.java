@@ -50,17 +50,11 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void theSnapshotsOfABulkLoadAddUpToASmallMultipleOfTheData() {
-    long saved = 0;
-    long total = 0;
-    for (long data = 0; data <= LARGE; data += MIB) {
-      var sample = new Sample(saved / MIB, saved, data / MIB, data, data - saved, 0, 0);
-      if (policy.dueRatio(sample, 0) > 1) {
-        saved = data;
-        total += data;
-      }
-    }
-    assertThat(total).isBetween(LARGE / 2, LARGE * 5 / 2);
+  void logThatHasOnlyAddedDataDoesNotCount() {
+    assertThat(policy.dueRatio(new Sample(1, MIB, 2, LARGE, LARGE, 0, 0), LONG_AGO))
+        .isLessThan(0.01);
+    assertThat(policy.dueRatio(new Sample(1, MIB, 2, LARGE, LARGE * 3 / 2, 0, 0), LONG_AGO))
+        .isGreaterThan(1);
   }
 
   @Test
