@@ -1,7 +1,7 @@
 package sys.storage.raft.node.state.keyspace;
 
-import com.google.common.collect.Lists;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -39,10 +39,13 @@ final class LiveKeyCounts {
   /** A million keys have about 3,000 spans. Their sum costs less than reading one of them. */
   private final List<Span> spans = new ArrayList<>(List.of(new Span(LOWEST_KEY)));
 
+  /** The start of each span once more, because a search here follows a third of the pointers. */
+  private final List<byte[]> starts = new ArrayList<>(List.of(LOWEST_KEY.bytes()));
+
   /** Notes a live key that is greater than all others. */
   void loaded(Key key) {
     if (spans.getLast().records == SPAN_RECORDS) {
-      spans.add(new Span(key));
+      insert(spans.size(), new Span(key));
     }
     spans.getLast().records++;
     spans.getLast().live++;
@@ -55,7 +58,7 @@ final class LiveKeyCounts {
     span.records++;
     span.live += isLive ? 1 : 0;
     if (span.records == 2 * SPAN_RECORDS) {
-      spans.add(index + 1, splitOff(span, store));
+      insert(index + 1, splitOff(span, store));
     }
   }
 
@@ -142,6 +145,7 @@ final class LiveKeyCounts {
         && index + 1 < spans.size()
         && spans.get(index).records + spans.get(index + 1).records <= SPAN_RECORDS) {
       Span next = spans.remove(index + 1);
+      starts.remove(index + 1);
       Span span = spans.get(index);
       span.records += next.records;
       span.live += next.live;
@@ -149,8 +153,13 @@ final class LiveKeyCounts {
     }
   }
 
+  private void insert(int index, Span span) {
+    spans.add(index, span);
+    starts.add(index, span.start.bytes());
+  }
+
   private int indexOf(Key key) {
-    int found = Collections.binarySearch(Lists.transform(spans, span -> span.start), key);
+    int found = Collections.binarySearch(starts, key.bytes(), Arrays::compareUnsigned);
     return found >= 0 ? found : -found - 2;
   }
 }

@@ -23,6 +23,19 @@ final class BTreeNodeStore implements Store {
   private static final int SEGMENT_BYTES = 256 << 10;
   private static final byte[] NOTHING = new byte[0];
 
+  /** With {@link #MOST_CACHED_BYTES}, this limits the cache to about 3 MiB of heap. */
+  private static final int CACHE_SLOTS = 1 << 11;
+
+  private static final int MOST_CACHED_BYTES = 1 << 10;
+
+  private record Cached(long recid, Object node) {}
+
+  /**
+   * Recently read nodes, because each lookup passes through the same upper ones. Nodes are
+   * immutable, so concurrent readers may overwrite each other's slots.
+   */
+  private final Cached[] cache = new Cached[CACHE_SLOTS];
+
   private final OffHeapBlockStore blocks = new OffHeapBlockStore(SEGMENT_BYTES);
   private final DataOutput2 out = new DataOutput2();
   private long newest;
@@ -52,6 +65,7 @@ final class BTreeNodeStore implements Store {
   @Override
   public <R> void update(long recid, R record, Serializer<R> serializer) {
     serialize(record, serializer);
+    cache[slot(recid)] = null;
     blocks.set((int) recid, out.buf, out.pos);
   }
 
@@ -65,13 +79,26 @@ final class BTreeNodeStore implements Store {
   }
 
   @Override
+  @SuppressWarnings("unchecked") // MapDB reads a record with the same serializer each time.
   public <R> R get(long recid, Serializer<R> serializer) {
+    Cached cached = cache[slot(recid)];
+    if (cached != null && cached.recid == recid) {
+      return (R) cached.node;
+    }
     byte[] bytes = blocks.get((int) recid);
     try {
-      return serializer.deserialize(new DataInput2.ByteArray(bytes), bytes.length);
+      R node = serializer.deserialize(new DataInput2.ByteArray(bytes), bytes.length);
+      if (bytes.length <= MOST_CACHED_BYTES) {
+        cache[slot(recid)] = new Cached(recid, node);
+      }
+      return node;
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
+  }
+
+  private static int slot(long recid) {
+    return (int) (recid % CACHE_SLOTS);
   }
 
   @Override
@@ -82,6 +109,7 @@ final class BTreeNodeStore implements Store {
 
   @Override
   public <R> void delete(long recid, Serializer<R> serializer) {
+    cache[slot(recid)] = null;
     blocks.remove((int) recid);
   }
 
