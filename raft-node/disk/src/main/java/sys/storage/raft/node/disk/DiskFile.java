@@ -20,6 +20,11 @@ public interface DiskFile extends ReadableFile {
     write(source, position);
   }
 
+  /** Like {@link #write}, for a file that holds only zeros from the position to its end. */
+  default void writeOverZeros(ByteBuffer source, long position, long fileBytes) throws IOException {
+    write(source, position);
+  }
+
   /**
    * Makes written data durable (fdatasync). Never retry after a failure. The state of all data
    * written since the last successful call is then unknown, and a second call may falsely report

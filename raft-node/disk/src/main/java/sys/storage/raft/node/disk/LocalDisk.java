@@ -39,6 +39,8 @@ public final class LocalDisk implements Disk {
   private static final int MAX_TRANSFER_BYTES = 256 << 10;
 
   private static final int PAGE_BYTES = 4 << 10;
+  private static final ByteBuffer ZERO_PAGE =
+      ByteBuffer.allocateDirect(PAGE_BYTES).asReadOnlyBuffer();
 
   private final DirectorySync directorySync;
   private final SpaceReclaimer reclaimer;
@@ -202,11 +204,13 @@ public final class LocalDisk implements Disk {
      */
     private final RandomAccessFile reader;
 
+    private final UncachedWriter uncached;
     private boolean closed;
 
     ChannelFile(Path path, FileChannel channel) throws IOException {
       this.path = path;
       this.channel = channel;
+      this.uncached = new UncachedWriter(path);
       // The count comes first: either discard sees it, or the reader finds no file.
       openFiles.merge(path, 1, Integer::sum);
       try {
@@ -277,25 +281,33 @@ public final class LocalDisk implements Disk {
     }
 
     @Override
-    public void write(ByteBuffer source, long position) throws IOException {
-      writeInParts(source, position, MAX_TRANSFER_BYTES);
+    public void prefill(ByteBuffer source, long position) throws IOException {
+      int start = source.position();
+      uncached.tryWrite(source, position);
+      write(source, position + source.position() - start);
     }
 
     /**
-     * Writes single pages. Linux caches a larger write as one folio, and then accounts the whole
-     * folio as written whenever one of its bytes changes.
+     * Linux reads an uncached page from the disk before it changes only a part of that page.
+     * Writing the last page as a whole first avoids that wait.
      */
     @Override
-    public void prefill(ByteBuffer source, long position) throws IOException {
-      writeInParts(source, position, PAGE_BYTES);
+    public void writeOverZeros(ByteBuffer source, long position, long fileBytes)
+        throws IOException {
+      long lastPage = (position + source.remaining() - 1) / PAGE_BYTES * PAGE_BYTES;
+      if (lastPage >= position && lastPage + PAGE_BYTES <= fileBytes) {
+        write(ZERO_PAGE.duplicate(), lastPage);
+      }
+      write(source, position);
     }
 
-    private void writeInParts(ByteBuffer source, long position, int partBytes) throws IOException {
+    @Override
+    public void write(ByteBuffer source, long position) throws IOException {
       int end = source.limit();
       long next = position;
       try {
         while (source.position() < end) {
-          source.limit(Math.min(end, source.position() + partBytes));
+          source.limit(Math.min(end, source.position() + MAX_TRANSFER_BYTES));
           long at = next;
           next += withRoom(() -> channel.write(source, at));
           source.limit(end);
@@ -320,7 +332,8 @@ public final class LocalDisk implements Disk {
         closed = true;
         uncount();
       }
-      try (reader) {
+      try (reader;
+          uncached) {
         channel.close();
       }
     }

@@ -165,6 +165,27 @@ final class LocalDiskTest {
     }
   }
 
+  @Test
+  void writesOverZerosChangeNoOtherByteAndNeverExtendTheFile() throws IOException {
+    var random = new Random(1);
+    for (int sectors = 1; sectors <= 64; sectors++) {
+      Path path = directory.resolve("file" + sectors);
+      byte[] expected = new byte[sectors * 512];
+      try (DiskFile file = disk.create(path)) {
+        file.prefill(ByteBuffer.wrap(expected), 0);
+        for (int position = 0; position < expected.length; ) {
+          byte[] bytes =
+              new byte[Math.min(expected.length - position, 512 * random.nextInt(1, 12))];
+          random.nextBytes(bytes);
+          file.writeOverZeros(ByteBuffer.wrap(bytes), position, expected.length);
+          System.arraycopy(bytes, 0, expected, position, bytes.length);
+          position += bytes.length;
+          assertThat(Files.readAllBytes(path)).isEqualTo(expected);
+        }
+      }
+    }
+  }
+
   private static long writtenBytes(Path counters) throws IOException {
     return Files.readAllLines(counters).stream()
         .filter(line -> line.startsWith("write_bytes"))

@@ -256,7 +256,7 @@ public final class DurableLog implements LogReader, Closeable {
 
   private void writeFrame(LogChange change, ByteBuffer frame) throws IOException {
     encoder.encode(change, contents.lastIndex(), segments.active(), nextSequence, frame);
-    segments.active().file().write(frame, position);
+    segments.active().file().writeOverZeros(frame, position, segments.active().bytes());
     segments.active().file().sync();
   }
 

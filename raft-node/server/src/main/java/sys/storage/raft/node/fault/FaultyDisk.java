@@ -112,6 +112,12 @@ final class FaultyDisk implements Disk {
     }
 
     @Override
+    public void writeOverZeros(ByteBuffer source, long position, long fileBytes)
+        throws IOException {
+      file.writeOverZeros(source, position, fileBytes);
+    }
+
+    @Override
     public void sync() throws IOException {
       before.run();
       file.sync();

@@ -1,0 +1,61 @@
+package sys.storage.raft.node.disk;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+
+/**
+ * Writes to a file past the page cache, where the file system allows that. Linux would cache a
+ * large write as one folio, and treat the whole folio as dirty whenever a later small write changes
+ * it. Not thread-safe.
+ */
+final class UncachedWriter implements Closeable {
+  private static final int ALIGNMENT = 4 << 10;
+
+  private final Path path;
+  private Optional<FileChannel> channel = Optional.empty();
+  private boolean refused;
+
+  UncachedWriter(Path path) {
+    this.path = path;
+  }
+
+  /**
+   * Writes as much as it can. The caller writes the buffer's remaining bytes in the ordinary way,
+   * and so meets any lasting error.
+   */
+  void tryWrite(ByteBuffer source, long position) {
+    if (refused) {
+      return;
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      if (channel.isEmpty()) {
+        channel = Optional.of(FileChannel.open(path, StandardOpenOption.WRITE, direct()));
+      }
+      ByteBuffer aligned = arena.allocate(source.remaining(), ALIGNMENT).asByteBuffer();
+      int written = channel.get().write(aligned.put(source.duplicate()).flip(), position);
+      source.position(source.position() + written);
+    } catch (IOException | UnsupportedOperationException | ReflectiveOperationException _) {
+      refused = true; // Direct I/O needs support by the file system, and whole blocks.
+    }
+  }
+
+  /** A reference to this option causes a compiler warning that cannot be suppressed. */
+  private static OpenOption direct() throws ReflectiveOperationException {
+    return (OpenOption)
+        Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (channel.isPresent()) {
+      channel.get().close();
+    }
+  }
+}
