@@ -93,14 +93,14 @@ final class Large {
       use.list();
       // The cycle comes before the restarts, which leave a member with a cold JVM.
       snapshots.measureCycle();
-      use.restart(load.followers().getFirst(), LargeRow.RESTART);
-      use.restart(snapshots.growLongestLog(), LargeRow.LONGEST_RESTART);
+      use.restart(load.followers().getFirst(), LargeRow.RESTART, LargeRow.REPLAYED);
+      use.restart(snapshots.growLongestLog(), LargeRow.LONGEST_RESTART, LargeRow.LONGEST_REPLAYED);
       use.warmUp();
       new LargeScaling(ours, load, figures).run();
     } else {
       use.steady(length);
       use.list();
-      use.restart(load.followers().getFirst(), LargeRow.RESTART);
+      use.restart(load.followers().getFirst(), LargeRow.RESTART, LargeRow.REPLAYED);
     }
   }
 

@@ -22,7 +22,9 @@ enum LargeRow {
   ANONYMOUS_MEMORY("memory of a member, without mapped files", "MB"),
   MEMORY("memory of a member, with mapped files", "MB"),
   RESTART("a killed follower serves again", "s"),
+  REPLAYED("that follower has replayed its log", "s"),
   LONGEST_RESTART("a follower killed just before its snapshot serves again", "s"),
+  LONGEST_REPLAYED("that follower has replayed this longest log", "s"),
   LONGEST_LOG("log that this follower replays", "MB"),
   CYCLE_LOG("cycle: log between two snapshots", "MB"),
   SNAPSHOT_TIME("cycle: duration of the snapshot", "s"),
@@ -48,7 +50,15 @@ enum LargeRow {
 
   /** etcd never rewrites all of its data, so its ordinary figures stand in for those of a cycle. */
   LargeRow inEtcd() {
-    return Map.of(CYCLE_DISK, DISK, SNAPSHOT_P99, P99, LONGEST_RESTART, RESTART)
+    return Map.of(
+            CYCLE_DISK,
+            DISK,
+            SNAPSHOT_P99,
+            P99,
+            LONGEST_RESTART,
+            RESTART,
+            LONGEST_REPLAYED,
+            REPLAYED)
         .getOrDefault(this, this);
   }
 

@@ -94,14 +94,20 @@ final class LargeUse {
     }
   }
 
-  /** Kills a member, and reports the time from its new start until it answers a read. */
-  void restart(int position, LargeRow row) {
+  /**
+   * Kills a member, and reports two times from its new start. A member can pass reads to the leader
+   * before its own state is complete.
+   */
+  void restart(int position, LargeRow serves, LargeRow replayed) {
+    MemberClient member = load.member(position);
+    long revision = member.revision();
     BackgroundProcess process = store.restart(position);
-    figures.accept(
-        row,
+    double first = seconds(() -> Waiting.until("restarted member", process, LIMIT, member::serves));
+    figures.accept(serves, first);
+    double rest =
         seconds(
-            () ->
-                Waiting.until("restarted member", process, LIMIT, load.member(position)::serves)));
+            () -> Waiting.until("replay", process, LIMIT, () -> member.ownRevision() >= revision));
+    figures.accept(replayed, first + rest);
   }
 
   private long written() {

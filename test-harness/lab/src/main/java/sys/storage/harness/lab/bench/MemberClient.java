@@ -70,6 +70,14 @@ final class MemberClient implements AutoCloseable {
     }
   }
 
+  /** The revision of the member's own state. */
+  long ownRevision() {
+    return kv().range(
+            RangeRequest.newBuilder().setKey(ExpectedKeys.key(0)).setSerializable(true).build())
+        .getHeader()
+        .getRevision();
+  }
+
   boolean hasCompacted(long revision) {
     try {
       var _ =
