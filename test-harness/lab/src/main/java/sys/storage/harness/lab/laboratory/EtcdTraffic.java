@@ -11,6 +11,7 @@ import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -43,6 +44,8 @@ final class EtcdTraffic {
   private static final int ROUNDS = 120;
   private static final int CLIENTS = 16;
   private static final int ROUNDS_PER_CLIENT = 20;
+  private static final int BULK_TRANSACTIONS = 16;
+  private static final int PUTS_PER_TRANSACTION = 64;
   private static final int RENEWALS = 10;
   private static final long LIMIT_SECONDS = 30;
   private static final ByteString KEY = ByteString.copyFromUtf8("training/etcd");
@@ -105,6 +108,7 @@ final class EtcdTraffic {
     watch.onCompleted();
     kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(KEY).build());
     sendConcurrently(lease);
+    sendBulk();
     sendRareRequests(lease, next);
   }
 
@@ -115,6 +119,24 @@ final class EtcdTraffic {
           .mapToObj(client -> CompletableFuture.runAsync(() -> sendAs(client, lease), clients))
           .toList()
           .forEach(CompletableFuture::join);
+    }
+  }
+
+  /** Gives profiles to the loops over large messages, and to a key index with several levels. */
+  private void sendBulk() {
+    var kv = KVGrpc.newBlockingStub(member).withDeadlineAfter(LIMIT_SECONDS, TimeUnit.SECONDS);
+    var random = ThreadLocalRandom.current();
+    byte[] value = new byte[OBJECT.size()];
+    for (int i = 0; i < BULK_TRANSACTIONS; i++) {
+      var txn = TxnRequest.newBuilder();
+      for (int put = 0; put < PUTS_PER_TRANSACTION; put++) {
+        random.nextBytes(value);
+        txn.addSuccessBuilder()
+            .getRequestPutBuilder()
+            .setKey(ByteString.copyFromUtf8("training/bulk/" + random.nextLong()))
+            .setValue(ByteString.copyFrom(value));
+      }
+      kv.txn(txn.build());
     }
   }
 
