@@ -84,16 +84,20 @@ public final class Http2Streams {
             .maxConcurrentStreams(Integer.MAX_VALUE) // The account limits the streams instead.
             .initialWindowSize(STREAM_WINDOW_BYTES)
             .maxHeaderListSize(MAX_HEAD_BYTES);
+    var codec =
+        new CodecBuilder()
+            .initialSettings(settings)
+            .gracefulShutdownTimeoutMillis(GRACEFUL_CLOSE_MILLIS)
+            // Cancelling thousands of watches at once is normal for an etcd client.
+            .decoderEnforceMaxRstFramesPerWindow(0, 0)
+            .encoderEnforceMaxRstFramesPerWindow(0, 0)
+            .build();
+    // Bytes that are decoded already would make the input buffer outgrow the allocator's chunks.
+    codec.setDiscardAfterReads(1);
     connection
         .pipeline()
         .addLast(
-            new CodecBuilder()
-                .initialSettings(settings)
-                .gracefulShutdownTimeoutMillis(GRACEFUL_CLOSE_MILLIS)
-                // Cancelling thousands of watches at once is normal for an etcd client.
-                .decoderEnforceMaxRstFramesPerWindow(0, 0)
-                .encoderEnforceMaxRstFramesPerWindow(0, 0)
-                .build(),
+            codec,
             new FlushConsolidationHandler(FLUSHES_PER_WRITE, true),
             new Http2MultiplexHandler(new Streams(client)),
             new ConnectionErrors());
