@@ -60,8 +60,10 @@ record SnapshotCycle(Reading due, Reading saved, Reading later) {
             growthPerSecond(Reading::logBytes) / due.logBytes, growthPerSecond(Reading::dueRatio));
   }
 
+  /** A member also zero-fills each byte of its log, in bursts that short readings miss. */
   double bytesPerSecond() {
-    return (snapshotBytes() + quietBytesPerSecond() * (seconds() - snapshotSeconds())) / seconds();
+    return (snapshotBytes() + quietBytesPerSecond() * (seconds() - snapshotSeconds())) / seconds()
+        + growthPerSecond(Reading::logBytes);
   }
 
   private double growthPerSecond(ToDoubleFunction<Reading> counter) {

@@ -10,12 +10,12 @@ class SnapshotCycleTest {
 
   @Test
   void theSnapshotIsSpreadOverTheTimeThatTheSteadyLoadNeedsForTheLog() {
-    assertThat(cycle(0.001).bytesPerSecond()).isCloseTo(500e3 + 2e9 / 5_000, within(1.0));
+    assertThat(cycle(0.001).bytesPerSecond()).isCloseTo(500e3 + 200e3 + 2e9 / 5_000, within(1.0));
   }
 
   @Test
   void aLimitThatSinglePutsReachEarlierShortensTheCycle() {
-    assertThat(cycle(0.01).bytesPerSecond()).isCloseTo(500e3 + 2e9 / 1_000, within(1.0));
+    assertThat(cycle(0.01).bytesPerSecond()).isCloseTo(500e3 + 200e3 + 2e9 / 1_000, within(1.0));
   }
 
   /** A snapshot of 2 GB follows 1 GB of log. Each second, the load logs 200 kB and writes 500. */
