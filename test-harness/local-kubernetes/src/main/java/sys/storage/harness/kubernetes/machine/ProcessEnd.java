@@ -1,5 +1,6 @@
 package sys.storage.harness.kubernetes.machine;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import sys.storage.harness.patience.Patience;
 
@@ -32,10 +33,16 @@ public final class ProcessEnd {
     return true;
   }
 
+  /** A process is a zombie once its first thread has ended. Its last thread frees the ports. */
+  private static boolean hasOtherThreads(long pid) {
+    String[] threads = Path.of("/proc", Long.toString(pid), "task").toFile().list();
+    return threads != null && threads.length > 1;
+  }
+
   /** A process without an entry has just been waited for, if the machine has a {@code /proc}. */
   private static boolean isOver(long pid) {
     return ProcessStat.of(pid)
-        .map(stat -> stat.state() == 'Z')
+        .map(stat -> stat.state() == 'Z' && !hasOtherThreads(pid))
         .orElseGet(() -> ProcessStat.of(ProcessHandle.current().pid()).isPresent());
   }
 }
