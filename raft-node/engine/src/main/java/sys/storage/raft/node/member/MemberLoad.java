@@ -3,6 +3,7 @@ package sys.storage.raft.node.member;
 /**
  * A member's queue lengths at one moment, for metrics.
  *
+ * @param unappliedBytes the size of the snapshot and the committed log that the state still lacks
  * @param loopSilenceNanos time since the loop last began a turn
  */
 public record MemberLoad(
@@ -11,4 +12,5 @@ public record MemberLoad(
     int queuedWrites,
     int queuedApplies,
     long logBytes,
+    long unappliedBytes,
     long loopSilenceNanos) {}

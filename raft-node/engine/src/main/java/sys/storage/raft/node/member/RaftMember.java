@@ -443,7 +443,16 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
         logWriter.queued(),
         applier.queued(),
         storage.logBytes(),
+        unappliedBytes(),
         lanes.nanos() - turns.lastTurnNanos());
+  }
+
+  private long unappliedBytes() {
+    // In this order, a snapshot of the member's own state is never ahead of the applied index.
+    SnapshotMetadata newest = storage.newestSnapshot();
+    long applied = state.appliedIndex();
+    long log = storage.logBytesAfter(applied) - storage.logBytesAfter(status().commitIndex());
+    return Math.max(0, log) + (applied < newest.index() ? newest.sizeBytes() : 0);
   }
 
   /**

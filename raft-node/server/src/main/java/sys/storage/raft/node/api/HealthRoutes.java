@@ -31,6 +31,9 @@ final class HealthRoutes {
   /** A restarted node is ready once at most this many committed entries remain to be applied. */
   private static final long READY_LAG_ENTRIES = 10_000;
 
+  /** A few entries, or one snapshot, can also take many seconds to apply. */
+  private static final long READY_LAG_BYTES = 32 << 20;
+
   private final NodeView node;
   private final MemberFeed member;
   private final ShutdownDrain drain;
@@ -125,7 +128,7 @@ final class HealthRoutes {
       return Optional.of("no known leader");
     }
     long lag = core.commitIndex() - core.appliedIndex();
-    return lag > READY_LAG_ENTRIES
+    return lag > READY_LAG_ENTRIES || member.get().load().unappliedBytes() > READY_LAG_BYTES
         ? Optional.of("%d committed entries are not applied yet".formatted(lag))
         : copy.flatMap(ReadReplicaSyncCheck::missing);
   }

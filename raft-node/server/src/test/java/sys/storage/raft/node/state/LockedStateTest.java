@@ -72,6 +72,28 @@ class LockedStateTest extends SharedCluster {
     assertThat(state().revision()).isEqualTo(before + writes.size());
   }
 
+  @Test
+  void aMemberIsNotReadyWhileAFewLargeEntriesWaitToBeApplied() throws Exception {
+    lock().lockRead();
+    try {
+      for (int i = 0; i < 34; i++) {
+        long index = ok(node().admin().status(false)).commitIndex();
+        var unused =
+            send(
+                request("/kv/large")
+                    .header("Content-Type", "application/octet-stream")
+                    .PUT(HttpRequest.BodyPublishers.ofByteArray(new byte[1 << 20])));
+        await()
+            .atMost(PATIENCE)
+            .until(() -> ok(node().admin().status(false)).commitIndex() > index);
+      }
+      assertThat(send(request("/health/ready")).get().body()).contains("not applied yet");
+    } finally {
+      lock().unlockRead();
+    }
+    await().atMost(PATIENCE).until(() -> send(request("/health/ready")).get().statusCode() == 200);
+  }
+
   private void assertPortsAnswer() {
     for (String path : List.of("/health", "/health/live", "/status", "/metrics")) {
       assertAnswers(request(path));
