@@ -1,5 +1,6 @@
 package sys.storage.raft.node.member;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
@@ -33,6 +35,8 @@ import sys.storage.raft.node.storage.NodeStorage;
  * callbacks must be quick.
  */
 public final class RaftMember implements MemberView, LocalOperations, AutoCloseable {
+
+  private static final long LONG_LOG_BYTES = 128 << 20;
 
   private final UUID clusterId;
   private final MemberId self;
@@ -72,26 +76,20 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
       MemberOptions options,
       MemberDependencies dependencies)
       throws IOException {
-    RaftCore core;
-    try {
-      core =
-          new RaftCore(
-              clusterId,
-              self,
-              options.core(),
-              storage.restored(),
-              storage.log(),
-              storage.snapshots(),
-              dependencies.electionTimeouts());
-    } catch (UncheckedIOException unreadLog) {
-      throw unreadLog.getCause();
-    }
-    dependencies.listener().started(core, storage);
-    if (storage.newestSnapshot().index() > 0) {
+    // The core reads the whole log, which need not delay the loading of a large snapshot.
+    Executor logReader =
+        storage.logBytes() > LONG_LOG_BYTES
+            ? Thread.ofPlatform().daemon().name("log-reader")::start
+            : Runnable::run;
+    CompletableFuture<RaftCore> starting =
+        CompletableFuture.supplyAsync(
+            () -> startCore(clusterId, self, storage, options, dependencies), logReader);
+    if (storage.newestSnapshot().index() > 0 && !starting.isCompletedExceptionally()) {
       try (SnapshotInput input = storage.openNewestSnapshot()) {
         dependencies.state().restore(input);
       }
     }
+    RaftCore core = awaitCore(starting);
     var member = new RaftMember(clusterId, self, core, storage, options, dependencies);
     if (storage.newestSnapshot().index() > 0) {
       member.hashes.keepOfSnapshot(dependencies.state().hash());
@@ -101,6 +99,37 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
     member.loop.begin(member.turns);
     member.snapshotLane.begin(member.snapshots);
     return member;
+  }
+
+  private static RaftCore startCore(
+      UUID clusterId,
+      MemberId self,
+      NodeStorage storage,
+      MemberOptions options,
+      MemberDependencies dependencies) {
+    var core =
+        new RaftCore(
+            clusterId,
+            self,
+            options.core(),
+            storage.restored(),
+            storage.log(),
+            storage.snapshots(),
+            dependencies.electionTimeouts());
+    dependencies.listener().started(core, storage);
+    return core;
+  }
+
+  private static RaftCore awaitCore(CompletableFuture<RaftCore> starting) throws IOException {
+    try {
+      return starting.join();
+    } catch (CompletionException failure) {
+      if (starting.exceptionNow() instanceof UncheckedIOException unreadLog) {
+        throw unreadLog.getCause();
+      }
+      Throwables.throwIfUnchecked(starting.exceptionNow());
+      throw failure;
+    }
   }
 
   private RaftMember(
