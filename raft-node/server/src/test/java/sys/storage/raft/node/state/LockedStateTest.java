@@ -74,9 +74,11 @@ class LockedStateTest extends SharedCluster {
 
   @Test
   void aMemberIsNotReadyWhileAFewLargeEntriesWaitToBeApplied() throws Exception {
+    int writes = 34;
+    long before = state().revision();
     lock().lockRead();
     try {
-      for (int i = 0; i < 34; i++) {
+      for (int i = 0; i < writes; i++) {
         long index = ok(node().admin().status(false)).commitIndex();
         var unused =
             send(
@@ -91,7 +93,8 @@ class LockedStateTest extends SharedCluster {
     } finally {
       lock().unlockRead();
     }
-    await().atMost(PATIENCE).until(() -> send(request("/health/ready")).get().statusCode() == 200);
+    await().atMost(PATIENCE).until(() -> state().revision() == before + writes);
+    assertAnswers(request("/health/ready"));
   }
 
   private void assertPortsAnswer() {
