@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.history.HistoryLimits;
+import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.read.RangePage;
 import sys.storage.raft.node.state.read.RangeQuery;
 import sys.storage.raft.node.state.read.RangeReader;
@@ -102,11 +103,25 @@ final class RangeReaderTest {
     return RangeReader.read(
         query,
         slice -> {
-          if (slices.getAndIncrement() == 1) {
+          int number = slices.getAndIncrement();
+          if (number == 1) {
             meanwhile.run();
           }
-          return driver.state.slice(slice);
+          StateReadResult<Keyspace.Slice> read = driver.state.slice(slice);
+          return number == 0
+              ? endedAtFirstDeletion((StateReadResult.Found<Keyspace.Slice>) read)
+              : read;
         });
+  }
+
+  /** A slice may end at any tombstone, but the keyspace skips most of them. */
+  private static StateReadResult<Keyspace.Slice> endedAtFirstDeletion(
+      StateReadResult.Found<Keyspace.Slice> read) {
+    Key end = Key.of("d0");
+    List<KeyValue> items =
+        read.value().items().stream().filter(it -> it.key().compareTo(end) < 0).toList();
+    return new StateReadResult.Found<>(
+        new Keyspace.Slice(items, Optional.of(end)), read.revision(), read.appliedIndex());
   }
 
   private static List<String> keys(StateReadResult.Found<RangePage> read) {
