@@ -52,7 +52,7 @@ final class SnapshotPolicy {
       return dataBytes() <= SMALL_STORE_BYTES;
     }
 
-    /** The write rate for a snapshot that nobody waits for. */
+    /** The write rate for a snapshot that no request waits for. */
     int mebibytesPerSecond() {
       return isSmall()
           ? TransferThrottle.UNLIMITED

@@ -17,7 +17,7 @@ import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.storage.NodeStorage;
 
 /**
- * Saves snapshots on request, or when the {@link SnapshotPolicy} says so, the volume is low on
+ * Saves snapshots on request, or when the {@link SnapshotPolicy} requires one, the volume is low on
  * space, or the newest snapshot is damaged. Between snapshots, it monitors the free space.
  */
 final class SnapshotScheduler implements Work {
