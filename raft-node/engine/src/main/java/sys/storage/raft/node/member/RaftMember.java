@@ -1,14 +1,11 @@
 package sys.storage.raft.node.member;
 
-import com.google.common.base.Throwables;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
@@ -28,6 +25,7 @@ import sys.storage.raft.node.state.StateMachine;
 import sys.storage.raft.node.state.settings.MemoryLimit;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 import sys.storage.raft.node.storage.NodeStorage;
+import sys.storage.raft.node.storage.StartupRead;
 
 /**
  * A running member, which connects the protocol core, the log and the state machine. Thread-safe.
@@ -35,8 +33,6 @@ import sys.storage.raft.node.storage.NodeStorage;
  * callbacks must be quick.
  */
 public final class RaftMember implements MemberView, LocalOperations, AutoCloseable {
-
-  private static final long LONG_LOG_BYTES = 128 << 20;
 
   private final UUID clusterId;
   private final MemberId self;
@@ -77,19 +73,17 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
       MemberDependencies dependencies)
       throws IOException {
     // The core reads the whole log, which need not delay the loading of a large snapshot.
-    Executor logReader =
-        storage.logBytes() > LONG_LOG_BYTES
-            ? Thread.ofPlatform().daemon().name("log-reader")::start
-            : Runnable::run;
-    CompletableFuture<RaftCore> starting =
-        CompletableFuture.supplyAsync(
-            () -> startCore(clusterId, self, storage, options, dependencies), logReader);
-    if (storage.newestSnapshot().index() > 0 && !starting.isCompletedExceptionally()) {
+    StartupRead<RaftCore> starting =
+        StartupRead.start(
+            "log-reader",
+            storage.logBytes(),
+            () -> startCore(clusterId, self, storage, options, dependencies));
+    if (storage.newestSnapshot().index() > 0) {
       try (SnapshotInput input = storage.openNewestSnapshot()) {
         dependencies.state().restore(input);
       }
     }
-    RaftCore core = awaitCore(starting);
+    RaftCore core = starting.await();
     var member = new RaftMember(clusterId, self, core, storage, options, dependencies);
     if (storage.newestSnapshot().index() > 0) {
       member.hashes.keepOfSnapshot(dependencies.state().hash());
@@ -118,18 +112,6 @@ public final class RaftMember implements MemberView, LocalOperations, AutoClosea
             dependencies.electionTimeouts());
     dependencies.listener().started(core, storage);
     return core;
-  }
-
-  private static RaftCore awaitCore(CompletableFuture<RaftCore> starting) throws IOException {
-    try {
-      return starting.join();
-    } catch (CompletionException failure) {
-      if (starting.exceptionNow() instanceof UncheckedIOException unreadLog) {
-        throw unreadLog.getCause();
-      }
-      Throwables.throwIfUnchecked(starting.exceptionNow());
-      throw failure;
-    }
   }
 
   private RaftMember(

@@ -103,16 +103,23 @@ public final class NodeStorage implements Closeable {
         directory
             .clusterId()
             .orElseThrow(() -> new IllegalStateException(directory.root() + " is blank"));
-    SnapshotStore snapshots =
-        SnapshotStore.open(directory.disk(), directory.snapshotDirectory(), clusterId);
+    Disk disk = directory.disk();
+    long snapshotBytes = bytesOf(disk, directory.snapshotDirectory());
+    int segmentBytes = segmentBytes(directory, options);
+    StartupRead<SnapshotStore> checking =
+        StartupRead.start(
+            "snapshot-check",
+            snapshotBytes,
+            () -> SnapshotStore.open(disk, directory.snapshotDirectory(), clusterId));
     DurableLog log =
         DurableLog.open(
-            directory.disk(),
+            disk,
             directory.logDirectory(),
             directory.member().incarnation(),
-            segmentBytes(directory, options),
+            segmentBytes,
             background);
     try {
+      SnapshotStore snapshots = checking.await();
       Restored restored =
           options.logOutweighsSnapshot() && log.firstIndex() == 1
               ? kept(log, snapshots.newest(), directory)
@@ -135,12 +142,15 @@ public final class NodeStorage implements Closeable {
       throws IOException {
     long room = directory.usableBytes();
     for (Path part : List.of(directory.logDirectory(), directory.snapshotDirectory())) {
-      room += directory.disk().exists(part) ? bytesOf(directory.disk(), part) : 0;
+      room += bytesOf(directory.disk(), part);
     }
     return VolumeUse.segmentBytes(room, options.segmentBytes());
   }
 
   private static long bytesOf(Disk disk, Path directory) throws IOException {
+    if (!disk.exists(directory)) {
+      return 0;
+    }
     long bytes = 0;
     for (String name : disk.list(directory)) {
       try (DiskFile file = disk.open(directory.resolve(name))) {

@@ -164,7 +164,7 @@ public final class KeyRecordStore implements AutoCloseable {
   /** Bulk-loads records, which must be added in key order. */
   public static final class Loader implements AutoCloseable {
     private final KeyTree.Loader tree = new KeyTree.Loader();
-    private final OffHeapBlockStore blocks = new OffHeapBlockStore(SEGMENT_BYTES);
+    private final OffHeapBlockStore blocks = OffHeapBlockStore.forBulkLoad(SEGMENT_BYTES);
     private final LiveKeyCounts counts = new LiveKeyCounts();
     private long keys;
     private long keyBytes;
@@ -181,6 +181,7 @@ public final class KeyRecordStore implements AutoCloseable {
 
     /** Finishes the load. No record may be added to the loader afterwards. */
     public KeyRecordStore create() {
+      blocks.endBulkLoad();
       return new KeyRecordStore(new KeyIndex(tree.create(), keys, keyBytes), blocks, counts);
     }
 

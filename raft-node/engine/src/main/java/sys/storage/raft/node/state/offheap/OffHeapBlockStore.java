@@ -54,6 +54,7 @@ public final class OffHeapBlockStore implements AutoCloseable {
 
   private final int segmentBytes;
   private final int partBytes;
+  private final ChunkPrefetcher chunks;
   private final BlockLocationTable numbers = new BlockLocationTable();
 
   /** The segments by index. A closed segment stays in the list until its index is reused. */
@@ -73,9 +74,27 @@ public final class OffHeapBlockStore implements AutoCloseable {
    * @param segmentBytes the unit in which memory is allocated and freed
    */
   public OffHeapBlockStore(int segmentBytes) {
+    this(segmentBytes, /* bulkLoad= */ false);
+  }
+
+  private OffHeapBlockStore(int segmentBytes, boolean bulkLoad) {
+    this.chunks = new ChunkPrefetcher(() -> OffHeapChunk.allocate(segmentBytes));
+    if (!bulkLoad) {
+      chunks.close();
+    }
     this.segmentBytes = segmentBytes;
     this.partBytes = segmentBytes / PARTS_PER_SEGMENT - HEADER_BYTES;
     this.head = open();
+  }
+
+  /** Creates an empty store that allocates its memory ahead, until {@link #endBulkLoad}. */
+  public static OffHeapBlockStore forBulkLoad(int segmentBytes) {
+    return new OffHeapBlockStore(segmentBytes, /* bulkLoad= */ true);
+  }
+
+  /** Frees the memory that was allocated ahead. */
+  public void endBulkLoad() {
+    chunks.close();
   }
 
   /** Returns the size of all allocated memory, including gaps. */
@@ -223,7 +242,7 @@ public final class OffHeapBlockStore implements AutoCloseable {
   }
 
   private int open() {
-    var segment = new Segment(OffHeapChunk.allocate(segmentBytes));
+    var segment = new Segment(chunks.take());
     if (closed.isEmpty()) {
       segments.add(segment);
       return segments.size() - 1;
@@ -308,6 +327,7 @@ public final class OffHeapBlockStore implements AutoCloseable {
   /** Frees all memory immediately. */
   @Override
   public void close() {
+    chunks.close();
     segments.forEach(segment -> segment.chunk.close());
     numbers.close();
   }
