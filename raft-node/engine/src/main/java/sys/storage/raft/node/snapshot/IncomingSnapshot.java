@@ -4,6 +4,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.UUID;
+import java.util.zip.CRC32C;
 import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.node.disk.Disk;
 import sys.storage.raft.node.disk.DiskFile;
@@ -16,6 +18,7 @@ final class IncomingSnapshot implements Closeable {
 
   private final SnapshotMetadata metadata;
   private final DiskFile file;
+  private final CRC32C crc = new CRC32C();
   private long nextOffset;
   private long synced;
 
@@ -37,10 +40,20 @@ final class IncomingSnapshot implements Closeable {
 
   void append(byte[] data) throws IOException {
     file.write(ByteBuffer.wrap(data), nextOffset);
+    long uncovered = metadata.sizeBytes() - SnapshotFile.CRC_BYTES - nextOffset;
+    crc.update(data, 0, Math.clamp(uncovered, 0, data.length));
     nextOffset += data.length;
     if (nextOffset - synced >= SYNC_BYTES) {
       sync();
     }
+  }
+
+  /**
+   * Checks the received bytes. Reading gigabytes again would hold up the writer of the log, and the
+   * member would report a stalled disk.
+   */
+  SnapshotFile.Checked check(UUID clusterId) throws IOException {
+    return SnapshotFile.check(file, crc, clusterId);
   }
 
   void sync() throws IOException {

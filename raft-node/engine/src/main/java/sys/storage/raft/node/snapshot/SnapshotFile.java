@@ -14,7 +14,7 @@ import sys.storage.raft.node.disk.DiskFile;
 /** A snapshot file: {@linkplain SnapshotHeader header}, body, CRC32C of both (4). */
 final class SnapshotFile {
 
-  private static final int CRC_BYTES = 4;
+  static final int CRC_BYTES = 4;
   private static final int BUFFER_BYTES = 64 << 10;
 
   private SnapshotFile() {}
@@ -59,9 +59,6 @@ final class SnapshotFile {
   static Checked check(Disk disk, Path path, UUID clusterId) throws IOException {
     try (DiskFile file = disk.open(path)) {
       long covered = file.size() - CRC_BYTES;
-      if (covered < SnapshotHeader.FIXED_BYTES) {
-        return new Checked.Damaged("it has only %d bytes".formatted(file.size()));
-      }
       var crc = new CRC32C();
       ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
       for (long at = 0; at < covered; at += buffer.limit()) {
@@ -69,10 +66,26 @@ final class SnapshotFile {
         file.read(buffer, at);
         crc.update(buffer.flip());
       }
-      file.read(buffer.clear().limit(CRC_BYTES), covered);
-      if (buffer.getInt(0) != (int) crc.getValue()) {
-        return new Checked.Damaged("its checksum is wrong");
-      }
+      return check(file, crc, clusterId);
+    }
+  }
+
+  /**
+   * Checks a file without reading its body.
+   *
+   * @param crc has been given all bytes before the file's checksum
+   */
+  static Checked check(DiskFile file, CRC32C crc, UUID clusterId) throws IOException {
+    long covered = file.size() - CRC_BYTES;
+    if (covered < SnapshotHeader.FIXED_BYTES) {
+      return new Checked.Damaged("it has only %d bytes".formatted(file.size()));
+    }
+    ByteBuffer stored = ByteBuffer.allocate(CRC_BYTES);
+    file.read(stored, covered);
+    if (stored.getInt(0) != (int) crc.getValue()) {
+      return new Checked.Damaged("its checksum is wrong");
+    }
+    try {
       return new Checked.Whole(header(file, clusterId).metadata);
     } catch (IllegalArgumentException malformed) {
       return new Checked.Damaged(String.valueOf(malformed.getMessage()));

@@ -174,7 +174,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
   private Optional<String> findDamage(Path path, SnapshotMetadata expected)
       throws FileSystemException {
     try {
-      return check(path, expected);
+      return mismatch(SnapshotFile.check(disk, path, clusterId), expected);
     } catch (NoSuchFileException _) {
       return Optional.of("it was deleted");
     } catch (FileSystemException unopened) {
@@ -302,7 +302,7 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
         return Optional.empty();
       }
       incoming.get().sync();
-      Optional<String> reason = check(temporary, chunk.snapshot());
+      Optional<String> reason = mismatch(incoming.get().check(clusterId), chunk.snapshot());
       if (reason.isPresent()) {
         abandonIncoming();
         return reason;
@@ -318,8 +318,8 @@ public final class SnapshotStore implements SnapshotReader, Closeable {
     return Optional.empty();
   }
 
-  private Optional<String> check(Path path, SnapshotMetadata expected) throws IOException {
-    return switch (SnapshotFile.check(disk, path, clusterId)) {
+  private static Optional<String> mismatch(SnapshotFile.Checked found, SnapshotMetadata expected) {
+    return switch (found) {
       case SnapshotFile.Checked.Whole(SnapshotMetadata metadata) ->
           metadata.equals(expected)
               ? Optional.empty()

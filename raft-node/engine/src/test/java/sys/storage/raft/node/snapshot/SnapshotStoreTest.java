@@ -7,11 +7,15 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import sys.storage.harness.disk.MemoryDisk;
+import sys.storage.raft.core.PersistBatch.SnapshotChunkWrite;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.log.SnapshotMetadata;
@@ -151,6 +155,58 @@ final class SnapshotStoreTest {
     disk.create(DIRECTORY.resolve("receiving.tmp")).close();
     open();
     assertThat(disk.files(path -> path.startsWith(DIRECTORY))).isEmpty();
+  }
+
+  @Test
+  void aReceivedSnapshotIsCheckedInChunksOfAnySize() throws IOException {
+    SnapshotStore leader = open();
+    SnapshotMetadata saved = leader.save(metadata(1), body -> body.writeInt(7));
+    byte[] file = leader.read(1, 0, (int) saved.sizeBytes());
+    for (int chunkBytes = 1; chunkBytes <= file.length; chunkBytes++) {
+      assertThat(receive(new MemoryDisk(), saved, file, chunkBytes)).isEmpty();
+      for (int at = 0; at < file.length; at++) {
+        byte[] damaged = file.clone();
+        damaged[at] ^= 1;
+        assertThat(receive(new MemoryDisk(), saved, damaged, chunkBytes)).isPresent();
+      }
+    }
+  }
+
+  @Test
+  void theBodyOfAReceivedSnapshotIsNotReadAgain() throws IOException {
+    SnapshotStore leader = open();
+    SnapshotMetadata saved = leader.save(metadata(1), body -> body.write(new byte[1 << 20]));
+    byte[] file = leader.read(1, 0, (int) saved.sizeBytes());
+    var learner = new MemoryDisk();
+    var calls = new ArrayList<String>();
+    learner.setFault(
+        new MemoryDisk.Fault() {
+          @Override
+          public void before(MemoryDisk.Call call) {}
+
+          @Override
+          public void beforeReading(MemoryDisk.Call call) {
+            calls.add(call.name());
+          }
+        });
+    assertThat(receive(learner, saved, file, 64 << 10)).isEmpty();
+    assertThat(calls).filteredOn("read"::equals).hasSizeBetween(1, 3);
+  }
+
+  /** Returns the reason of a refusal. */
+  private static Optional<String> receive(
+      MemoryDisk target, SnapshotMetadata snapshot, byte[] file, int chunkBytes)
+      throws IOException {
+    try (SnapshotStore store = SnapshotStore.open(target, DIRECTORY, CLUSTER)) {
+      Optional<String> refusal = Optional.empty();
+      for (int from = 0; from < file.length; from += chunkBytes) {
+        int to = Math.min(file.length, from + chunkBytes);
+        byte[] data = Arrays.copyOfRange(file, from, to);
+        refusal =
+            store.receive(new SnapshotChunkWrite(snapshot, from, data, to == file.length, true));
+      }
+      return refusal;
+    }
   }
 
   private SnapshotStore open() throws IOException {
