@@ -91,9 +91,11 @@ final class Large {
       use.steady(length);
       snapshots.countSince(before);
       use.list();
-      // The cycle comes before the restarts, which leave a member with a cold JVM.
+      int restarted = load.followers().getFirst();
+      use.restart(restarted, LargeRow.RESTART, LargeRow.REPLAYED);
       snapshots.measureCycle();
-      use.restart(load.followers().getFirst(), LargeRow.RESTART, LargeRow.REPLAYED);
+      snapshots.saveAt(restarted);
+      use.restart(restarted, LargeRow.SAVED_RESTART, LargeRow.SAVED_REPLAYED);
       use.restart(snapshots.growLongestLog(), LargeRow.LONGEST_RESTART, LargeRow.LONGEST_REPLAYED);
       use.warmUp();
       new LargeScaling(ours, load, figures).run();

@@ -1,5 +1,7 @@
 package sys.storage.harness.lab.bench;
 
+import static java.util.Map.entry;
+
 import java.util.Locale;
 import java.util.Map;
 
@@ -23,6 +25,8 @@ enum LargeRow {
   MEMORY("memory of a member, with mapped files", "MB"),
   RESTART("a killed follower serves again", "s"),
   REPLAYED("that follower has replayed its log", "s"),
+  SAVED_RESTART("a follower killed just after its snapshot serves again", "s"),
+  SAVED_REPLAYED("that follower has replayed this shortest log", "s"),
   LONGEST_RESTART("a follower killed just before its snapshot serves again", "s"),
   LONGEST_REPLAYED("that follower has replayed this longest log", "s"),
   LONGEST_LOG("log that this follower replays", "MB"),
@@ -50,15 +54,13 @@ enum LargeRow {
 
   /** etcd never rewrites all of its data, so its ordinary figures stand in for those of a cycle. */
   LargeRow inEtcd() {
-    return Map.of(
-            CYCLE_DISK,
-            DISK,
-            SNAPSHOT_P99,
-            P99,
-            LONGEST_RESTART,
-            RESTART,
-            LONGEST_REPLAYED,
-            REPLAYED)
+    return Map.ofEntries(
+            entry(CYCLE_DISK, DISK),
+            entry(SNAPSHOT_P99, P99),
+            entry(SAVED_RESTART, RESTART),
+            entry(SAVED_REPLAYED, REPLAYED),
+            entry(LONGEST_RESTART, RESTART),
+            entry(LONGEST_REPLAYED, REPLAYED))
         .getOrDefault(this, this);
   }
 

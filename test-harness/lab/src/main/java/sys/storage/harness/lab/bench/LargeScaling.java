@@ -47,6 +47,13 @@ final class LargeScaling {
   /** Reads all values from a member. Numbers begin at 1. */
   private void verify(int number) {
     try (var member = new MemberClient(store.members().addresses().get(number - 1))) {
+      // A new voter has the snapshot on its disk, but may still be loading it.
+      long revision = load.member(load.leader()).revision();
+      Await.until(
+          "the data of member " + number,
+          LargeUse.LIMIT,
+          () -> member.hasApplied(revision),
+          () -> "it has not reached revision " + revision);
       load.keys().verify("member " + number, Streams.stream(member.pages()).flatMap(List::stream));
     }
   }

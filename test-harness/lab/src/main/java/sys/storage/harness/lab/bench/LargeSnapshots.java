@@ -24,6 +24,8 @@ final class LargeSnapshots {
   /** A member needs this time to refresh its gauges. Rare polls also cost it little. */
   private static final long POLL_MILLIS = 200;
 
+  private static final double HALF_CYCLE = 0.5;
+
   private final RaftStore store;
   private final LargeLoad load;
   private final ObjDoubleConsumer<LargeRow> figures;
@@ -72,6 +74,15 @@ final class LargeSnapshots {
     figures.accept(LargeRow.QUIET_DISK, cycle.quietBytesPerSecond() / 1e3);
     figures.accept(LargeRow.CYCLE_TIME, cycle.seconds());
     figures.accept(LargeRow.CYCLE_DISK, cycle.bytesPerSecond() / 1e3);
+  }
+
+  /** Writes until a member has saved the snapshot of the cycle that the leader has just ended. */
+  void saveAt(int position) {
+    Reading first = awaitSaved(position);
+    if (first.dueRatio() > HALF_CYCLE) {
+      writeUntil(position, first, it -> it.hasBegunSnapshotSince(first));
+      awaitSaved(position);
+    }
   }
 
   /** Writes until a follower is about to start a snapshot, and returns the follower's position. */

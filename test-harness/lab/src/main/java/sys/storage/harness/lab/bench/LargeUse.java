@@ -105,8 +105,7 @@ final class LargeUse {
     double first = seconds(() -> Waiting.until("restarted member", process, LIMIT, member::serves));
     figures.accept(serves, first);
     double rest =
-        seconds(
-            () -> Waiting.until("replay", process, LIMIT, () -> member.ownRevision() >= revision));
+        seconds(() -> Waiting.until("replay", process, LIMIT, () -> member.hasApplied(revision)));
     figures.accept(replayed, first + rest);
   }
 

@@ -70,12 +70,14 @@ final class MemberClient implements AutoCloseable {
     }
   }
 
-  /** The revision of the member's own state. */
-  long ownRevision() {
-    return kv().range(
-            RangeRequest.newBuilder().setKey(ExpectedKeys.key(0)).setSerializable(true).build())
-        .getHeader()
-        .getRevision();
+  /** Whether the member's own state has reached a revision. A loading member may not answer. */
+  boolean hasApplied(long revision) {
+    var read = RangeRequest.newBuilder().setKey(ExpectedKeys.key(0)).setSerializable(true).build();
+    try {
+      return kv().range(read).getHeader().getRevision() >= revision;
+    } catch (StatusRuntimeException _) {
+      return false;
+    }
   }
 
   boolean hasCompacted(long revision) {
