@@ -118,11 +118,7 @@ final class ProcessFaults {
 
   private static void signal(ProcessHandle process, String signal) {
     try {
-      new ProcessBuilder("kill", "-" + signal, Long.toString(process.pid()))
-          .redirectErrorStream(true)
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .start()
-          .waitFor();
+      Signals.send(process.pid(), signal);
     } catch (IOException e) {
       throw new FaultFailed("cannot send SIG%s: %s".formatted(signal, e.getMessage()));
     } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package sys.storage.harness.lab.command;
 
+import sys.storage.harness.lab.soak.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +102,7 @@ final class LabProcess {
 
   static void signal(long pid, String signal) {
     try {
-      new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start().waitFor();
+      Signals.send(pid, signal);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

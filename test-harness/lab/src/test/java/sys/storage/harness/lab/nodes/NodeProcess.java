@@ -1,5 +1,6 @@
 package sys.storage.harness.lab.nodes;
 
+import sys.storage.harness.lab.soak.Signals;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ public final class NodeProcess {
   private void signal(String name) throws IOException, InterruptedException {
     // The ID of a process that has ended may belong to another one by now.
     if (process().alive()) {
-      new ProcessBuilder("kill", "-" + name, Long.toString(process().pid())).start().waitFor();
+      Signals.send(process().pid(), name);
     }
   }
 
