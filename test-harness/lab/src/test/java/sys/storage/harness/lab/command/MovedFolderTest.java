@@ -105,6 +105,17 @@ class MovedFolderTest {
   }
 
   @Test
+  void aStartCacheIsNotUsedAfterItsJvmOptionsHaveChanged() throws Exception {
+    write("target/x", "");
+    write("bin/lab", "#!/bin/sh\necho trained >\"$2\"\n");
+    assertThat(run("bin/start-cache", "make").text()).contains("creating the cache");
+    assertThat(run("bin/start-cache").text()).endsWith("raft-node.aot");
+    write("raft-node/server/src/main/image/jvm.options", "-Xmx1g");
+    assertThat(run("bin/start-cache")).isEqualTo(new Said(0, ""));
+    assertThat(run("bin/start-cache", "make").text()).contains("creating the cache");
+  }
+
+  @Test
   void aLockOfAKilledBuildIsTakenAlsoIfAnotherProcessHasItsNumberNow() throws Exception {
     ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current());
     write("target/build.lock/owner", self.pid() + " 1\n");
