@@ -20,9 +20,16 @@ final class EnvironmentVariables {
   private static final Pattern DECLARATION =
       Pattern.compile("\\$\\{env:(?<name>\\w+)(:-(?<default>.*))?}");
 
-  /** The variables that {@code bin/raft-node} reads. */
+  /** The variables that the scripts in {@code bin} read. */
   private static final List<String> OF_LAUNCHER =
-      List.of("RAFT_HEAP", "RAFT_DIRECT_MEMORY", "RAFT_CLASSPATH", "RAFT_JAVA_HOME");
+      List.of(
+          "RAFT_HEAP",
+          "RAFT_DIRECT_MEMORY",
+          "RAFT_CLASSPATH",
+          "RAFT_JAVA_HOME",
+          "RAFT_JDK_DOWNLOAD",
+          "RAFT_JDK_MIRROR",
+          "RAFT_JDK_SHA256");
 
   private static final Pattern MEANT_FOR_MEMBER =
       Pattern.compile("(?i)(RAFT_(?!OPERATOR_)|ETCD_).*");
@@ -53,6 +60,14 @@ final class EnvironmentVariables {
                     .filter(it -> isOfService(it.group("name")))
                     .ifPresent(it -> defaults.put(option, it.group("default"))));
     program.setDefaultValueProvider(defaults::get);
+  }
+
+  /** Whether the variable of an option has a value. */
+  boolean sets(OptionSpec option) {
+    return declaration(option)
+        .map(it -> it.group("name"))
+        .filter(name -> values.containsKey(name) && !isOfService(name))
+        .isPresent();
   }
 
   /** Returns a warning for each ignored variable. Values are left out, as they may be secrets. */

@@ -112,6 +112,9 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (settings.single) {
+      SingleMember.applyDefaults(settings, this::isGiven);
+    }
     try {
       settings.check();
       NodeSettings.checkMemory(ProcessLimits.ofThisProcess());
@@ -164,6 +167,10 @@ public final class Main implements Callable<Integer> {
           process.etcdPort().stream().mapToObj(String::valueOf).findFirst().orElse("none"),
           process.peerPort(),
           process.adminPort());
+      if (settings.single) {
+        SingleMember.createIfBlank(process.node());
+        SingleMember.announce(process, settings);
+      }
       new CountDownLatch(1).await();
       return 0;
     } catch (CorruptionException e) {
@@ -181,6 +188,11 @@ public final class Main implements Callable<Integer> {
       log.error("cannot start: {}", DiskTrouble.of(e));
       return CANNOT_START;
     }
+  }
+
+  private boolean isGiven(String flag) {
+    return spec.commandLine().getParseResult().hasMatchedOption(flag)
+        || new EnvironmentVariables(System.getenv()).sets(spec.findOption(flag));
   }
 
   private void warnOfSettings() {

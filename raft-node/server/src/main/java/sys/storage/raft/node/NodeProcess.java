@@ -267,10 +267,11 @@ public final class NodeProcess implements AutoCloseable {
     StandbyMetrics.register(metrics.registry(), standby::status);
     var archive = new ArchiveSource();
     // A member starts even if the default port is taken, because it may run beside a real etcd.
+    // The user of a single member would write to that etcd by mistake.
     var etcdBinding =
         new PortBinding(
             new InetSocketAddress(settings.bindAddress, settings.etcdPort),
-            settings.etcdPort != NodeSettings.ETCD_PORT);
+            settings.single || settings.etcdPort != NodeSettings.ETCD_PORT);
     var view =
         new MemberStatusBuilder(
             node,
@@ -427,6 +428,11 @@ public final class NodeProcess implements AutoCloseable {
 
   public PeerTransport transport() {
     return transport;
+  }
+
+  /** Returns why {@code /health/ready} fails, or empty if the member is ready. */
+  Optional<String> readinessProblem() {
+    return apiPort.readinessProblem();
   }
 
   public int clientPort() {

@@ -41,6 +41,7 @@ public final class ApiPort implements AutoCloseable {
 
   private final WatchRoute watch;
   private final WebPageRoutes page;
+  private final HealthRoutes health;
   private final HttpPort port;
 
   /**
@@ -72,6 +73,12 @@ public final class ApiPort implements AutoCloseable {
     NodeView node = cluster.store().node();
     ReadableState state = cluster.state();
     Store store = cluster.store();
+    this.health =
+        new HealthRoutes(
+            node,
+            member,
+            drain,
+            readReplica ? Optional.of(new ReadReplicaSyncCheck(store)) : Optional.empty());
     var router = new LeaderRouter(node, state, addresses, relay, store, new BlockingStore(store));
     watch = new WatchRoute(router, account);
     page = new WebPageRoutes(member, new ClusterFeed(member, node.self(), addresses, calls));
@@ -100,12 +107,7 @@ public final class ApiPort implements AutoCloseable {
               new KvRoutes(router).addTo(config.routes);
               new KvListAndBatchRoutes(router).addTo(config.routes);
               new RaftExampleCompatRoutes(router, addresses).addTo(config.routes);
-              new HealthRoutes(
-                      node,
-                      member,
-                      drain,
-                      readReplica ? Optional.of(new ReadReplicaSyncCheck(store)) : Optional.empty())
-                  .addTo(config.routes);
+              health.addTo(config.routes);
               new StandbyRoutes(cluster).addTo(config.routes);
               watch.addTo(config.routes);
               page.addTo(config.routes);
@@ -133,6 +135,11 @@ public final class ApiPort implements AutoCloseable {
    */
   private static String nameForMetrics(HandlerType method) {
     return HandlerType.commonHttp().contains(method) ? method.name() : "other";
+  }
+
+  /** Returns why {@code /health/ready} fails, or empty if the member is ready. */
+  public Optional<String> readinessProblem() {
+    return health.readinessProblem();
   }
 
   public int port() {

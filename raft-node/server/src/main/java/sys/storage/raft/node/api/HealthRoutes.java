@@ -61,13 +61,15 @@ final class HealthRoutes {
     drain.addTo(routes);
     routes.get(HttpRoute.LIVE.path(), ctx -> answer(ctx, problemOfLife()));
     for (HttpRoute path : List.of(HttpRoute.READY, HttpRoute.HEALTH)) {
-      routes.get(
-          path.path(),
-          ctx -> answer(ctx, problemOfLife().or(this::problemOfService).or(this::problemOfPorts)));
+      routes.get(path.path(), ctx -> answer(ctx, readinessProblem()));
     }
     routes.get(
         HttpRoute.STATUS.path(),
         ctx -> KvResponseWriter.json(ctx, new StatusAndLog(member.status(), member.log())));
+  }
+
+  Optional<String> readinessProblem() {
+    return problemOfLife().or(this::problemOfService).or(this::problemOfPorts);
   }
 
   /** A port that is taken does not fail the liveness check, because a restart would not free it. */

@@ -32,7 +32,9 @@ import sys.storage.raft.node.voters.Steps.NotYet;
  */
 public final class VoterChange {
 
-  static final long FIRST_EPOCH = 1;
+  /** The operator epoch of a cluster that no operator manages. */
+  public static final long FIRST_EPOCH = 1;
+
   private static final long WAIT_MILLIS = 2_000;
 
   /**

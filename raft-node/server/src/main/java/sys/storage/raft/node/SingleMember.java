@@ -1,0 +1,61 @@
+package sys.storage.raft.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.voters.VoterChange;
+
+/** The flag {@code --single}: a store of one member, which needs no second command. */
+final class SingleMember {
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+  private static final Duration USUAL_START = Duration.ofSeconds(10);
+
+  private static final Logger log = LoggerFactory.getLogger(SingleMember.class);
+
+  private SingleMember() {}
+
+  /**
+   * Keeps the store private to this machine, and its data in the current directory.
+   *
+   * @param isGiven whether the user has set a flag or its variable
+   */
+  static void applyDefaults(NodeSettings settings, Predicate<String> isGiven) {
+    if (!isGiven.test("--name")) {
+      settings.name = "localhost"; // The name is the host in etcd's member list.
+    }
+    if (!isGiven.test("--bind-address")) {
+      settings.bindAddress = "127.0.0.1";
+    }
+    if (!isGiven.test("--data-dir")) {
+      settings.dataDir = Path.of("raft-data").toAbsolutePath();
+    }
+  }
+
+  /** Makes a blank member the only voter of a new cluster. Any other member keeps its cluster. */
+  static void createIfBlank(RaftNode node) throws IOException {
+    var unused = node.bootstrap(UUID.randomUUID(), VoterChange.FIRST_EPOCH, node.self());
+  }
+
+  /** Waits until the member is ready, and then says so. A long wait is logged with its reason. */
+  static void announce(NodeProcess process, NodeSettings settings) throws InterruptedException {
+    long began = System.nanoTime();
+    boolean warned = false;
+    for (Optional<String> problem = process.readinessProblem();
+        problem.isPresent();
+        problem = process.readinessProblem()) {
+      if (!warned && System.nanoTime() - began > USUAL_START.toNanos()) {
+        log.warn("the store is not ready yet: {}", problem.get());
+        warned = true;
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+    log.info("the store is ready, with its data in {}. Ctrl-C stops it", settings.dataDir);
+  }
+}
