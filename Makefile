@@ -5,7 +5,9 @@ SHELL := /bin/sh
 
 MAVEN := bin/build-step
 CLUSTER ?= embedded
+TESTS = bin/run-tests $@
 LAB := bin/lab
+LAB_MODULE := -pl test-harness/lab -am
 lab_options = $(if $(filter-out embedded,$(CLUSTER)),--cluster='$(CLUSTER)',)
 CONFORMANCE_DATA ?=
 E2E_KUBECONFIG ?=
@@ -21,8 +23,19 @@ help: ## show this list
 	  /^[a-z0-9-]+:.*## / && deep { if (length(names " " $$1) > 78) { print names; names = "" } names = (names ? names : " ") " " $$1 } \
 	  END { if (names) print names }' $(MAKEFILE_LIST)
 
+# These goals report an unsupported system before they build.
+cluster_goals := $(filter test test-slow soak $(if $(lab_options),,demo bug1 bug2 bug3 up bench),$(MAKECMDGOALS))
+linux_goals := $(filter dist test-dist release docker-build docker-push setup-kind,$(MAKECMDGOALS))
+.PHONY: system-fits
+system-fits:
+	@$(if $(linux_goals),bin/check-system linux 'make $(linux_goals)')
+	@$(if $(cluster_goals),bin/check-system cluster 'make $(cluster_goals)')
+
 ##@ Try it
-.PHONY: live demo bug1 bug2 bug3 up down status
+.PHONY: store live demo bug1 bug2 bug3 up down status
+store: build ## start one member on localhost, with its data in raft-data
+	@exec bin/raft-node --single
+
 # Without CLUSTER the page shows simulated clusters.
 live: build ## show in a browser why joint consensus is needed
 	@$(LAB) live $(if $(filter file,$(origin CLUSTER)),,--cluster='$(CLUSTER)') $(LIVE_OPTIONS)
@@ -111,13 +124,12 @@ delete: ## delete the clusters that make deploy has created
 
 ##@ Develop
 .PHONY: build test lint conformance bench-checker test-api clean
-build: ## compile and package all modules, without tests
+build: system-fits ## compile and package all modules, without tests
 	@bin/build
 	@bin/start-cache make
 
 test: build ## run the tests (about 10 minutes) and print the totals
-	@status=0; $(MAVEN) test -T 2 test -DforkCount=1.5C -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dmaven.test.failure.ignore=true -Dtest.seed=$(or $(SEED),1) || status=$$?; \
-	 bin/test-counts test || status=1; exit $$status
+	@$(TESTS) -T 2 -DforkCount=1.5C -Dtest.compilers=-XX:TieredStopAtLevel=1 -Dmaven.test.failure.ignore=true -Dtest.seed=$(or $(SEED),1)
 
 lint: ## check format, warnings, Error Prone and architecture
 	@$(MAVEN) lint -T 1C spotless:check test -Dchecks -Dtest='*ArchitectureTest' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false
@@ -131,7 +143,7 @@ outdated: ## list the libraries that have a newer release
 	@grep -e '->' target/outdated.log | sed 's/^\[INFO\] *//' || echo "outdated: all libraries are up to date"
 
 .PHONY: dist test-dist
-dist: build ## build an archive that runs anywhere with a JDK 25
+dist: build ## build an archive for Linux that needs no Java
 	@bin/dist
 
 .PHONY: release
@@ -144,9 +156,8 @@ clean: ## remove the build output
 ##@ Test deeply: docs/testing.md describes each target
 conformance: ## run the public test data for Raft and linearizability; CONFORMANCE_DATA=DIR
 	@[ -d '$(or $(CONFORMANCE_DATA),conformance-data)' ] || { echo "conformance: the test data is missing: set CONFORMANCE_DATA to a directory with the files that docs/testing.md lists under Public test data" >&2; exit 2; }
-	@$(MAVEN) conformance test -pl raft-node/core,test-harness/linearizability -am -Dtest='*Conformance*' -Dsurefire.failIfNoSpecifiedTests=false \
+	@$(TESTS) -pl raft-node/core,test-harness/linearizability -am -Dtest='*Conformance*' \
 	  $(if $(CONFORMANCE_DATA),-Dconformance.data='$(call absolute,$(CONFORMANCE_DATA))')
-	@bin/test-counts conformance
 
 CHECKER := test-harness/linearizability/target
 bench-checker: ## benchmark the linearizability checker on one core with 512 MB
@@ -160,40 +171,35 @@ test-random: ## run the randomized tests of CI with a fresh seed: SEED=x to repe
 	 make test SEED=$$seed && make test-checker HISTORIES=120000 SEED=$$seed && make test-planner SEQUENCES=5000 SEED=$$seed && \
 	 make test-edits SEQUENCES=400 SEED=$$seed && make simulate SEEDS=1000 FIRST=$$seed SEED= && make test-overload SEED=$$seed
 
-test-release: ## run all tests that CI leaves out, and print one table; continues after an interruption
+test-release: ## run the long tests that a release must pass, and print one table; continues after an interruption
 	@bin/test-release
 
 HISTORIES ?= 1000000
 .PHONY: test-checker
 test-checker: ## compare the checker with a brute-force search on small random histories: HISTORIES=n
-	@status=0; $(MAVEN) test-checker test -pl test-harness/linearizability -am -Dtest='*BruteForceTest,DistinctElementsTest' -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dlinearizability.histories=$(HISTORIES) $(if $(SEED),-Dtest.seed=$(SEED)) || status=$$?; \
-	 grep '^brute force: ' target/test-checker.log || status=1; bin/test-counts test-checker || status=1; exit $$status
+	@$(TESTS) --report '^brute force: ' -pl test-harness/linearizability -am -Dtest='*BruteForceTest,DistinctElementsTest' \
+	  -Dlinearizability.histories=$(HISTORIES) $(if $(SEED),-Dtest.seed=$(SEED))
 
 SEQUENCES ?= 100000
 .PHONY: test-planner
 test-planner: ## test the operator's decisions against a model of Raft and Kubernetes, under every kind of fault: SEQUENCES=n on one node and n on several, PLANNER_SEED=x to repeat
-	@status=0; seed=$(or $(PLANNER_SEED),$(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); echo "test-planner: PLANNER_SEED=$$seed"; $(MAVEN) test-planner test -pl operator -am -Dtest=PlannerModelTest -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Djqwik.tries.default=$(SEQUENCES) -Dplanner.seed=$$seed || status=$$?; \
-	 grep -A 60 '^planner: ' target/test-planner.log | grep '^planner: \|^  [a-z].*[0-9]$$' || status=1; exit $$status
+	@seed=$(or $(PLANNER_SEED),$(SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')); echo "test-planner: PLANNER_SEED=$$seed"; \
+	 $(TESTS) --report '^planner: \|^  [a-z].*[0-9]$$' -pl operator -am -Dtest=PlannerModelTest -Djqwik.tries.default=$(SEQUENCES) -Dplanner.seed=$$seed
 
 EDITS_SEED ?= $(or $(SEED),$(shell od -An -N4 -tu4 /dev/urandom | tr -d ' '))
 .PHONY: test-edits
 test-edits: ## test the operator while other writers edit and delete its objects, its calls fail, backups meet obstacles, and it is installed, removed and upgraded between deletions: SEQUENCES=n, EDITS_SEED=x to repeat
-	@status=0; seed=$(EDITS_SEED); echo "test-edits: EDITS_SEED=$$seed"; $(MAVEN) test-edits test -pl operator -am -Dtest='EditsTest,TlsSwitchTest,LifecycleTest' -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dedits.sequences=$(SEQUENCES) -Dedits.seed=$$seed || status=$$?; \
-	 grep '^edits: ' target/test-edits.log || status=1; exit $$status
+	@seed=$(EDITS_SEED); echo "test-edits: EDITS_SEED=$$seed"; \
+	 $(TESTS) --report '^edits: ' -pl operator -am -Dtest='EditsTest,TlsSwitchTest,LifecycleTest' -Dedits.sequences=$(SEQUENCES) -Dedits.seed=$$seed
 
 # LifecycleApiTest runs last and on its own, because it deletes and reinstalls the CRD.
 test-api: STEPS = 20
 test-api: ## run the Kubernetes API tests against a real API server, then delete and restore clusters in random order: E2E_KUBECONFIG=FILE, STEPS=n, SEED=x
 	@[ -n "$(E2E_KUBECONFIG)" ] || { echo "test-api: set E2E_KUBECONFIG to the kubeconfig of a cluster that the tests may modify" >&2; exit 2; }
-	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(MAVEN) test-api test -Dtest='*ContractTest,ResourceApiTest,OperatorApiTest,NodeFailureApiTest' -Dsurefire.failIfNoSpecifiedTests=false \
-	  -pl test-harness/local-kubernetes,test-harness/lab -am
-	@bin/test-counts test-api
-	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(MAVEN) test-api-lifecycle test -Dtest=LifecycleApiTest -Dlifecycle.steps=$(STEPS) -Dlifecycle.seed=$(or $(SEED),1) \
-	  -Dsurefire.failIfNoSpecifiedTests=false -pl test-harness/lab -am
-	@bin/test-counts test-api-lifecycle
+	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(TESTS) -pl test-harness/local-kubernetes,test-harness/lab -am \
+	  -Dtest='*ContractTest,ResourceApiTest,OperatorApiTest,NodeFailureApiTest'
+	@E2E_KUBECONFIG='$(call absolute,$(E2E_KUBECONFIG))' $(TESTS)-lifecycle $(LAB_MODULE) \
+	  -Dtest=LifecycleApiTest -Dlifecycle.steps=$(STEPS) -Dlifecycle.seed=$(or $(SEED),1)
 
 .PHONY: e2e test-crashes
 e2e: build ## run the end-to-end tests on the real cluster in KUBECONFIG, which they modify; E2E_TLS=1 for clusters with TLS; E2E_LOAD, E2E_MACHINE, E2E_TESTS: see bin/e2e
@@ -201,18 +207,15 @@ e2e: build ## run the end-to-end tests on the real cluster in KUBECONFIG, which 
 
 test-crashes: build ## kill the operator in each step of a change, and fail each call and write once; uses the cluster in the kubeconfig like make e2e, or the local test cluster if there is no kubeconfig
 	@if [ -n "$${KUBECONFIG:-}" ] || [ -f "$$HOME/.kube/config" ]; then E2E_TESTS=OperatorKillTest,OperatorCrashTest bin/e2e; else \
-	   status=0; $(MAVEN) test-crashes test -pl test-harness/lab -am -Dtest='OperatorKillTest,OperatorCrashTest' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
-	   bin/test-counts test-crashes || status=1; exit $$status; fi
+	   $(TESTS) $(LAB_MODULE) -Dtest='OperatorKillTest,OperatorCrashTest' -Dexcluded.groups=real; fi
 
 .PHONY: test-slow
 test-slow: build ## run the tests that make test skips because each takes a minute: most end-to-end tests on the local test cluster, kill -9, interrupted commands
-	@status=0; $(MAVEN) test-slow test -pl test-harness/lab -am -Dgroups=slow -Dexcluded.groups='real | crowd | crashes' -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
-	 bin/test-counts test-slow || status=1; exit $$status
+	@$(TESTS) $(LAB_MODULE) -Dgroups=slow -Dexcluded.groups='real | crowd | crashes'
 
 .PHONY: test-crowd
 test-crowd: build ## test thousands of concurrent connections, slow readers, watches and large values, killing a member during each test
-	@status=0; $(MAVEN) test-crowd test -pl test-harness/lab -am -Dtest=CrowdTest -Dgroups=crowd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
-	 bin/test-counts test-crowd || status=1; exit $$status
+	@$(TESTS) $(LAB_MODULE) -Dtest=CrowdTest -Dgroups=crowd -Dexcluded.groups=real
 
 .PHONY: test-overload
 # DURATION has a default for make soak, which does not apply here.
@@ -220,10 +223,9 @@ overload_duration = $(if $(filter file,$(origin DURATION)),,$(DURATION))
 # The clients must not spend the machine on encryption; see jvm.options of the server.
 fast_tls := -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.01 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500
 test-overload: build ## send members more than their memory holds, with every route and RPC: SEED=x for one seed, DURATION=30m for fresh seeds
-	@status=0; $(MAVEN) test-overload test -pl test-harness/lab -am -Dtest.compilers='$(fast_tls)' -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
+	@$(TESTS) $(LAB_MODULE) -Dtest.compilers='$(fast_tls)' -Dexcluded.groups=real \
 	  -Dtest='OverloadTest$(if $(SEED)$(overload_duration),,$(comma)LargeRequestsTest)' \
-	  $(if $(SEED),-Doverload.seeds='$(SEED)',$(if $(overload_duration),-Doverload.duration='$(overload_duration)')) || status=$$?; \
-	 bin/test-counts test-overload || status=1; exit $$status
+	  $(if $(SEED),-Doverload.seeds='$(SEED)',$(if $(overload_duration),-Doverload.duration='$(overload_duration)'))
 
 .PHONY: kubernetes-on-raft
 kubernetes-on-raft: build ## run a Kubernetes control plane that stores its objects in a RaftCluster, while that cluster is scaled and loses its leader: OBJECTS=n, STORIES=MainJobTest,AccessTest to run end-to-end tests on it, KUBE_UP=COMMAND KUBE_DOWN=COMMAND
@@ -252,9 +254,9 @@ lint-clients: ## check style and types of the Python, Go and JavaScript files of
 test-etcd: SEQUENCES = 1000
 test-etcd: build ## send the same commands and random requests to etcd and to a RaftCluster, and compare the responses: ETCD_BIN=FILE with etcdctl in the same directory, SEQUENCES=n, ETCD_SEED=x to repeat
 	@[ -n "$(ETCD_BIN)" ] || { echo "test-etcd: set ETCD_BIN to the path of an etcd binary, version 3.6 or later" >&2; exit 2; }
-	@status=0; $(MAVEN) test-etcd test -pl raft-node/server -am -Dtest='EtcdSequencesTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' -Dgroups=etcd -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1) || status=$$?; \
-	 grep -a '^etcd: ' target/test-etcd.log || status=1; exit $$status
+	@$(TESTS) --report '^etcd: ' -pl raft-node/server -am -Dgroups=etcd -Dexcluded.groups=real \
+	  -Dtest='EtcdSequencesTest,CertificateDirectoriesTest,AuthComparisonTest,EtcdRestorationTest,Etcdctl*Test,GatewayComparisonTest,CoordinationTest' \
+	  -Detcd.bin='$(call absolute,$(ETCD_BIN))' -Detcd.sequences=$(SEQUENCES) -Detcd.seed=$(or $(ETCD_SEED),$(SEED),1)
 
 FROM ?= 51645ffa
 .PHONY: test-upgrade
@@ -263,14 +265,12 @@ FROM ?= 51645ffa
 test-upgrade: build ## upgrade a cluster from an earlier release to this one under load: FROM=REVISION
 	@git rev-parse -q --verify '$(FROM)^{commit}' >/dev/null || { echo "test-upgrade: this clone has no revision $(FROM): set FROM to a commit or tag, and run git fetch --unshallow in a shallow clone" >&2; exit 2; }
 	@earlier=$$(mktemp -d) || exit 1; trap 'rm -rf "$$earlier"' EXIT; trap 'exit 130' INT TERM; \
-	 git archive '$(FROM)' | tar -x -C "$$earlier" && (cd "$$earlier" && make build) || exit 1; \
-	 status=0; $(MAVEN) test-upgrade test -pl test-harness/lab -am -Dtest=UpgradeTest -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dearlier.release="$$earlier" || status=$$?; bin/test-counts test-upgrade || status=1; exit $$status
+	 git archive '$(FROM)' | tar -x -C "$$earlier" && RAFT_JAVA_HOME=$$(bin/find-jdk) make -C "$$earlier" build && \
+	 $(TESTS) $(LAB_MODULE) -Dtest=UpgradeTest -Dearlier.release="$$earlier"
 
 test-monitoring: build ## check that each alert fires when it should and that Prometheus has data for each panel; needs prometheus and promtool
 	@bin/monitoring check
-	@status=0; $(MAVEN) test-monitoring test -pl test-harness/lab -am -Dtest=MonitoringTest -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false || status=$$?; \
-	 bin/test-counts test-monitoring || status=1; exit $$status
+	@$(TESTS) $(LAB_MODULE) -Dtest=MonitoringTest -Dexcluded.groups=real
 
 SEEDS ?= 200
 .PHONY: simulate
@@ -280,8 +280,7 @@ simulate: build ## simulate clusters in virtual time under every kind of fault: 
 .PHONY: mutants
 mutants: build ## break the protocol on purpose in many ways, and check that the simulator detects each; MUTANTS_OPTIONS=--explain shows how
 	@bin/simulate mutants $(MUTANTS_OPTIONS)
-	@$(MAVEN) mutants test -pl operator -am -Dtest=PlannerMutantsTest -Dgroups=mutants -Dexcluded.groups=real -Dsurefire.failIfNoSpecifiedTests=false
-	@grep '^| ' target/mutants.log; bin/test-counts mutants
+	@$(TESTS) --report '^| ' -pl operator -am -Dtest=PlannerMutantsTest -Dgroups=mutants -Dexcluded.groups=real
 
 .PHONY: test-spec test-traces
 test-spec: build ## check the TLA+ specification, and play its counterexamples on the real core: DEEP=1, SEED=x, TLA_TOOLS=FILE
@@ -290,8 +289,7 @@ test-spec: build ## check the TLA+ specification, and play its counterexamples o
 test-traces: build ## check traces of the simulator, of mutants and of real members against the specification: SEEDS=n, SEED=x for the first
 	@bin/spec traces --all-actions --seeds '$(SEEDS)' --first '$(or $(SEED),1)'
 	@bin/spec mutants
-	@$(MAVEN) test-traces test -pl test-harness/lab -am -Dtest='VotersCommandTest#threeFiveThree*' -Dsurefire.failIfNoSpecifiedTests=false
-	@bin/test-counts test-traces
+	@$(TESTS) $(LAB_MODULE) -Dtest='VotersCommandTest#threeFiveThree*'
 
 COVERAGE_SEEDS ?= 2000
 .PHONY: simulate-coverage
@@ -301,9 +299,8 @@ simulate-coverage: build ## measure the simulation's branch coverage of the prot
 ROUNDS ?= 200
 .PHONY: torture
 torture: build ## kill -9 one, two or all three members at once under load: ROUNDS=n, TORTURE_SEED=x
-	@status=0; $(MAVEN) torture test -pl test-harness/lab -am -Dtest=TortureTest -Dsurefire.failIfNoSpecifiedTests=false \
-	  -Dexcluded.groups=real -Dtorture.rounds=$(ROUNDS) -Dtorture.seed=$(or $(TORTURE_SEED),$(SEED),1) || status=$$?; \
-	 grep '^kill -9: ' target/torture.log || status=1; exit $$status
+	@$(TESTS) --report '^kill -9: ' $(LAB_MODULE) -Dtest=TortureTest -Dexcluded.groups=real \
+	  -Dtorture.rounds=$(ROUNDS) -Dtorture.seed=$(or $(TORTURE_SEED),$(SEED),1)
 
 DURATION ?= 5m
 .PHONY: soak

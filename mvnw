@@ -1,10 +1,12 @@
 #!/bin/sh
-# Runs Maven 3.9 on JDK 25: the mvn on PATH when it is 3.9 or newer, else a copy kept below ~/.m2/wrapper, which an older
-# mvn fetches by its coordinates, or curl from the Apache archive (checked by its published SHA-512).
+# Runs Maven 3.9 on JDK 25, and downloads both if they are missing. Uses the mvn on PATH if it is 3.9
+# or newer, and otherwise a copy below ~/.m2/wrapper, whose SHA-512 is checked. An older mvn fetches
+# that copy with the user's settings. Without one, curl fetches it from Maven Central or MVNW_REPOURL.
 set -eu
 version=3.9.11
 sha512=bcfe4fe305c962ace56ac7b5fc7a08b87d5abd8b7e89027ab251069faebee516b0ded8961445d6d91ec1985dfe30f8153268843c89aa392733d1a3ec956c9978
 root=$(cd "$(dirname "$0")" && pwd)
+"$root/bin/install-jdk"
 . "$root/bin/java-settings"
 # Maven's own libraries still use what the JDK now warns of.
 MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
@@ -24,8 +26,11 @@ if [ ! -x "$home/bin/mvn" ]; then
   if [ -n "${mvn:-}" ]; then
     env -u JAVA_HOME -u MAVEN_OPTS "$mvn" -q -B dependency:copy -Dartifact="org.apache.maven:apache-maven:$version:tar.gz:bin" -DoutputDirectory="$scratch" >&2
   else
-    curl -fsSL -o "$archive" \
-      "https://archive.apache.org/dist/maven/maven-3/$version/binaries/apache-maven-$version-bin.tar.gz"
+    repository=${MVNW_REPOURL:-https://repo.maven.apache.org/maven2}
+    curl -fsSL -o "$archive" "$repository/org/apache/maven/apache-maven/$version/apache-maven-$version-bin.tar.gz" || {
+      echo "mvnw: cannot download Maven: install Maven 3.9, or set MVNW_REPOURL to a mirror of Maven Central" >&2
+      exit 1
+    }
   fi
   if command -v sha512sum >/dev/null; then sum=$(sha512sum <"$archive"); else sum=$(shasum -a 512 <"$archive"); fi
   if [ "${sum%% *}" != "$sha512" ]; then

@@ -41,8 +41,8 @@ final class LoopbackAddresses implements AutoCloseable {
       }
     }
     throw new IOException(
-        "no free block of loopback addresses in 127.1.0.0/16 (on macOS add them first: sudo"
-            + " ifconfig lo0 alias 127.1.0.1, ...)",
+        "no free block of loopback addresses in 127.1.0.0/16 (on macOS, add 127.1.0.1 to"
+            + " 127.1.0.254 first, each with sudo ifconfig lo0 alias ADDRESS)",
         last);
   }
 

@@ -25,7 +25,7 @@ public record ProcessIdentity(long pid, Start start) {
     record SinceBoot(long ticks, String bootId) implements Start {}
 
     /**
-     * Where there is no {@code /proc}, and in files of version 0.1.0: by the wall clock, in
+     * Where there is no {@code /proc}, and in files of builds before 0.2.0: by the wall clock, in
      * milliseconds since the epoch; 0 where the system does not tell. On Linux this is reckoned
      * from a boot time that has whole seconds and moves when the clock is set: a process may be
      * missed after that. Another one that got the pid within the tolerance is taken for it.
