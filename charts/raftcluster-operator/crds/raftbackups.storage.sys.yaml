@@ -1,4 +1,4 @@
-# Generated from the classes in crd/: ./mvnw -pl crd test -Dcrd.write=true
+# Generated from the classes in crd/: ./mvnw -pl crd -am test -Dcrd.write=true
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -51,7 +51,7 @@ final class ApiPage {
         """
         # The RaftCluster resource
 
-        <!-- Generated from the classes in crd/: ./mvnw -pl crd test -Dcrd.write=true -->
+        <!-- Generated from the classes in crd/: ./mvnw -pl crd -am test -Dcrd.write=true -->
 
         `apiVersion: %s/%s`, `kind: RaftCluster`. Short names: %s. Use `raft` where `rc` refers to ReplicationControllers.
         `kubectl explain raftcluster.spec` shows the same field descriptions as this page.

@@ -79,7 +79,7 @@ final class Definition {
   }
 
   static String yaml(CustomResourceDefinition definition) throws JsonProcessingException {
-    return "# Generated from the classes in crd/: ./mvnw -pl crd test -Dcrd.write=true\n"
+    return "# Generated from the classes in crd/: ./mvnw -pl crd -am test -Dcrd.write=true\n"
         + write(definition);
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The checked-in definition of the resource, and its reference in the documents, are the ones that
- * the Java model generates. After a change of the model, rewrite them with {@code ./mvnw -pl crd
+ * the Java model generates. After a change of the model, rewrite them with {@code ./mvnw -pl crd -am
  * test -Dcrd.write=true}.
  */
 class DefinitionTest {
@@ -47,7 +47,7 @@ class DefinitionTest {
       Files.writeString(checkedIn, generated);
     }
     assertThat(checkedIn)
-        .as("run ./mvnw -pl crd test -Dcrd.write=true")
+        .as("run ./mvnw -pl crd -am test -Dcrd.write=true")
         .content()
         .isEqualTo(generated);
   }
