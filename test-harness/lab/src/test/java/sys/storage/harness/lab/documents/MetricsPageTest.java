@@ -75,11 +75,7 @@ final class MetricsPageTest {
 
         %s"""
             .formatted(table(leader), table(scrapeOperator()));
-    Path page = ROOT.resolve("docs/metrics.md");
-    if (Boolean.getBoolean("generated.write")) {
-      Files.writeString(page, generated);
-    }
-    assertThat(page).as("run this test with -Dgenerated.write=true").hasContent(generated);
+    GeneratedPage.assertCurrent("metrics.md", generated);
   }
 
   private static String table(String scrape) {
