@@ -34,6 +34,10 @@
 
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- The oldest Java that runs the client and the checker. Java 21 has no unnamed variables.
+         These modules start the name of such a variable with "unused", which Error Prone accepts. -->
+    <library.release>21</library.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 

@@ -7,6 +7,10 @@
   </parent>
   <artifactId>raft-client</artifactId>
   <name>Raft node: client</name>
+  <properties>
+    <!-- Applications use this module as a library. -->
+    <maven.compiler.release>${library.release}</maven.compiler.release>
+  </properties>
   <dependencies>
     <dependency><groupId>sys.storage</groupId><artifactId>raft-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

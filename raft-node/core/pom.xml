@@ -7,4 +7,8 @@
   </parent>
   <artifactId>raft-core</artifactId>
   <name>Raft node: protocol core</name>
+  <properties>
+    <!-- The client depends on this module. -->
+    <maven.compiler.release>${library.release}</maven.compiler.release>
+  </properties>
 </project>

@@ -8,6 +8,10 @@
   <artifactId>linearizability</artifactId>
   <name>Test harness: linearizability checker</name>
   <description>Decides whether a history of concurrent operations is linearizable. Depends on the JDK alone</description>
+  <properties>
+    <!-- Applications use this module as a library. -->
+    <maven.compiler.release>${library.release}</maven.compiler.release>
+  </properties>
   <dependencies>
     <dependency><groupId>sys.storage</groupId><artifactId>seeds</artifactId><scope>test</scope></dependency>
   </dependencies>

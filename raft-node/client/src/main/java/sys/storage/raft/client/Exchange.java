@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -41,14 +39,16 @@ public final class Exchange {
   public static HttpResponse<byte[]> send(
       HttpClient http, HttpRequest request, Duration limit, long maxBytes)
       throws IOException, InterruptedException {
+    if (maxBytes < 0) {
+      throw new IllegalArgumentException("maxBytes %d is below 0".formatted(maxBytes));
+    }
     var begun = new AtomicBoolean();
-    BodyHandler<byte[]> body = BodyHandlers.limiting(BodyHandlers.ofByteArray(), maxBytes);
     CompletableFuture<HttpResponse<byte[]>> answer =
         http.sendAsync(
             timed(request, limit),
-            head -> {
+            unused -> {
               begun.set(true);
-              return body.apply(head);
+              return new LimitedBody(maxBytes);
             });
     try {
       try {

@@ -1,7 +1,9 @@
 package sys.storage.raft.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import sys.storage.harness.patience.Patience;
 
 class ExchangeTest {
 
@@ -35,6 +38,39 @@ class ExchangeTest {
       for (SocketChannel channel : waiting) {
         channel.close();
       }
+    }
+  }
+
+  @Test
+  void aResponseOfExactlyTheLimitIsRead() throws Exception {
+    assertThat(fetch(100_000, 100_000)).hasSize(100_000);
+  }
+
+  @Test
+  void aResponseAboveTheLimitFails() {
+    assertThatThrownBy(() -> fetch(100_001, 100_000))
+        .isInstanceOf(IOException.class)
+        .hasMessage("the response is longer than 100000 bytes");
+  }
+
+  /** Fetches a chunked body, whose size the client cannot know in advance. */
+  private static byte[] fetch(int bytes, long maxBytes) throws Exception {
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(new byte[bytes]);
+          }
+        });
+    server.start();
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      var uri = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+      Duration limit = Patience.stretched(Duration.ofSeconds(20));
+      return Exchange.send(http, HttpRequest.newBuilder(uri).build(), limit, maxBytes).body();
+    } finally {
+      server.stop(0);
     }
   }
 

@@ -65,23 +65,29 @@ final class Inbox {
   private boolean isOfThisTerm(Message message) {
     return switch (message) {
       // These messages do not carry the sender's current term, or their handlers check the term.
-      case Message.PreVoteRequest _, Message.VoteRequest _, Message.RemovedResponse _ -> true;
-      case Message.AppendRequest _, Message.Heartbeat _, Message.SnapshotChunk _ ->
-          isOfLeader(message.envelope());
-      case Message.TimeoutNow _,
-          Message.PreVoteResponse _,
-          Message.VoteResponse _,
-          Message.AppendResponse _,
-          Message.HeartbeatResponse _,
-          Message.SnapshotChunkResponse _,
-          Message.Removed _ -> {
-        long term = message.envelope().term();
-        if (term > node.term()) {
-          roles.becomeFollower(term, Optional.empty());
-        }
-        yield term == node.term() || message instanceof Message.PreVoteResponse;
-      }
+      case Message.PreVoteRequest unused -> true;
+      case Message.VoteRequest unused -> true;
+      case Message.RemovedResponse unused -> true;
+      case Message.AppendRequest unused -> isOfLeader(message.envelope());
+      case Message.Heartbeat unused -> isOfLeader(message.envelope());
+      case Message.SnapshotChunk unused -> isOfLeader(message.envelope());
+      case Message.TimeoutNow unused -> isCurrent(message);
+      case Message.PreVoteResponse unused -> isCurrent(message);
+      case Message.VoteResponse unused -> isCurrent(message);
+      case Message.AppendResponse unused -> isCurrent(message);
+      case Message.HeartbeatResponse unused -> isCurrent(message);
+      case Message.SnapshotChunkResponse unused -> isCurrent(message);
+      case Message.Removed unused -> isCurrent(message);
     };
+  }
+
+  /** Adopts a higher term. Returns whether the message still needs handling. */
+  private boolean isCurrent(Message message) {
+    long term = message.envelope().term();
+    if (term > node.term()) {
+      roles.becomeFollower(term, Optional.empty());
+    }
+    return term == node.term() || message instanceof Message.PreVoteResponse;
   }
 
   /** Accepts the sender as leader, unless its term is outdated. */

@@ -70,11 +70,11 @@ public final class Checker<S, I, O> {
     boolean undecided = false;
     for (PartResult<I, O> result : results(parts(history))) {
       switch (result) {
-        case PartResult.Legal<I, O> _ -> {}
-        case PartResult.Illegal<I, O> _ -> {
+        case PartResult.Legal<I, O> unused -> {}
+        case PartResult.Illegal<I, O> unused -> {
           return false;
         }
-        case PartResult.Undecided<I, O> _ -> undecided = true;
+        case PartResult.Undecided<I, O> unused -> undecided = true;
       }
     }
     if (undecided) {
@@ -87,7 +87,7 @@ public final class Checker<S, I, O> {
     Map<Object, List<Operation<I, O>>> parts = new LinkedHashMap<>();
     for (Operation<I, O> operation : history.operations()) {
       parts
-          .computeIfAbsent(model.partition(operation.input()), _ -> new ArrayList<>())
+          .computeIfAbsent(model.partition(operation.input()), unused -> new ArrayList<>())
           .add(operation);
     }
     return parts;

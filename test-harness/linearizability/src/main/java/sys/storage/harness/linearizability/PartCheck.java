@@ -33,7 +33,8 @@ record PartCheck<S, I, O>(
           }
           case Proposal.Refuted<I, O>(String reason) when shortCut == ShortCut.WITNESS ->
               fault = Optional.of(reason);
-          case Proposal.Refuted<I, O> _, Proposal.NotApplicable<I, O> _ -> {}
+          case Proposal.Refuted<I, O> unused -> {}
+          case Proposal.NotApplicable<I, O> unused -> {}
         }
       }
     }
@@ -61,9 +62,9 @@ record PartCheck<S, I, O>(
   private PartResult<I, O> search(
       Object partition, List<Operation<I, O>> operations, Optional<String> fault) {
     return switch (new Search<>(model, operations, options.reductions(), limits, cancelled).run()) {
-      case SearchResult.Found<I, O>(var order, _) ->
+      case SearchResult.Found<I, O>(var order, var unused) ->
           new PartResult.Legal<>(partition, Verdict.How.SEARCH, order, fault);
-      case SearchResult.Exhausted<I, O>(_, var progress) ->
+      case SearchResult.Exhausted<I, O>(var unused, var progress) ->
           new PartResult.Illegal<>(
               partition, operations, progress.returned(), operations.size(), fault);
       case SearchResult.Stopped<I, O>(var reason, var progress) ->

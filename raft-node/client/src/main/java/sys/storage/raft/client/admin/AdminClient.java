@@ -222,7 +222,7 @@ public final class AdminClient implements AdminApi, StandbyApi {
   }
 
   private static HttpRequest with(String secret, HttpRequest request) {
-    return HttpRequest.newBuilder(request, (_, _) -> true)
+    return HttpRequest.newBuilder(request, (unusedName, unusedValue) -> true)
         .header(AdminSecrets.HEADER, AdminSecrets.SCHEME + " " + secret)
         .build();
   }

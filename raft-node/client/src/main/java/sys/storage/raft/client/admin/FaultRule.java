@@ -100,19 +100,19 @@ public record FaultRule(
 
     public static MessageKind of(Message message) {
       return switch (message) {
-        case Message.PreVoteRequest _ -> PRE_VOTE_REQUEST;
-        case Message.PreVoteResponse _ -> PRE_VOTE_RESPONSE;
-        case Message.VoteRequest _ -> VOTE_REQUEST;
-        case Message.VoteResponse _ -> VOTE_RESPONSE;
-        case Message.AppendRequest _ -> APPEND_REQUEST;
-        case Message.AppendResponse _ -> APPEND_RESPONSE;
-        case Message.Heartbeat _ -> HEARTBEAT;
-        case Message.HeartbeatResponse _ -> HEARTBEAT_RESPONSE;
-        case Message.SnapshotChunk _ -> SNAPSHOT_CHUNK;
-        case Message.SnapshotChunkResponse _ -> SNAPSHOT_CHUNK_RESPONSE;
-        case Message.TimeoutNow _ -> TIMEOUT_NOW;
-        case Message.Removed _ -> REMOVED;
-        case Message.RemovedResponse _ -> REMOVED_RESPONSE;
+        case Message.PreVoteRequest unused -> PRE_VOTE_REQUEST;
+        case Message.PreVoteResponse unused -> PRE_VOTE_RESPONSE;
+        case Message.VoteRequest unused -> VOTE_REQUEST;
+        case Message.VoteResponse unused -> VOTE_RESPONSE;
+        case Message.AppendRequest unused -> APPEND_REQUEST;
+        case Message.AppendResponse unused -> APPEND_RESPONSE;
+        case Message.Heartbeat unused -> HEARTBEAT;
+        case Message.HeartbeatResponse unused -> HEARTBEAT_RESPONSE;
+        case Message.SnapshotChunk unused -> SNAPSHOT_CHUNK;
+        case Message.SnapshotChunkResponse unused -> SNAPSHOT_CHUNK_RESPONSE;
+        case Message.TimeoutNow unused -> TIMEOUT_NOW;
+        case Message.Removed unused -> REMOVED;
+        case Message.RemovedResponse unused -> REMOVED_RESPONSE;
       };
     }
 

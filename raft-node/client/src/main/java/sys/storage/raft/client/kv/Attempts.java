@@ -125,7 +125,8 @@ final class Attempts {
           isFinal(problem.status())
               ? Optional.of(new Outcome.Refused<>(problem))
               : Optional.empty();
-      case AttemptResult.NotSent<T> _, AttemptResult.Lost<T> _ -> Optional.empty();
+      case AttemptResult.NotSent<T> unused -> Optional.empty();
+      case AttemptResult.Lost<T> unused -> Optional.empty();
     };
   }
 

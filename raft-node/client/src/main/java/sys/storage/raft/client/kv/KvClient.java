@@ -219,8 +219,9 @@ public final class KvClient implements AutoCloseable {
   private <T> Outcome<T> write(Sessions.Session session, Attempts.Call<T> call) {
     Outcome<T> outcome = attempts.run(call);
     switch (outcome) {
-      case Outcome.Done<T> _, Outcome.Refused<T> _ -> sessions.giveBack(session);
-      case Outcome.Unknown<T> _ -> {}
+      case Outcome.Done<T> unused -> sessions.giveBack(session);
+      case Outcome.Refused<T> unused -> sessions.giveBack(session);
+      case Outcome.Unknown<T> unused -> {}
     }
     return outcome;
   }

@@ -191,7 +191,7 @@ public final class StreamClient implements AutoCloseable {
       waitingSinceNanos = System.nanoTime();
     }
     waiting.put(id, reply);
-    var unused = reply.whenComplete((_, _) -> waiting.remove(id));
+    var unused = reply.whenComplete((unusedReply, unusedFailure) -> waiting.remove(id));
     // Check only after registering the future, so that any later failure completes it too.
     broken.ifPresentOrElse(reply::completeExceptionally, () -> enqueue(numbered, bytes));
     return reply;
@@ -227,7 +227,8 @@ public final class StreamClient implements AutoCloseable {
       CompletableFuture<WebSocket> sent =
           socket.orElseThrow().sendBinary(StreamCodec.encodeRequests(batch), true);
       if (!sent.isDone() || sent.isCompletedExceptionally()) {
-        var unused = sent.whenComplete((_, failure) -> goOn(Optional.ofNullable(failure)));
+        var unused =
+            sent.whenComplete((unusedSocket, failure) -> goOn(Optional.ofNullable(failure)));
         return;
       }
     }

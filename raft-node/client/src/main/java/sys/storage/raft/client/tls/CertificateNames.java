@@ -1,6 +1,7 @@
 package sys.storage.raft.client.tls;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -67,8 +68,9 @@ public final class CertificateNames {
   private static String normalAddress(String host) {
     String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     try {
-      return InetAddress.ofLiteral(bare).getHostAddress();
-    } catch (IllegalArgumentException e) {
+      // In brackets, the text is only parsed and never looked up in the DNS.
+      return InetAddress.getByName("[" + bare + "]").getHostAddress();
+    } catch (UnknownHostException e) {
       return host;
     }
   }

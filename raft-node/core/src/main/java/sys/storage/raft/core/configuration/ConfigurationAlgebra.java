@@ -119,7 +119,7 @@ public final class ConfigurationAlgebra {
             (outgoing.contains(member) ? learnersNext : learners).add(member);
           }
           case ConfigurationChange.Remove(MemberId member) -> remove(member);
-          case ConfigurationChange.Update _ -> {}
+          case ConfigurationChange.Update unused -> {}
         }
       }
     }

@@ -29,6 +29,9 @@ class CertificateNamesTest {
     "::1, [::1], true",
     "2001:db8::a, 2001:DB8:0:0:0:0:0:A, true",
     "::1, ::2, false",
+    "::1, :::1, false",
+    "::1, localhost:1, false",
+    "10.0.0.1, ::ffff:10.0.0.1, true",
   })
   void aCertificateIsForAHostOrNot(String name, String host, boolean covered) {
     assertThat(CertificateNames.cover(authority.issue(name).certificate(), host))

@@ -79,11 +79,11 @@ public final class CheckCommand {
       int code;
       try {
         code = check(file);
-      } catch (NoSuchFileException _) {
+      } catch (NoSuchFileException unused) {
         code = unread(file, "there is no such file");
       } catch (IOException | FormatException e) {
         code = unread(file, String.valueOf(e.getMessage()));
-      } catch (OutOfMemoryError _) {
+      } catch (OutOfMemoryError unused) {
         code =
             unread(
                 file,
@@ -193,7 +193,7 @@ public final class CheckCommand {
                 });
     int code =
         switch (verdict) {
-          case Verdict.Linearizable<I, O> _ -> {
+          case Verdict.Linearizable<I, O> unused -> {
             verdict(file, "linearizable");
             yield LEGAL;
           }
@@ -205,7 +205,7 @@ public final class CheckCommand {
             }
             yield VIOLATED;
           }
-          case Verdict.Unknown<I, O>(var partition, var reason, var progress, _) -> {
+          case Verdict.Unknown<I, O>(var partition, var reason, var progress, var unused) -> {
             verdict(file, "unknown");
             errors.println(
                 "check: %s, partition %s: stopped by %s after %s"

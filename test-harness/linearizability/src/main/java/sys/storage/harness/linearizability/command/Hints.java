@@ -26,11 +26,13 @@ final class Hints {
     for (Operation<I, O> operation : history.operations()) {
       switch (model.footprint(operation.input(), operation.output())) {
         case Footprint.Writes(Object value) -> written.add(value);
-        case Footprint.Updates(_, Object value) -> written.add(value);
-        case Footprint.Anything _ -> {
+        case Footprint.Updates(var unused, Object value) -> written.add(value);
+        case Footprint.Anything unused -> {
           return List.of();
         }
-        case Footprint.Reads _, Footprint.Observes _, Footprint.OfQueue _ -> {}
+        case Footprint.Reads unused -> {}
+        case Footprint.Observes unused -> {}
+        case Footprint.OfQueue unused -> {}
       }
     }
     List<String> hints = new ArrayList<>();
@@ -38,13 +40,13 @@ final class Hints {
       Optional<Object> seen =
           switch (model.footprint(operation.input(), operation.output())) {
             case Footprint.Reads(Object value) -> Optional.of(value);
-            case Footprint.Updates(Object value, _) when operation.isOk() -> Optional.of(value);
-            case Footprint.Updates _,
-                Footprint.Writes _,
-                Footprint.Observes _,
-                Footprint.OfQueue _,
-                Footprint.Anything _ ->
-                Optional.empty();
+            case Footprint.Updates(Object value, var unused) when operation.isOk() ->
+                Optional.of(value);
+            case Footprint.Updates unused -> Optional.empty();
+            case Footprint.Writes unused -> Optional.empty();
+            case Footprint.Observes unused -> Optional.empty();
+            case Footprint.OfQueue unused -> Optional.empty();
+            case Footprint.Anything unused -> Optional.empty();
           };
       seen.filter(value -> !written.contains(value))
           .flatMap(value -> of(value, arguments))

@@ -46,12 +46,14 @@ final class Drops {
       footprints.add(footprint);
       switch (footprint) {
         case Footprint.Reads(Object value) -> readers(value).add(index);
-        case Footprint.Updates(Object value, _) -> readers(value).add(index);
-        case Footprint.Observes _ -> observers.set(index);
+        case Footprint.Updates(Object value, var unused) -> readers(value).add(index);
+        case Footprint.Observes unused -> observers.set(index);
         case Footprint.Enqueues(Object element) -> passing(element).set(index);
         case Footprint.Dequeues(Object element) -> passing(element).set(index);
-        case Footprint.Anything _ -> opaque = true;
-        case Footprint.Writes _, Footprint.DequeuesSomething _, Footprint.FindsNothing _ -> {}
+        case Footprint.Anything unused -> opaque = true;
+        case Footprint.Writes unused -> {}
+        case Footprint.DequeuesSomething unused -> {}
+        case Footprint.FindsNothing unused -> {}
       }
     }
     left.set(0, operations.size());
@@ -79,16 +81,15 @@ final class Drops {
 
   private boolean mayGo(Footprint footprint) {
     return switch (footprint) {
-      case Footprint.Reads _,
-          Footprint.Observes _,
-          Footprint.FindsNothing _,
-          Footprint.Enqueues _,
-          Footprint.Dequeues _ ->
-          true;
-      case Footprint.DequeuesSomething _ -> allIsTakenOut();
+      case Footprint.Reads unused -> true;
+      case Footprint.Observes unused -> true;
+      case Footprint.FindsNothing unused -> true;
+      case Footprint.Enqueues unused -> true;
+      case Footprint.Dequeues unused -> true;
+      case Footprint.DequeuesSomething unused -> allIsTakenOut();
       case Footprint.Writes(Object value) -> !opaque && !keptValues.get(number(value));
-      case Footprint.Updates(_, Object value) -> !opaque && !keptValues.get(number(value));
-      case Footprint.Anything _ -> false;
+      case Footprint.Updates(var unused, Object value) -> !opaque && !keptValues.get(number(value));
+      case Footprint.Anything unused -> false;
     };
   }
 
@@ -117,12 +118,13 @@ final class Drops {
         case Footprint.Enqueues(Object element) -> group.or(passing(element));
         case Footprint.Dequeues(Object element) -> group.or(passing(element));
         case Footprint.Writes(Object value) -> addReaders(number(value), values, group);
-        case Footprint.Updates(_, Object value) -> addReaders(number(value), values, group);
-        case Footprint.Reads _,
-            Footprint.Observes _,
-            Footprint.FindsNothing _,
-            Footprint.DequeuesSomething _,
-            Footprint.Anything _ -> {}
+        case Footprint.Updates(var unused, Object value) ->
+            addReaders(number(value), values, group);
+        case Footprint.Reads unused -> {}
+        case Footprint.Observes unused -> {}
+        case Footprint.FindsNothing unused -> {}
+        case Footprint.DequeuesSomething unused -> {}
+        case Footprint.Anything unused -> {}
       }
     }
     group.and(left);
@@ -152,7 +154,7 @@ final class Drops {
       for (int reader : readers.get(next)) {
         if (left.get(reader)) {
           group.set(reader);
-          if (footprints.get(reader) instanceof Footprint.Updates(_, Object written)) {
+          if (footprints.get(reader) instanceof Footprint.Updates(var unused, Object written)) {
             open.add(number(written));
           }
         }
@@ -187,7 +189,7 @@ final class Drops {
     Map<Integer, List<Integer>> origins = new HashMap<>();
     for (int i = left.nextSetBit(0); i >= 0; i = left.nextSetBit(i + 1)) {
       if (footprints.get(i) instanceof Footprint.Updates(Object read, Object written)) {
-        origins.computeIfAbsent(number(written), _ -> new ArrayList<>()).add(number(read));
+        origins.computeIfAbsent(number(written), unused -> new ArrayList<>()).add(number(read));
       }
     }
     return origins;
@@ -196,16 +198,18 @@ final class Drops {
   private OptionalInt written(int operation) {
     return switch (footprints.get(operation)) {
       case Footprint.Writes(Object value) -> OptionalInt.of(number(value));
-      case Footprint.Updates(_, Object value) -> OptionalInt.of(number(value));
-      case Footprint.Reads _, Footprint.Observes _, Footprint.OfQueue _, Footprint.Anything _ ->
-          OptionalInt.empty();
+      case Footprint.Updates(var unused, Object value) -> OptionalInt.of(number(value));
+      case Footprint.Reads unused -> OptionalInt.empty();
+      case Footprint.Observes unused -> OptionalInt.empty();
+      case Footprint.OfQueue unused -> OptionalInt.empty();
+      case Footprint.Anything unused -> OptionalInt.empty();
     };
   }
 
   private int number(Object value) {
     return numbers.computeIfAbsent(
         value,
-        _ -> {
+        unused -> {
           readers.add(new ArrayList<>());
           return readers.size() - 1;
         });
@@ -216,6 +220,6 @@ final class Drops {
   }
 
   private BitSet passing(Object element) {
-    return passing.computeIfAbsent(element, _ -> new BitSet());
+    return passing.computeIfAbsent(element, unused -> new BitSet());
   }
 }

@@ -38,7 +38,7 @@ public final class Explainer {
     var result =
         new Search<>(model, operations, reductions, limits, () -> false).remembering().run();
     List<Operation<I, O>> longest =
-        result instanceof SearchResult.Exhausted<I, O>(var order, _) ? order : List.of();
+        result instanceof SearchResult.Exhausted<I, O>(var order, var unused) ? order : List.of();
     S state = model.initial();
     Set<Long> placed = new HashSet<>();
     for (Operation<I, O> operation : longest) {

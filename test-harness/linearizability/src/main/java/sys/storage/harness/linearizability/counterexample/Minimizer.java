@@ -246,9 +246,9 @@ public final class Minimizer<S, I, O> {
         new Search<>(model, operations, Reduction.all(), limits.withMillis(left), () -> false)
             .run();
     return switch (result) {
-      case SearchResult.Exhausted<I, O> _ -> true;
-      case SearchResult.Found<I, O> _ -> false;
-      case SearchResult.Stopped<I, O> _ -> {
+      case SearchResult.Exhausted<I, O> unused -> true;
+      case SearchResult.Found<I, O> unused -> false;
+      case SearchResult.Stopped<I, O> unused -> {
         complete = false;
         yield false;
       }

@@ -155,8 +155,8 @@ final class JepsenEvents {
     for (Event event : events) {
       if (event.type().equals(":invoke")) {
         Optional<Boolean> named = namesKey(event);
-        with = with.or(() -> named.filter(it -> it).map(_ -> event));
-        without = without.or(() -> named.filter(it -> !it).map(_ -> event));
+        with = with.or(() -> named.filter(it -> it).map(unused -> event));
+        without = without.or(() -> named.filter(it -> !it).map(unused -> event));
       }
     }
     if (with.isPresent() && without.isPresent()) {

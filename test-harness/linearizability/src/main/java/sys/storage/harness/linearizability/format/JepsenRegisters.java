@@ -30,12 +30,13 @@ public record JepsenRegisters(History<KeyValue.Input, KeyValue.Output> byKey, bo
             .allMatch(
                 input ->
                     switch (input) {
-                      case KeyValue.Input.Get _, KeyValue.Input.Put _ -> true;
-                      case KeyValue.Input.PutIf(_, var expected, _) -> expected.isPresent();
-                      case KeyValue.Input.Append _,
-                          KeyValue.Input.Delete _,
-                          KeyValue.Input.DeleteIf _ ->
-                          false;
+                      case KeyValue.Input.Get unused -> true;
+                      case KeyValue.Input.Put unused -> true;
+                      case KeyValue.Input.PutIf(var unusedKey, var expected, var unusedValue) ->
+                          expected.isPresent();
+                      case KeyValue.Input.Append unused -> false;
+                      case KeyValue.Input.Delete unused -> false;
+                      case KeyValue.Input.DeleteIf unused -> false;
                     });
   }
 
@@ -87,19 +88,24 @@ public record JepsenRegisters(History<KeyValue.Input, KeyValue.Output> byKey, bo
 
   private static Register.Input input(KeyValue.Input input) {
     return switch (input) {
-      case KeyValue.Input.Get _ -> new Register.Input.Read();
-      case KeyValue.Input.Put(_, String value) -> new Register.Input.Write(value);
-      case KeyValue.Input.PutIf(_, Optional<String> expected, String value) ->
+      case KeyValue.Input.Get unused -> new Register.Input.Read();
+      case KeyValue.Input.Put(var unused, String value) -> new Register.Input.Write(value);
+      case KeyValue.Input.PutIf(var unused, Optional<String> expected, String value) ->
           new Register.Input.CompareAndSet(expected.orElseThrow(), value);
-      case KeyValue.Input.Append _, KeyValue.Input.Delete _, KeyValue.Input.DeleteIf _ ->
-          throw new IllegalStateException("no operation of a register: " + input);
+      case KeyValue.Input.Append unused -> throw notOfARegister(input);
+      case KeyValue.Input.Delete unused -> throw notOfARegister(input);
+      case KeyValue.Input.DeleteIf unused -> throw notOfARegister(input);
     };
+  }
+
+  private static IllegalStateException notOfARegister(KeyValue.Input input) {
+    return new IllegalStateException("no operation of a register: " + input);
   }
 
   private static Register.Output output(KeyValue.Output output) {
     return switch (output) {
       case KeyValue.Output.Value(var value) -> new Register.Output.Value(value);
-      case KeyValue.Output.Done _ -> new Register.Output.Written();
+      case KeyValue.Output.Done unused -> new Register.Output.Written();
       case KeyValue.Output.Applied(boolean applied) -> new Register.Output.Compared(applied);
     };
   }

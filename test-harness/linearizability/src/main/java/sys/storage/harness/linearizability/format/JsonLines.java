@@ -69,9 +69,13 @@ public final class JsonLines {
   public static String invoke(long time, int client, long op, Input input) {
     Map<String, Object> line = line(time, client, op, "invoke", input);
     switch (input) {
-      case Input.PutIf(_, var expected, _) -> expected.ifPresent(it -> line.put("expected", it));
-      case Input.DeleteIf(_, String expected) -> line.put("expected", expected);
-      case Input.Get _, Input.Put _, Input.Append _, Input.Delete _ -> {}
+      case Input.PutIf(var unusedKey, var expected, var unusedValue) ->
+          expected.ifPresent(it -> line.put("expected", it));
+      case Input.DeleteIf(var unused, String expected) -> line.put("expected", expected);
+      case Input.Get unused -> {}
+      case Input.Put unused -> {}
+      case Input.Append unused -> {}
+      case Input.Delete unused -> {}
     }
     return JsonText.of(line);
   }
@@ -85,9 +89,9 @@ public final class JsonLines {
   public static String answer(int client, Operation<Input, Output> operation) {
     String type =
         switch (operation.outcome()) {
-          case Outcome.Ok<Output> _ -> "ok";
-          case Outcome.Fail<Output> _ -> "fail";
-          case Outcome.Info<Output> _ -> "info";
+          case Outcome.Ok<Output> unused -> "ok";
+          case Outcome.Fail<Output> unused -> "fail";
+          case Outcome.Info<Output> unused -> "info";
         };
     Map<String, Object> line =
         line(operation.returnTime(), client, operation.id(), type, operation.input());
@@ -113,10 +117,12 @@ public final class JsonLines {
     line.put("f", name(input));
     line.put("key", input.key());
     switch (input) {
-      case Input.Put(_, String value) -> line.put("value", value);
-      case Input.Append(_, String value) -> line.put("value", value);
-      case Input.PutIf(_, _, String value) -> line.put("value", value);
-      case Input.Get _, Input.Delete _, Input.DeleteIf _ -> {}
+      case Input.Put(var unused, String value) -> line.put("value", value);
+      case Input.Append(var unused, String value) -> line.put("value", value);
+      case Input.PutIf(var unusedKey, var unusedExpected, String value) -> line.put("value", value);
+      case Input.Get unused -> {}
+      case Input.Delete unused -> {}
+      case Input.DeleteIf unused -> {}
     }
     return line;
   }
@@ -124,12 +130,12 @@ public final class JsonLines {
   /** Returns the value of the field {@code f} for an operation, such as {@code put-if}. */
   public static String name(Input input) {
     return switch (input) {
-      case Input.Get _ -> "get";
-      case Input.Put _ -> "put";
-      case Input.Append _ -> "append";
-      case Input.Delete _ -> "delete";
-      case Input.PutIf _ -> "put-if";
-      case Input.DeleteIf _ -> "delete-if";
+      case Input.Get unused -> "get";
+      case Input.Put unused -> "put";
+      case Input.Append unused -> "append";
+      case Input.Delete unused -> "delete";
+      case Input.PutIf unused -> "put-if";
+      case Input.DeleteIf unused -> "delete-if";
     };
   }
 

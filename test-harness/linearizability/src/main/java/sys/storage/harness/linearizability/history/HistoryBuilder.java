@@ -63,7 +63,7 @@ public final class HistoryBuilder<I, O> {
   /** Records that the client stopped waiting, so the outcome of its open operation is unknown. */
   public void info(String client, String reason, long time) {
     end(client, new Outcome.Info<>(reason), time, OptionalLong.empty());
-    lives.merge(client, 2, (life, _) -> life + 1);
+    lives.merge(client, 2, (life, unused) -> life + 1);
   }
 
   /** Returns a view of the operations that have ended, in the order in which they ended. */

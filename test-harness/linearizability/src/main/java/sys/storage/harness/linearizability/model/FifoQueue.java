@@ -36,7 +36,7 @@ public record FifoQueue() implements Model<List<String>, FifoQueue.Input, FifoQu
         longer.add(element);
         yield Step.next(List.copyOf(longer));
       }
-      case Input.Dequeue _ -> {
+      case Input.Dequeue unused -> {
         Optional<String> head = state.stream().findFirst();
         if (output.isPresent()
             && !(output.get() instanceof Output.Head(var claimed) && claimed.equals(head))) {
@@ -51,7 +51,7 @@ public record FifoQueue() implements Model<List<String>, FifoQueue.Input, FifoQu
   public Footprint footprint(Input input, Optional<Output> output) {
     return switch (input) {
       case Input.Enqueue(String element) -> new Footprint.Enqueues(element);
-      case Input.Dequeue _ ->
+      case Input.Dequeue unused ->
           output.isPresent() && output.get() instanceof Output.Head(var head)
               ? head.<Footprint>map(Footprint.Dequeues::new).orElseGet(Footprint.FindsNothing::new)
               : new Footprint.DequeuesSomething();
@@ -67,7 +67,7 @@ public record FifoQueue() implements Model<List<String>, FifoQueue.Input, FifoQu
   public String describe(Input input, Optional<Output> output) {
     return switch (input) {
       case Input.Enqueue(String element) -> "enqueue " + element;
-      case Input.Dequeue _ ->
+      case Input.Dequeue unused ->
           "dequeue -> "
               + (output.isPresent() && output.get() instanceof Output.Head(var head)
                   ? head.orElse("nothing")

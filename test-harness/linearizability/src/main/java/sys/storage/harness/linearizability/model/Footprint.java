@@ -49,8 +49,15 @@ public sealed interface Footprint {
   /** Returns whether the operation never changes the state. */
   default boolean readOnly() {
     return switch (this) {
-      case Reads _, Observes _, FindsNothing _ -> true;
-      case Writes _, Updates _, Enqueues _, Dequeues _, DequeuesSomething _, Anything _ -> false;
+      case Reads unused -> true;
+      case Observes unused -> true;
+      case FindsNothing unused -> true;
+      case Writes unused -> false;
+      case Updates unused -> false;
+      case Enqueues unused -> false;
+      case Dequeues unused -> false;
+      case DequeuesSomething unused -> false;
+      case Anything unused -> false;
     };
   }
 

@@ -86,20 +86,20 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
       Map<String, Optional<String>> state, Input input, Optional<Output> output) {
     Optional<String> now = state.getOrDefault(input.key(), unwritten);
     return switch (input) {
-      case Input.Get _ ->
+      case Input.Get unused ->
           output.isEmpty() || (output.get() instanceof Output.Value(var value) && value.equals(now))
               ? Step.next(state)
               : Step.refused(() -> "%s holds %s".formatted(input.key(), text(now)));
-      case Input.Put(_, String value) -> with(state, input.key(), Optional.of(value));
-      case Input.Append(_, String value) ->
+      case Input.Put(var unused, String value) -> with(state, input.key(), Optional.of(value));
+      case Input.Append(var unused, String value) ->
           with(state, input.key(), Optional.of(now.orElse("").concat(value)));
-      case Input.Delete _ -> {
+      case Input.Delete unused -> {
         if (contradicts(output, now.isPresent())) {
           yield Step.refused(() -> "%s holds %s".formatted(input.key(), text(now)));
         }
         yield with(state, input.key(), Optional.empty());
       }
-      case Input.PutIf(_, Optional<String> expected, String value) -> {
+      case Input.PutIf(var unused, Optional<String> expected, String value) -> {
         boolean holds = expected.equals(now);
         if (contradicts(output, holds)) {
           yield Step.refused(
@@ -108,7 +108,7 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
         }
         yield holds ? with(state, input.key(), Optional.of(value)) : Step.next(state);
       }
-      case Input.DeleteIf(_, String expected) -> {
+      case Input.DeleteIf(var unused, String expected) -> {
         boolean holds = Optional.of(expected).equals(now);
         if (contradicts(output, holds)) {
           yield Step.refused(
@@ -123,12 +123,14 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
   public KeyValue narrowedTo(Collection<Input> inputs) {
     Map<String, Set<String>> starts = new HashMap<>();
     for (Input input : inputs) {
-      Set<String> ofKey = starts.computeIfAbsent(input.key(), _ -> new HashSet<>());
+      Set<String> ofKey = starts.computeIfAbsent(input.key(), unused -> new HashSet<>());
       switch (input) {
-        case Input.Get _, Input.Append _ -> {}
-        case Input.Put(_, String value) -> ofKey.add(value);
-        case Input.PutIf(_, _, String value) -> ofKey.add(value);
-        case Input.Delete _, Input.DeleteIf _ -> ofKey.add("");
+        case Input.Get unused -> {}
+        case Input.Append unused -> {}
+        case Input.Put(var unused, String value) -> ofKey.add(value);
+        case Input.PutIf(var unusedKey, var unusedExpected, String value) -> ofKey.add(value);
+        case Input.Delete unused -> ofKey.add("");
+        case Input.DeleteIf unused -> ofKey.add("");
       }
     }
     starts.values().removeIf(ofKey -> ofKey.size() > MOST_RESTARTS);
@@ -173,19 +175,20 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
     boolean applied =
         output.isPresent() && output.get() instanceof Output.Applied(boolean held) && held;
     return switch (input) {
-      case Input.Get _ ->
+      case Input.Get unused ->
           output.isPresent() && output.get() instanceof Output.Value(var value)
               ? new Footprint.Reads(value)
               : new Footprint.Observes();
-      case Input.Put(_, String value) -> new Footprint.Writes(Optional.of(value));
-      case Input.Append _ -> Footprint.anything();
-      case Input.Delete _ when refused -> new Footprint.Reads(Optional.empty());
-      case Input.Delete _ when applied -> Footprint.anything();
-      case Input.Delete _ -> new Footprint.Writes(Optional.empty());
-      case Input.PutIf _, Input.DeleteIf _ when refused -> new Footprint.Observes();
-      case Input.PutIf(_, var expected, String value) ->
+      case Input.Put(var unused, String value) -> new Footprint.Writes(Optional.of(value));
+      case Input.Append unused -> Footprint.anything();
+      case Input.Delete unused when refused -> new Footprint.Reads(Optional.empty());
+      case Input.Delete unused when applied -> Footprint.anything();
+      case Input.Delete unused -> new Footprint.Writes(Optional.empty());
+      case Input.PutIf unused when refused -> new Footprint.Observes();
+      case Input.DeleteIf unused when refused -> new Footprint.Observes();
+      case Input.PutIf(var unused, var expected, String value) ->
           new Footprint.Updates(expected, Optional.of(value));
-      case Input.DeleteIf(_, String expected) ->
+      case Input.DeleteIf(var unused, String expected) ->
           new Footprint.Updates(Optional.of(expected), Optional.empty());
     };
   }
@@ -239,7 +242,7 @@ public record KeyValue(Optional<String> unwritten, Map<String, Set<String>> rest
   private static String text(Output output) {
     return switch (output) {
       case Output.Value(var value) -> text(value);
-      case Output.Done _ -> "ok";
+      case Output.Done unused -> "ok";
       case Output.Applied(boolean applied) -> applied ? "yes" : "no";
     };
   }

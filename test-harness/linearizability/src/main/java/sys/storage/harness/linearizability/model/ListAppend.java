@@ -44,13 +44,13 @@ public record ListAppend() implements Model<List<String>, ListAppend.Input, List
   @Override
   public Step<List<String>> step(List<String> state, Input input, Optional<Output> output) {
     return switch (input) {
-      case Input.Read _ ->
+      case Input.Read unused ->
           output.isEmpty()
                   || (output.get() instanceof Output.Elements(var elements)
                       && elements.equals(state))
               ? Step.next(state)
               : Step.refused(() -> "%s holds %s".formatted(input.key(), state));
-      case Input.Append(_, String element) -> {
+      case Input.Append(var unused, String element) -> {
         var longer = new ArrayList<String>(state.size() + 1);
         longer.addAll(state);
         longer.add(element);
@@ -62,11 +62,11 @@ public record ListAppend() implements Model<List<String>, ListAppend.Input, List
   @Override
   public Footprint footprint(Input input, Optional<Output> output) {
     return switch (input) {
-      case Input.Read _ ->
+      case Input.Read unused ->
           output.isPresent() && output.get() instanceof Output.Elements(var elements)
               ? new Footprint.Reads(elements)
               : new Footprint.Observes();
-      case Input.Append _ -> Footprint.anything();
+      case Input.Append unused -> Footprint.anything();
     };
   }
 

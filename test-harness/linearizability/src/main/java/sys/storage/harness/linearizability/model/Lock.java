@@ -24,7 +24,7 @@ public record Lock() implements Model<Optional<String>, Lock.Input, Boolean> {
       Optional<String> state, Input input, Optional<Boolean> output) {
     boolean granted =
         switch (input) {
-          case Input.Acquire _ -> state.isEmpty();
+          case Input.Acquire unused -> state.isEmpty();
           case Input.Release(String owner) -> state.isPresent() && state.get().equals(owner);
         };
     if (output.isPresent() && output.get() != granted) {
@@ -36,7 +36,7 @@ public record Lock() implements Model<Optional<String>, Lock.Input, Boolean> {
     return Step.next(
         switch (input) {
           case Input.Acquire(String owner) -> Optional.of(owner);
-          case Input.Release _ -> Optional.empty();
+          case Input.Release unused -> Optional.empty();
         });
   }
 
@@ -47,8 +47,8 @@ public record Lock() implements Model<Optional<String>, Lock.Input, Boolean> {
     }
     Optional<String> owner = Optional.of(input.owner());
     return switch (input) {
-      case Input.Acquire _ -> new Footprint.Updates(Optional.empty(), owner);
-      case Input.Release _ -> new Footprint.Updates(owner, Optional.empty());
+      case Input.Acquire unused -> new Footprint.Updates(Optional.empty(), owner);
+      case Input.Release unused -> new Footprint.Updates(owner, Optional.empty());
     };
   }
 

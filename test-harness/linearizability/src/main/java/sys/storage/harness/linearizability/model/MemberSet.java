@@ -42,7 +42,7 @@ public record MemberSet(boolean growing)
   @Override
   public Step<Set<String>> step(Set<String> state, Input input, Optional<Output> output) {
     return switch (input) {
-      case Input.Read _ ->
+      case Input.Read unused ->
           output.isEmpty()
                   || (output.get() instanceof Output.Elements(var elements)
                       && elements.equals(state))
@@ -75,11 +75,12 @@ public record MemberSet(boolean growing)
   @Override
   public Footprint footprint(Input input, Optional<Output> output) {
     return switch (input) {
-      case Input.Read _ ->
+      case Input.Read unused ->
           output.isPresent() && output.get() instanceof Output.Elements(var elements)
               ? new Footprint.Reads(elements)
               : new Footprint.Observes();
-      case Input.Add _, Input.Remove _ -> Footprint.anything();
+      case Input.Add unused -> Footprint.anything();
+      case Input.Remove unused -> Footprint.anything();
     };
   }
 
@@ -98,7 +99,7 @@ public record MemberSet(boolean growing)
   @Override
   public String describe(Input input, Optional<Output> output) {
     return switch (input) {
-      case Input.Read _ ->
+      case Input.Read unused ->
           "read -> "
               + (output.isPresent() && output.get() instanceof Output.Elements(var elements)
                   ? elements.stream().sorted().toList()

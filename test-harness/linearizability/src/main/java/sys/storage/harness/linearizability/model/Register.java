@@ -37,7 +37,7 @@ public record Register(Optional<String> initial)
   @Override
   public Step<Optional<String>> step(Optional<String> state, Input input, Optional<Output> output) {
     return switch (input) {
-      case Input.Read _ ->
+      case Input.Read unused ->
           output.isEmpty()
                   || (output.get() instanceof Output.Value(var value) && value.equals(state))
               ? Step.next(state)
@@ -60,7 +60,7 @@ public record Register(Optional<String> initial)
   @Override
   public Footprint footprint(Input input, Optional<Output> output) {
     return switch (input) {
-      case Input.Read _ ->
+      case Input.Read unused ->
           output.isPresent() && output.get() instanceof Output.Value(var value)
               ? new Footprint.Reads(value)
               : new Footprint.Observes();
@@ -80,7 +80,7 @@ public record Register(Optional<String> initial)
   @Override
   public String describe(Input input, Optional<Output> output) {
     return switch (input) {
-      case Input.Read _ -> "read -> " + output.map(Register::text).orElse("?");
+      case Input.Read unused -> "read -> " + output.map(Register::text).orElse("?");
       case Input.Write(String value) -> "write " + value;
       case Input.CompareAndSet(String expected, String value) ->
           "cas %s to %s -> %s".formatted(expected, value, output.map(Register::text).orElse("?"));
@@ -90,7 +90,7 @@ public record Register(Optional<String> initial)
   private static String text(Output output) {
     return switch (output) {
       case Output.Value(var value) -> text(value);
-      case Output.Written _ -> "ok";
+      case Output.Written unused -> "ok";
       case Output.Compared(boolean equal) -> equal ? "set" : "not equal";
     };
   }

@@ -103,9 +103,9 @@ public final class DistinctElements<S, I, O> {
             }
           }
           case Footprint.Dequeues(Object element) ->
-              dequeues.computeIfAbsent(element, _ -> new ArrayList<>()).add(i);
-          case Footprint.DequeuesSomething _ -> unknownDequeues.add(i);
-          case Footprint.FindsNothing _ -> empties.add(i);
+              dequeues.computeIfAbsent(element, unused -> new ArrayList<>()).add(i);
+          case Footprint.DequeuesSomething unused -> unknownDequeues.add(i);
+          case Footprint.FindsNothing unused -> empties.add(i);
         }
       }
     }
@@ -179,13 +179,13 @@ public final class DistinctElements<S, I, O> {
         return conflict(
             surelyThere(timeline.call(empty), timeline.end(empty)), List.of(operations.get(empty)));
       }
-      findNothing.computeIfAbsent(moment, _ -> new ArrayList<>()).add(operations.get(empty));
+      findNothing.computeIfAbsent(moment, unused -> new ArrayList<>()).add(operations.get(empty));
     }
     TreeMap<Integer, List<QueueElement<I, O>>> passages = new TreeMap<>();
     for (QueueElement<I, O> element : elements) {
       Integer next = findNothing.ceilingKey(element.lastCall());
       passages
-          .computeIfAbsent(next == null ? Timeline.NEVER : next, _ -> new ArrayList<>())
+          .computeIfAbsent(next == null ? Timeline.NEVER : next, unused -> new ArrayList<>())
           .add(element);
     }
     findNothing.keySet().forEach(moment -> passages.putIfAbsent(moment, List.of()));

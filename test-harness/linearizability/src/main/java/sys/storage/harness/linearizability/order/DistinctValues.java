@@ -119,7 +119,7 @@ public final class DistinctValues {
       }
       switch (model.footprint(operation.input(), operation.output())) {
         case Footprint.Writes(Object value) -> {
-          Cluster<I, O> cluster = byValue.computeIfAbsent(value, _ -> new Cluster<>());
+          Cluster<I, O> cluster = byValue.computeIfAbsent(value, unused -> new Cluster<>());
           if (cluster.written) {
             return Optional.empty();
           }
@@ -132,15 +132,21 @@ public final class DistinctValues {
           cluster.greatestCall = Math.max(cluster.greatestCall, operation.callTime());
         }
         case Footprint.Reads(Object value) -> {
-          Cluster<I, O> cluster = byValue.computeIfAbsent(value, _ -> new Cluster<>());
+          Cluster<I, O> cluster = byValue.computeIfAbsent(value, unused -> new Cluster<>());
           cluster.read = true;
           cluster.add(operation);
         }
-        case Footprint.Observes _ when operation.isInfo() -> {}
-        case Footprint.Observes _,
-            Footprint.Updates _,
-            Footprint.OfQueue _,
-            Footprint.Anything _ -> {
+        case Footprint.Observes unused when operation.isInfo() -> {}
+        case Footprint.Observes unused -> {
+          return Optional.empty();
+        }
+        case Footprint.Updates unused -> {
+          return Optional.empty();
+        }
+        case Footprint.OfQueue unused -> {
+          return Optional.empty();
+        }
+        case Footprint.Anything unused -> {
           return Optional.empty();
         }
       }

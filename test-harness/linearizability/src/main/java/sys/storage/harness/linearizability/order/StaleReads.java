@@ -45,17 +45,21 @@ public final class StaleReads {
       }
       switch (model.footprint(operation.input(), operation.output())) {
         case Footprint.Writes(Object value) -> {
-          writers.computeIfAbsent(value, _ -> new ArrayList<>()).add(operation);
+          writers.computeIfAbsent(value, unused -> new ArrayList<>()).add(operation);
           if (operation.isOk()) {
             overwrites.add(new Overwrite<>(operation, value));
           }
         }
-        case Footprint.Updates(_, Object value) ->
-            writers.computeIfAbsent(value, _ -> new ArrayList<>()).add(operation);
-        case Footprint.OfQueue _, Footprint.Anything _ -> {
+        case Footprint.Updates(var unusedRead, Object value) ->
+            writers.computeIfAbsent(value, unused -> new ArrayList<>()).add(operation);
+        case Footprint.OfQueue unused -> {
           return DivergedReads.propose(model, operations);
         }
-        case Footprint.Reads _, Footprint.Observes _ -> {}
+        case Footprint.Anything unused -> {
+          return DivergedReads.propose(model, operations);
+        }
+        case Footprint.Reads unused -> {}
+        case Footprint.Observes unused -> {}
       }
     }
     var before = new LastOverwrites<>(overwrites);
@@ -71,7 +75,7 @@ public final class StaleReads {
       long lastReturn =
           called == 0
               ? Long.MIN_VALUE
-              : lastReturns.computeIfAbsent(value, _ -> lastReturns(all))[called - 1];
+              : lastReturns.computeIfAbsent(value, unused -> lastReturns(all))[called - 1];
       Optional<Operation<I, O>> other = before.otherThan(value, read.callTime());
       boolean fromTheStart =
           other.isEmpty()

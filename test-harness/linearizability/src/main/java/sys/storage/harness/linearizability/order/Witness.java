@@ -116,13 +116,13 @@ public final class Witness<S, I, O> {
         unknowns++;
         switch (model.footprint(operation.input(), Optional.empty())) {
           case Footprint.Writes(Object value) ->
-              unknown.computeIfAbsent(value, _ -> new ArrayDeque<>()).add(operation);
-          case Footprint.Updates(_, Object value) ->
-              unknown.computeIfAbsent(value, _ -> new ArrayDeque<>()).add(operation);
-          case Footprint.Reads _,
-              Footprint.Observes _,
-              Footprint.OfQueue _,
-              Footprint.Anything _ -> {}
+              unknown.computeIfAbsent(value, unused -> new ArrayDeque<>()).add(operation);
+          case Footprint.Updates(var unusedRead, Object value) ->
+              unknown.computeIfAbsent(value, unused -> new ArrayDeque<>()).add(operation);
+          case Footprint.Reads unused -> {}
+          case Footprint.Observes unused -> {}
+          case Footprint.OfQueue unused -> {}
+          case Footprint.Anything unused -> {}
         }
       }
     }

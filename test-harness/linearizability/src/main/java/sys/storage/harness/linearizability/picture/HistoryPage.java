@@ -77,10 +77,14 @@ public final class HistoryPage {
     List<Operation<I, O>> counterexample = new ArrayList<>();
     List<Stream<String>> candidates = new ArrayList<>();
     switch (verdict) {
-      case Verdict.Linearizable<I, O> _ -> page.put("verdict", "linearizable");
-      case Verdict.Unknown<I, O>(var partition, var reason, _, _) ->
+      case Verdict.Linearizable<I, O> unused -> page.put("verdict", "linearizable");
+      case Verdict.Unknown<I, O>(
+              var partition,
+              var reason,
+              var unusedProgress,
+              var unusedFindings) ->
           page.put("verdict", "unknown: partition %s, %s".formatted(partition, reason));
-      case Verdict.Violation<I, O>(var partition, var smallest, var why, _) -> {
+      case Verdict.Violation<I, O>(var partition, var smallest, var why, var unused) -> {
         page.put("verdict", "violation: not linearizable, " + partition);
         page.put("partition", String.valueOf(partition));
         page.put(
@@ -118,9 +122,9 @@ public final class HistoryPage {
   private <S, I, O> Map<String, Object> operation(Model<S, I, O> model, Operation<I, O> operation) {
     String kind =
         switch (operation.outcome()) {
-          case Outcome.Ok<O> _ -> "ok";
-          case Outcome.Fail<O> _ -> "fail";
-          case Outcome.Info<O> _ -> "info";
+          case Outcome.Ok<O> unused -> "ok";
+          case Outcome.Fail<O> unused -> "fail";
+          case Outcome.Info<O> unused -> "info";
         };
     long id = operation.id();
     Map<String, Object> json = new LinkedHashMap<>();

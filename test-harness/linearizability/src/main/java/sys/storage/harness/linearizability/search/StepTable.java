@@ -65,7 +65,7 @@ final class StepTable<S, I, O> {
     var operation = problem.symbols.get(symbol);
     return switch (problem.model.step(states.state(state), operation.input(), operation.output())) {
       case Step.Next<S>(S next) -> states.idOf(next);
-      case Step.Refused<S> _ -> REFUSED;
+      case Step.Refused<S> unused -> REFUSED;
     };
   }
 

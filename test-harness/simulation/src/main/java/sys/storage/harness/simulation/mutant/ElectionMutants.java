@@ -115,7 +115,7 @@ final class ElectionMutants {
             "The high term and the long log refuse each other for ever: the pre-vote deadlock"
                 + " (openraft #1796, etcd #8501).",
             killedBy("Liveness"),
-            core("Inbox", new CallSkipped("isOfThisTerm", "becomeFollower"))),
+            core("Inbox", new CallSkipped("isCurrent", "becomeFollower"))),
         mutant(
             "a learner campaigns",
             "Who counts nowhere must not disturb those who do (section 4.2.1).",
