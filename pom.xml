@@ -49,7 +49,8 @@
     <image.registry>docker.io/local</image.registry>
     <image.tag>latest</image.tag>
     <images.directory>${maven.multiModuleProjectDirectory}/target/images</images.directory>
-    <!-- Some versions are held back. fabric8 must match the version that JOSDK is built with. jqwik 1.9 needs JUnit 5.
+    <!-- Some versions are held back. fabric8 must match the version that JOSDK is built with.
+         jqwik is built on JUnit 5, also in 1.10. From 1.10 on, its terms of use exclude coding agents.
          Newer releases of Error Prone and NullAway report a hundred unused variables. -->
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -60,25 +61,25 @@
     <google-java-format.version>1.35.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <javalin.version>7.3.0</javalin.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <jetty.version>12.1.15</jetty.version>
+    <jetty.version>12.1.16</jetty.version>
     <josdk.version>5.2.3</josdk.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <awssdk.version>2.61.5</awssdk.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.1</junit.version>
-    <logback.version>1.6.8</logback.version>
-    <lz4.version>1.14.1</lz4.version>
+    <junit.version>5.14.5</junit.version>
+    <logback.version>1.6.10</logback.version>
+    <lz4.version>1.16.0</lz4.version>
     <mapdb.version>3.1.0</mapdb.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.12.12</nullaway.version>
     <jacoco.version>0.8.16</jacoco.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.37.0</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- protoc must not be newer than the protobuf library. -->
     <protoc.version>4.36.2</protoc.version>
     <helm-java.version>0.0.21</helm-java.version>
@@ -90,6 +91,8 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
+      <!-- Only the CRD generator uses this module. It was not available in 2.23.1. -->
+      <dependency><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-jsonSchema</artifactId><version>2.23.0</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>raft-disk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>sys.storage</groupId><artifactId>raft-core</artifactId><version>${project.version}</version></dependency>
@@ -126,7 +129,7 @@
       <dependency><groupId>com.google.android</groupId><artifactId>annotations</artifactId><version>4.1.1.4</version><scope>provided</scope></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.53.0</version><scope>provided</scope></dependency>
       <dependency><groupId>com.google.j2objc</groupId><artifactId>j2objc-annotations</artifactId><version>3.1</version><scope>provided</scope></dependency>
-      <dependency><groupId>org.codehaus.mojo</groupId><artifactId>animal-sniffer-annotations</artifactId><version>1.28</version><scope>provided</scope></dependency>
+      <dependency><groupId>org.codehaus.mojo</groupId><artifactId>animal-sniffer-annotations</artifactId><version>1.29.1</version><scope>provided</scope></dependency>
       <dependency><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId><version>13.0</version><scope>provided</scope></dependency>
       <!-- The Jetty version that Javalin depends on may lack security fixes. -->
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -187,7 +190,7 @@
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.core</artifactId><version>${jacoco.version}</version></dependency>
       <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><version>${helm-java.version}</version></dependency>
-      <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-amd64</artifactId><version>${helm-java.version}</version></dependency>
+      <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-arm64</artifactId><version>${helm-java.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency>
         <groupId>io.javaoperatorsdk</groupId><artifactId>operator-framework</artifactId><version>${josdk.version}</version>
@@ -225,12 +228,12 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.7.0</version></plugin>
         <plugin>
           <!-- bin/images runs Jib and chooses the base image. A module that builds an image sets jib.skip to false. -->
           <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version>
@@ -265,7 +268,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.2.0</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
         <executions>
           <execution>
             <phase>validate</phase>
@@ -275,7 +278,7 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
@@ -287,7 +290,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
         <configuration>
           <argLine>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -XX:+EnableDynamicAgentLoading ${test.compilers}</argLine>
           <trimStackTrace>false</trimStackTrace>
@@ -303,7 +306,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.1.0</version>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
         <configuration>
           <java>
             <googleJavaFormat><version>${google-java-format.version}</version></googleJavaFormat>
