@@ -31,7 +31,6 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <!-- Helm itself, for the test of the chart. -->
     <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>helm-java</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-amd64</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
@@ -57,6 +56,15 @@
       <id>e2e</id>
       <activation><property><name>e2e</name></property></activation>
       <properties><maven.test.skip>false</maven.test.skip></properties>
+    </profile>
+    <profile>
+      <!-- helm-java selects its native library by itself, except on Linux for Arm.
+           It expects the architecture arm64, but the JVM reports aarch64. -->
+      <id>linux-aarch64</id>
+      <activation><os><name>linux</name><arch>aarch64</arch></os></activation>
+      <dependencies>
+        <dependency><groupId>com.marcnuri.helm-java</groupId><artifactId>linux-arm64</artifactId><scope>test</scope></dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>
