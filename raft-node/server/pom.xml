@@ -58,7 +58,26 @@
               <outputFile>${project.build.directory}/classpath</outputFile>
             </configuration>
           </execution>
+          <execution>
+            <!-- Tests run before the jars exist, so JvmOptionsTest needs a list of its own. -->
+            <id>member-classpath</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/member-classpath</outputFile>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <member.classes>${project.build.outputDirectory}</member.classes>
+            <member.classpath.file>${project.build.directory}/member-classpath</member.classpath.file>
+          </systemPropertyVariables>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId>
