@@ -104,6 +104,13 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
     looks.ifPresent(task -> task.cancel(false));
+    // After an upgrade, this handler does not learn that the connection closes.
+    dropPipelinedInput();
+  }
+
+  private void dropPipelinedInput() {
+    later.forEach(ReferenceCountUtil::release);
+    later.clear();
   }
 
   private void look(ChannelHandlerContext context) {
@@ -258,8 +265,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext context) {
-    later.forEach(ReferenceCountUtil::release);
-    later.clear();
+    dropPipelinedInput();
     coming.ifPresent(request -> request.body.close());
     coming = Optional.empty();
     answered.ifPresent(GatewayHttpExchange::gone);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.harness.patience.Patience;
 import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.GatewaySocket;
@@ -82,6 +84,38 @@ class GatewayWebSocketTest extends SharedCluster {
       socket.send(watch("k").substring(9));
 
       assertThat(List.of(socket.next(), socket.next())).first().isEqualTo(GatewaySocket.PONG);
+    }
+  }
+
+  /** The put keeps the member busy, so that it has read the last request before it upgrades. */
+  @Test
+  void whatIsPipelinedBehindAnUpgradeIsDropped() throws IOException {
+    String put =
+        "POST /v3/kv/put HTTP/1.1\r\nHost: member\r\nContent-Length: 14\r\n\r\n{\"key\":\"cA==\"}";
+    String upgrade =
+        "GET /v3/watch HTTP/1.1\r\nHost: member\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
+            + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
+    byte[] ping = {(byte) 0x89, (byte) 0x80, 0, 0, 0, 0};
+    int pong = 0x8a;
+    URI member = URI.create("http://" + cluster().leader().etcd());
+    try (var socket = new Socket(member.getHost(), member.getPort())) {
+      socket.setSoTimeout((int) Patience.stretched(TestCluster.PATIENCE).toMillis());
+      socket.getOutputStream().write((put + upgrade + put).getBytes(StandardCharsets.UTF_8));
+      readPast(socket, "101 Switching Protocols");
+      readPast(socket, "\r\n\r\n");
+
+      socket.getOutputStream().write(ping);
+
+      assertThat(socket.getInputStream().read()).isEqualTo(pong);
+    }
+  }
+
+  private static void readPast(Socket socket, String text) throws IOException {
+    var received = new StringBuilder();
+    while (received.indexOf(text) < 0) {
+      int next = socket.getInputStream().read();
+      assertThat(next).as("the byte after %s", received).isNotNegative();
+      received.append((char) next);
     }
   }
 
