@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The checked-in definition of the resource, and its reference in the documents, are the ones that
- * the Java model generates. After a change of the model, rewrite them with {@code ./mvnw -pl crd -am
- * test -Dcrd.write=true}.
+ * the Java model generates. After a change of the model, rewrite them with {@code ./mvnw -pl crd
+ * -am test -Dcrd.write=true}.
  */
 class DefinitionTest {
 

@@ -1,6 +1,5 @@
 package sys.storage.harness.lab.command;
 
-import sys.storage.harness.lab.soak.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import sys.storage.harness.kubernetes.machine.ProcessEnd;
 import sys.storage.harness.lab.Main;
+import sys.storage.harness.lab.soak.Signals;
 import sys.storage.harness.patience.Eventually;
 
 /** {@code bin/lab} as a process, which signals can reach. */

@@ -89,7 +89,8 @@ final class ConfigurationPageTest {
   }
 
   private static String row(OptionSpec option) {
-    String flag = option.longestName() + (option.arity().max() > 0 ? "=" + option.paramLabel() : "");
+    String flag =
+        option.longestName() + (option.arity().max() > 0 ? "=" + option.paramLabel() : "");
     String meaning = markdown(option.description());
     Matcher variable = VARIABLE.matcher(String.valueOf(option.defaultValueString()));
     if (!variable.find()) {

@@ -1,6 +1,5 @@
 package sys.storage.harness.lab.nodes;
 
-import sys.storage.harness.lab.soak.Signals;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LocalMembers;
+import sys.storage.harness.lab.soak.Signals;
 import sys.storage.raft.client.admin.AdminApi;
 
 /** A member that a test can pause, kill, and start again on the same directory. */
