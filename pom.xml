@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>sys.storage</groupId>
   <artifactId>raftcluster</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>RaftCluster</name>
   <description>A Kubernetes operator for Raft, and the replicated key-value node that it runs</description>
@@ -50,7 +50,7 @@
     <image.tag>latest</image.tag>
     <images.directory>${maven.multiModuleProjectDirectory}/target/images</images.directory>
     <!-- Some versions are held back. fabric8 must match the version that JOSDK is built with.
-         jqwik is built on JUnit 5, also in 1.10. From 1.10 on, its terms of use exclude coding agents.
+         jqwik is built on JUnit 5, also in 1.10, and that release adds terms of use to its licence.
          Newer releases of Error Prone and NullAway report a hundred unused variables. -->
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
