@@ -84,6 +84,8 @@ docker-push: build ## push the images to a registry: REGISTRY=HOST/PATH
 ifneq ($(filter deploy-operator deploy,$(MAKECMDGOALS)),)
 build: cluster-there
 endif
+# Unless a tag is given, bin/deploy takes the one that the images were built with.
+DEPLOY = IMAGE_TAG='$(if $(filter file,$(origin IMAGE_TAG)),$(tag),$(IMAGE_TAG))' bin/deploy
 .PHONY: cluster-there
 cluster-there:
 	@bin/deploy check
@@ -102,7 +104,7 @@ install-crd: ## install only the CRDs
 	kubectl apply --server-side --force-conflicts -k manifests/crd
 
 deploy-operator: ## install the operator, and wait until it is ready
-	@bin/deploy operator
+	@$(DEPLOY) operator
 
 undeploy-operator: ## remove the operator; fails while RaftClusters exist
 	@clusters=$$(kubectl get raftclusters --all-namespaces -o name) || exit 1; \
@@ -111,13 +113,13 @@ undeploy-operator: ## remove the operator; fails while RaftClusters exist
 	kubectl delete -k manifests --ignore-not-found
 
 deploy: ## create a 3-member cluster and wait until it is ready
-	@bin/deploy examples/raftcluster-safe.yaml
+	@$(DEPLOY) examples/raftcluster-safe.yaml
 
 deploy-unsafe-early: ## create an unsafe cluster: new members vote at once
-	@bin/deploy examples/raftcluster-unsafe-early.yaml
+	@$(DEPLOY) examples/raftcluster-unsafe-early.yaml
 
 deploy-unsafe-nojoint: ## create an unsafe cluster: no joint consensus
-	@bin/deploy examples/raftcluster-unsafe-nojoint.yaml
+	@$(DEPLOY) examples/raftcluster-unsafe-nojoint.yaml
 
 delete: ## delete the clusters that make deploy has created
 	@bin/deploy delete

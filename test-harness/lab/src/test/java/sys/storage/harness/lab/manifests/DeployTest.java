@@ -18,7 +18,16 @@ class DeployTest {
 
   private static final Path ROOT = Path.of(System.getProperty("project.root"));
 
+  /** Prints the manifests that it gets on its input. */
+  private static final String APPLYING_KUBECTL =
+      """
+      case "$*" in
+        kustomize*) echo 'image: docker.io/local/raft-operator:latest' ;;
+        apply*"-f -"*) cat >&2 ;;
+      esac""";
+
   @TempDir private Path folder = Path.of("");
+  private String tag = "";
 
   @BeforeEach
   void copyTheScript() throws IOException {
@@ -26,7 +35,8 @@ class DeployTest {
       Files.createDirectories(folder.resolve(directory));
     }
     Files.copy(ROOT.resolve("bin/deploy"), folder.resolve("bin/deploy"));
-    Files.writeString(folder.resolve("cluster.yaml"), "kind: RaftCluster");
+    Files.writeString(folder.resolve("cluster.yaml"), "image: local/raft-node:latest\n");
+    tool("docker", "exit 1");
   }
 
   @Test
@@ -71,6 +81,38 @@ class DeployTest {
             "kind load image-archive target/images/raft-operator.tar --name lab",
             "kubectl apply --server-side --force-conflicts -k manifests",
             "rollout status");
+  }
+
+  @Test
+  void onKindWithoutAnArchiveItLoadsTheImageOfDocker() throws Exception {
+    tool("kubectl", "case $1 in config) echo kind-lab ;; esac");
+    tool("kind", "echo \"kind $*\"");
+    tool("docker", "true");
+    assertThat(deploy("operator"))
+        .startsWith("0 ")
+        .contains("kind load docker-image local/raft-operator:latest --name lab");
+  }
+
+  @Test
+  void itDeploysTheTagOfTheLastBuild() throws Exception {
+    tool("kubectl", APPLYING_KUBECTL);
+    assertThat(deploy("cluster.yaml")).startsWith("0 ").contains("image: local/raft-node:latest");
+
+    archive("raft-node", "0.0.1");
+    archive("raft-operator", "0.0.1");
+    assertThat(deploy("cluster.yaml")).startsWith("0 ").contains("image: local/raft-node:0.0.1");
+    assertThat(deploy("operator")).contains("image: docker.io/local/raft-operator:0.0.1");
+  }
+
+  @Test
+  void aGivenTagComesFirst() throws Exception {
+    tool("kubectl", APPLYING_KUBECTL);
+    archive("raft-node", "0.0.1");
+    tag = "0.0.2";
+    assertThat(deploy("cluster.yaml")).startsWith("0 ").contains("image: local/raft-node:0.0.2");
+
+    tag = "a/b";
+    assertThat(deploy("cluster.yaml")).startsWith("2 deploy: 'a/b' is not an image tag");
   }
 
   @Test
@@ -127,6 +169,15 @@ class DeployTest {
         .contains("keeping production");
   }
 
+  private void archive(String image, String builtWith) throws Exception {
+    String name = "docker.io/local/" + image;
+    Files.writeString(
+        folder.resolve("manifest.json"),
+        "[{\"RepoTags\":[\"%s:%s\",\"%s:latest\"]}]".formatted(name, builtWith, name));
+    var tar = new ProcessBuilder("tar", "-cf", "target/images/" + image + ".tar", "manifest.json");
+    assertThat(tar.directory(folder.toFile()).start().waitFor()).isZero();
+  }
+
   private static Path program(String name) {
     return List.of("/bin", "/usr/bin").stream()
         .map(directory -> Path.of(directory, name))
@@ -151,6 +202,7 @@ class DeployTest {
         new ProcessBuilder("/bin/sh", folder.resolve("bin/deploy").toString(), what)
             .redirectErrorStream(true);
     builder.environment().put("PATH", path);
+    builder.environment().put("IMAGE_TAG", tag);
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     return process.waitFor() + " " + output;
