@@ -67,13 +67,15 @@ final class TrainingCluster implements AutoCloseable {
     load();
     loadOverTls();
     if (nodes.size() > 1) {
-      ClusterFormation.done(
+      // On a busy machine, an election may have made the founder a follower already. The founder
+      // then refuses the transfer, and the cache is still good.
+      var unused =
           nodes
               .getFirst()
               .admin()
               .transferLeader(
                   new AdminRequest.TransferLeader(
-                      LocalMembers.CLUSTER, ClusterFormation.EPOCH, Optional.empty())));
+                      LocalMembers.CLUSTER, ClusterFormation.EPOCH, Optional.empty()));
       load();
     }
   }
