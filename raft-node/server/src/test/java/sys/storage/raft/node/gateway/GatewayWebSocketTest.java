@@ -93,8 +93,15 @@ class GatewayWebSocketTest extends SharedCluster {
     String put =
         "POST /v3/kv/put HTTP/1.1\r\nHost: member\r\nContent-Length: 14\r\n\r\n{\"key\":\"cA==\"}";
     String upgrade =
-        "GET /v3/watch HTTP/1.1\r\nHost: member\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
-            + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n";
+        """
+        GET /v3/watch HTTP/1.1\r
+        Host: member\r
+        Connection: Upgrade\r
+        Upgrade: websocket\r
+        Sec-WebSocket-Version: 13\r
+        Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+        \r
+        """;
     byte[] ping = {(byte) 0x89, (byte) 0x80, 0, 0, 0, 0};
     int pong = 0x8a;
     URI member = URI.create("http://" + cluster().leader().etcd());
