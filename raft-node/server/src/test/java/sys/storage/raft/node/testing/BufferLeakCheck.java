@@ -49,7 +49,7 @@ public final class BufferLeakCheck implements BeforeAllCallback, AfterAllCallbac
       System.gc();
     }
     List<Allocation<?>> leaks = new ArrayList<>();
-    for (Allocation<?> buffer : unreleased) {
+    for (Allocation<?> buffer : List.copyOf(unreleased)) {
       if (buffer.refersTo(null) && unreleased.remove(buffer) && !buffer.isOfAClientLibrary()) {
         leaks.add(buffer);
       }
