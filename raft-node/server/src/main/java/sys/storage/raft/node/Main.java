@@ -17,6 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.client.tls.UnusableFileException;
@@ -75,6 +76,15 @@ public final class Main implements Callable<Integer> {
   private static final Logger log = LoggerFactory.getLogger(Main.class);
 
   @Spec private CommandSpec spec;
+
+  /** Has no variable, because a service that kept it would turn a lost disk into a new cluster. */
+  @Option(
+      names = "--single",
+      description =
+          "Run a store of one member, and create it if the data directory is empty. Changes the"
+              + " defaults to --name=localhost, --bind-address=127.0.0.1 and --data-dir=raft-data.")
+  private boolean single;
+
   @Mixin private NodeSettings settings;
 
   /** Sets placeholder values, which picocli replaces. */
@@ -112,10 +122,10 @@ public final class Main implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (settings.single) {
-      SingleMember.applyDefaults(settings, this::isGiven);
-    }
     try {
+      if (single) {
+        SingleMember.adjust(settings, this::isGiven);
+      }
       settings.check();
       NodeSettings.checkMemory(ProcessLimits.ofThisProcess());
     } catch (IllegalArgumentException e) {
@@ -167,7 +177,7 @@ public final class Main implements Callable<Integer> {
           process.etcdPort().stream().mapToObj(String::valueOf).findFirst().orElse("none"),
           process.peerPort(),
           process.adminPort());
-      if (settings.single) {
+      if (single) {
         SingleMember.createIfBlank(process.node());
         SingleMember.announce(process, settings);
       }

@@ -267,11 +267,10 @@ public final class NodeProcess implements AutoCloseable {
     StandbyMetrics.register(metrics.registry(), standby::status);
     var archive = new ArchiveSource();
     // A member starts even if the default port is taken, because it may run beside a real etcd.
-    // The user of a single member would write to that etcd by mistake.
     var etcdBinding =
         new PortBinding(
             new InetSocketAddress(settings.bindAddress, settings.etcdPort),
-            settings.single || settings.etcdPort != NodeSettings.ETCD_PORT);
+            settings.needsEtcdPort || settings.etcdPort != NodeSettings.ETCD_PORT);
     var view =
         new MemberStatusBuilder(
             node,

@@ -16,8 +16,8 @@ import sys.storage.raft.node.adminapi.AdvertisedUrls;
 import sys.storage.raft.node.memory.ProcessLimits;
 
 /**
- * The user's settings for a member. Each setting but {@code --single} has a flag and a matching
- * environment variable. The flag takes precedence.
+ * The user's settings for a member. Each setting has a flag and a matching environment variable.
+ * The flag takes precedence.
  */
 final class NodeSettings {
 
@@ -46,13 +46,8 @@ final class NodeSettings {
   /** The standard client port of etcd. */
   static final int ETCD_PORT = 2_379;
 
-  /** Has no variable, because a service that kept it would turn a lost disk into a new cluster. */
-  @Option(
-      names = "--single",
-      description =
-          "Run a store of one member, and create it if the data directory is empty. Changes the"
-              + " defaults to --name=localhost, --bind-address=127.0.0.1 and --data-dir=raft-data.")
-  boolean single;
+  /** Whether the member refuses to start if etcd's standard port is taken. */
+  boolean needsEtcdPort;
 
   @Option(
       names = "--name",
@@ -311,7 +306,6 @@ final class NodeSettings {
    * @throws IllegalArgumentException when a value is out of range; the message is for the user
    */
   void check() {
-    require(!(single && readReplica), "--single needs a voter: remove --read-replica");
     require(
         PLACE.matcher(place).matches(),
         "--place '%s' must consist of at most 63 letters, digits, '-', '_' and '.'"

@@ -25,8 +25,14 @@ final class SingleMember {
    * Keeps the store private to this machine, and its data in the current directory.
    *
    * @param isGiven whether the user has set a flag or its variable
+   * @throws IllegalArgumentException when a setting does not fit a single member
    */
-  static void applyDefaults(NodeSettings settings, Predicate<String> isGiven) {
+  static void adjust(NodeSettings settings, Predicate<String> isGiven) {
+    if (settings.readReplica) {
+      throw new IllegalArgumentException("--single needs a voter: remove --read-replica");
+    }
+    // Otherwise etcdctl would reach the program that holds the port, which may be a real etcd.
+    settings.needsEtcdPort = true;
     if (!isGiven.test("--name")) {
       settings.name = "localhost"; // The name is the host in etcd's member list.
     }

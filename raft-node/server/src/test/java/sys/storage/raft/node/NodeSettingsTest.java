@@ -115,14 +115,14 @@ class NodeSettingsTest {
     assertThat(ended.code()).isZero();
     Main.commandLine().getCommandSpec().options().stream()
         .map(option -> option.longestName())
-        .filter(name -> !List.of("--help", "--version").contains(name))
+        .filter(name -> !List.of("--help", "--version", "--single").contains(name))
         .forEach(
             name ->
                 assertThat(ended.out())
                     .contains(
                         name,
                         "RAFT" + name.substring(1).replace('-', '_').toUpperCase(Locale.ROOT)));
-    assertThat(ended.out()).contains("Exit codes", "SIGTERM", "storage failed");
+    assertThat(ended.out()).contains("--single", "Exit codes", "SIGTERM", "storage failed");
     assertThat(run("--version").out()).startsWith("raft-node 0");
   }
 

@@ -54,12 +54,9 @@ class SettingSpellingsTest {
     return Stream.of(groups).map(group -> List.of(group.split(" "))).toList();
   }
 
-  /** The flags that take a value. A switch has neither spellings nor a variable. */
   static Stream<String> flags() {
     return new CommandLine(new NodeSettings())
-        .getCommandSpec().options().stream()
-            .filter(option -> option.arity().max() > 0)
-            .map(OptionSpec::longestName);
+        .getCommandSpec().options().stream().map(OptionSpec::longestName);
   }
 
   static Stream<String> flagsWithoutPaths() {
