@@ -279,7 +279,8 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
+        <!-- Version 3.16 compiles most modules again in each test run after a build, which makes the start cache useless. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
