@@ -43,8 +43,9 @@ class LargeStoreSnapshotTest {
               .bootstrap(new AdminRequest.Bootstrap(TestCluster.ID, 1, Member.of(node.id()))));
       RaftMember member = node.process().node().member().orElseThrow();
       put(node, 70);
-      // Until the history is full, overwriting a key adds data.
-      put(node, 70);
+      // Until the history is full, overwriting a key adds data. Many overwrites during a snapshot
+      // would inflate the history, whose later shrinking causes one more snapshot.
+      put(node, 3);
       long saved = member.takeSnapshot(TransferThrottle.UNLIMITED).get().index();
 
       put(node, 10);
