@@ -124,11 +124,12 @@ public final class Entry {
     return encoded.length;
   }
 
-  /** A read-only view of the payload. */
+  /**
+   * A view of the payload, which the caller must not modify. The view is not read-only, because
+   * protobuf copies a read-only buffer before parsing it.
+   */
   public ByteBuffer payload() {
-    return ByteBuffer.wrap(encoded, HEADER_BYTES, encoded.length - HEADER_BYTES)
-        .slice()
-        .asReadOnlyBuffer();
+    return ByteBuffer.wrap(encoded, HEADER_BYTES, encoded.length - HEADER_BYTES).slice();
   }
 
   @Override

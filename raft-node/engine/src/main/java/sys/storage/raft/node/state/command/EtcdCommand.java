@@ -1,6 +1,7 @@
 package sys.storage.raft.node.state.command;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
@@ -119,7 +120,10 @@ public final class EtcdCommand {
     return reply[0] == DONE;
   }
 
-  /** Decodes a command's request. The class of the result identifies the kind of command. */
+  /**
+   * Decodes a command's request. The class of the result identifies the kind of command. A put or a
+   * transaction shares its keys and values with the buffer, and is valid while that is unchanged.
+   */
   public static MessageLite decode(ByteBuffer command) throws EtcdFailure {
     int number = command.get(command.position() + 1);
     ByteBuffer request =
@@ -127,7 +131,11 @@ public final class EtcdCommand {
     try {
       for (Kind kind : KINDS) {
         if (kind.number == number) {
-          return kind.parser.parseFrom(request);
+          CodedInputStream in = UnsafeByteOperations.unsafeWrap(request).newCodedInput();
+          in.enableAliasing(kind == Kind.PUT || kind == Kind.TXN);
+          MessageLite decoded = kind.parser.parseFrom(in);
+          in.checkLastTagWas(0); // A stray end of a group would otherwise end the request early.
+          return decoded;
         }
       }
       throw new EtcdFailure(Reason.MALFORMED);

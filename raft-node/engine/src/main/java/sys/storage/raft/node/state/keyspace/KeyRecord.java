@@ -29,19 +29,24 @@ record KeyRecord(long modRevision, long lastChange, Optional<KeyValue> live) {
     return blocks.isLongerThan(block, DELETED_BYTES);
   }
 
-  byte[] encode() {
+  /**
+   * Returns a buffer that holds the encoding up to its position.
+   *
+   * @param reusable is overwritten and returned if the encoding fits into it
+   */
+  ByteBuffer encode(ByteBuffer reusable) {
     if (live.isEmpty()) {
-      return ByteBuffer.allocate(DELETED_BYTES).putLong(modRevision).putLong(lastChange).array();
+      return reusable.clear().putLong(modRevision).putLong(lastChange);
     }
     byte[] value = live.get().value().bytes();
-    return ByteBuffer.allocate(VALUE_AT + value.length)
+    int size = VALUE_AT + value.length;
+    return (size <= reusable.capacity() ? reusable.clear() : ByteBuffer.allocate(size))
         .putLong(modRevision)
         .putLong(lastChange)
         .putLong(live.get().createRevision())
         .putLong(live.get().version())
         .putLong(live.get().lease())
-        .put(value)
-        .array();
+        .put(value);
   }
 
   static KeyRecord read(Key key, OffHeapBlockStore blocks, int block) {

@@ -1,6 +1,7 @@
 package sys.storage.raft.node.state.keyspace;
 
 import com.google.common.collect.Iterators;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
@@ -21,11 +22,13 @@ import sys.storage.raft.node.state.offheap.OffHeapBlockStore;
 public final class KeyRecordStore implements AutoCloseable {
 
   private static final int SEGMENT_BYTES = 1 << 20;
+  private static final int ENCODING_BYTES = 32 << 10;
   private static final byte[] BEFORE_ALL = new byte[0];
 
   private final KeyIndex index;
   private final OffHeapBlockStore blocks;
   private final LiveKeyCounts counts;
+  private final ByteBuffer encoding = ByteBuffer.allocate(ENCODING_BYTES);
 
   /** Creates an empty set of records. */
   KeyRecordStore() {
@@ -72,20 +75,20 @@ public final class KeyRecordStore implements AutoCloseable {
    * @param block the result of {@link #find} for the key
    */
   void put(Key key, OptionalInt block, KeyRecord written) {
-    byte[] encoded = written.encode();
+    ByteBuffer encoded = written.encode(encoding);
     boolean isLive = written.live().isPresent();
     if (!isLive) {
       counts.deleted(key, written.modRevision());
     }
     if (block.isEmpty()) {
-      index.add(key.bytes(), blocks.add(encoded, encoded.length));
+      index.add(key.bytes(), blocks.add(encoded.array(), encoded.position()));
       counts.added(key, isLive, this);
       return;
     }
     if (isLive != isLive(block.getAsInt())) {
       counts.replaced(key, isLive);
     }
-    blocks.set(block.getAsInt(), encoded, encoded.length);
+    blocks.set(block.getAsInt(), encoded.array(), encoded.position());
   }
 
   /** Removes a key whose record is a tombstone. */
@@ -166,14 +169,15 @@ public final class KeyRecordStore implements AutoCloseable {
     private final KeyTree.Loader tree = new KeyTree.Loader();
     private final OffHeapBlockStore blocks = OffHeapBlockStore.forBulkLoad(SEGMENT_BYTES);
     private final LiveKeyCounts counts = new LiveKeyCounts();
+    private final ByteBuffer encoding = ByteBuffer.allocate(ENCODING_BYTES);
     private long keys;
     private long keyBytes;
 
     public void add(KeyValue loaded, long lastChange) {
       Key key = loaded.key();
-      byte[] encoded =
-          new KeyRecord(loaded.modRevision(), lastChange, Optional.of(loaded)).encode();
-      tree.add(key.bytes(), blocks.add(encoded, encoded.length));
+      ByteBuffer encoded =
+          new KeyRecord(loaded.modRevision(), lastChange, Optional.of(loaded)).encode(encoding);
+      tree.add(key.bytes(), blocks.add(encoded.array(), encoded.position()));
       counts.loaded(key);
       keys++;
       keyBytes += key.bytes().length;
