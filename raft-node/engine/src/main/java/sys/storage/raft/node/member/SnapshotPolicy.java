@@ -9,6 +9,7 @@ import sys.storage.raft.node.snapshot.TransferThrottle;
  * clients' writes. Limits on entries and execution time bound the replay. Not thread-safe.
  */
 final class SnapshotPolicy {
+  private static final long GIB = 1 << 30;
   private static final long SMALL_STORE_BYTES = 32 << 20;
 
   /** The share of the data that must be written or deleted between two snapshots. */
@@ -46,6 +47,10 @@ final class SnapshotPolicy {
       double volumeRatio) {
     private long dataBytes() {
       return Math.max(snapshotBytes, memoryBytes);
+    }
+
+    private long addedBytes() {
+      return Math.max(0, memoryBytes - snapshotBytes);
     }
 
     private boolean isSmall() {
@@ -107,15 +112,16 @@ final class SnapshotPolicy {
    * removed.
    */
   private double changedRatio(Sample now) {
-    long addedBytes = Math.max(0, now.memoryBytes - now.snapshotBytes);
-    double written = (double) (now.logBytes - addedBytes) / now.dataBytes();
+    double written = (double) (now.logBytes - now.addedBytes()) / now.dataBytes();
     double deleted =
         (double) (peakMemoryBytes - now.memoryBytes) / Math.max(peakMemoryBytes, SMALL_STORE_BYTES);
     return Math.max(written, deleted) / CHANGED_SHARE;
   }
 
+  /** Added data extends the time limit, because a restart would also load it from a snapshot. */
   private double replayRatio(Sample now) {
-    double limitNanos = REPLAY_NANOS_PER_GIB * Math.max(1, (double) now.dataBytes() / (1 << 30));
+    double limitNanos =
+        REPLAY_NANOS_PER_GIB * (Math.max(GIB, now.dataBytes()) + now.addedBytes()) / GIB;
     return Math.max(
         (now.appliedIndex - now.snapshotIndex) / MAX_ENTRIES,
         (now.replayNanos - savedReplayNanos) / limitNanos);

@@ -76,6 +76,13 @@ class SnapshotPolicyTest {
   }
 
   @Test
+  void addedDataExtendsTheTimeLimitOfAReplay() {
+    assertThat(policy.dueRatio(new Sample(1, 0, 2, LARGE, LARGE, 30 * SECOND, 0), 0)).isLessThan(1);
+    assertThat(policy.dueRatio(new Sample(1, 0, 2, LARGE, LARGE, 40 * SECOND, 0), 0))
+        .isGreaterThan(1);
+  }
+
+  @Test
   void entriesThatWereExecutedDuringASnapshotCountForTheNext() {
     policy.beginCycle(6, executed(1, 5, 20 * SECOND));
     assertThat(policy.dueRatio(executed(6, 5, 30 * SECOND), 0)).isBetween(0.5, 0.625);
