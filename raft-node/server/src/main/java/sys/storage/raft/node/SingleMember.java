@@ -49,7 +49,7 @@ final class SingleMember {
     var unused = node.bootstrap(UUID.randomUUID(), VoterChange.FIRST_EPOCH, node.self());
   }
 
-  /** Waits until the member is ready, and then says so. A long wait is logged with its reason. */
+  /** Waits until the member is ready, and logs that. A long wait is logged with its reason. */
   static void announce(NodeProcess process, NodeSettings settings) throws InterruptedException {
     long began = System.nanoTime();
     boolean warned = false;

@@ -102,7 +102,10 @@ final class ConfigurationPageTest {
         .formatted(
             flag,
             name,
-            meaning.replace(name + "; default", "Default").replace(". " + name + ".", "."));
+            meaning
+                .replace("Environment variable: ", "")
+                .replace(name + "; default", "Default")
+                .replace(". " + name + ".", "."));
   }
 
   private static String markdown(String[] lines) {
