@@ -28,13 +28,29 @@ final class BTreeNodeStore implements Store {
 
   private static final int MOST_CACHED_BYTES = 1 << 10;
 
+  /** With {@link #MOST_GROWTH_BYTES}, this limits the dirty nodes to about 1 MiB of heap. */
+  private static final int DIRTY_SLOTS = 1 << 9;
+
+  private static final int MOST_GROWTH_BYTES = 128 << 10;
+
   private record Cached(long recid, Object node) {}
+
+  private record Dirty<R>(long recid, R node, Serializer<R> serializer) {}
 
   /**
    * Recently read nodes, because each lookup passes through the same upper ones. Nodes are
    * immutable, so concurrent readers may overwrite each other's slots.
    */
   private final Cached[] cache = new Cached[CACHE_SLOTS];
+
+  /**
+   * Small nodes whose blocks are out of date. New keys tend to follow each other, so one write of a
+   * block serves many insertions. Only the writing thread changes this table.
+   */
+  private final Dirty<?>[] dirty = new Dirty<?>[DIRTY_SLOTS];
+
+  /** The bytes of keys that dirty nodes may still gain. Zero during a bulk load. */
+  private int growthBytes;
 
   private final OffHeapBlockStore blocks = new OffHeapBlockStore(SEGMENT_BYTES);
   private final DataOutput2 out = new DataOutput2();
@@ -47,6 +63,17 @@ final class BTreeNodeStore implements Store {
   /** Number of the record that was added last. */
   long newest() {
     return newest;
+  }
+
+  /** Must precede each insertion of a key. */
+  void makeRoom(int keyBytes) {
+    growthBytes -= keyBytes;
+    if (growthBytes <= 0) {
+      for (int slot = 0; slot < DIRTY_SLOTS; slot++) {
+        clean(slot);
+      }
+      growthBytes = MOST_GROWTH_BYTES;
+    }
   }
 
   @Override
@@ -64,9 +91,32 @@ final class BTreeNodeStore implements Store {
 
   @Override
   public <R> void update(long recid, R record, Serializer<R> serializer) {
-    serialize(record, serializer);
     cache[slot(recid)] = null;
-    blocks.set((int) recid, out.buf, out.pos);
+    int slot = dirtySlot(recid);
+    if (!isDirty(recid)) {
+      clean(slot);
+    }
+    dirty[slot] = new Dirty<>(recid, record, serializer);
+    if (growthBytes == 0 || blocks.isLongerThan((int) recid, MOST_CACHED_BYTES)) {
+      clean(slot);
+    }
+  }
+
+  private boolean isDirty(long recid) {
+    Dirty<?> changed = dirty[dirtySlot(recid)];
+    return changed != null && changed.recid == recid;
+  }
+
+  private void clean(int slot) {
+    if (dirty[slot] != null) {
+      write(dirty[slot]);
+      dirty[slot] = null;
+    }
+  }
+
+  private <R> void write(Dirty<R> changed) {
+    serialize(changed.node, changed.serializer);
+    blocks.set((int) changed.recid, out.buf, out.pos);
   }
 
   private <R> void serialize(R record, Serializer<R> serializer) {
@@ -85,6 +135,9 @@ final class BTreeNodeStore implements Store {
     if (cached != null && cached.recid == recid) {
       return (R) cached.node;
     }
+    if (isDirty(recid)) {
+      return (R) dirty[dirtySlot(recid)].node;
+    }
     byte[] bytes = blocks.get((int) recid);
     try {
       R node = serializer.deserialize(new DataInput2.ByteArray(bytes), bytes.length);
@@ -101,6 +154,10 @@ final class BTreeNodeStore implements Store {
     return (int) (recid % CACHE_SLOTS);
   }
 
+  private static int dirtySlot(long recid) {
+    return (int) (recid % DIRTY_SLOTS);
+  }
+
   @Override
   public <R> boolean compareAndSwap(
       long recid, R expected, R replacement, Serializer<R> serializer) {
@@ -110,6 +167,9 @@ final class BTreeNodeStore implements Store {
   @Override
   public <R> void delete(long recid, Serializer<R> serializer) {
     cache[slot(recid)] = null;
+    if (isDirty(recid)) {
+      dirty[dirtySlot(recid)] = null;
+    }
     blocks.remove((int) recid);
   }
 

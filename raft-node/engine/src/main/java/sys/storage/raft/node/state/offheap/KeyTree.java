@@ -61,6 +61,7 @@ public final class KeyTree implements AutoCloseable {
   }
 
   public void put(byte[] key, int number) {
+    nodes.makeRoom(key.length);
     map.put(key, number);
   }
 

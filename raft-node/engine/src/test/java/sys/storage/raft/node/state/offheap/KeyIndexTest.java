@@ -82,6 +82,27 @@ final class KeyIndexTest {
     }
   }
 
+  /**
+   * The tree has more nodes than its store keeps on the heap, so changed nodes are written back.
+   */
+  @Property(tries = 2)
+  void keepsEveryKeyOfALargeTree(@ForAll long seed) {
+    var random = new Random(seed);
+    var expected = new TreeMap<Key, Integer>();
+    try (var index = new KeyIndex(new KeyTree(), 0, 0)) {
+      for (int i = 0; i < 40_000; i++) {
+        Key key =
+            Key.of("%d/%08d".formatted(random.nextInt(1_000), i).getBytes(StandardCharsets.UTF_8));
+        index.add(key.bytes(), i);
+        expected.put(key, i);
+      }
+      assertThat(index.from(new byte[0], true))
+          .toIterable()
+          .map(Map.Entry::getValue)
+          .isEqualTo(List.copyOf(expected.values()));
+    }
+  }
+
   private static Key key(int order, int more) {
     byte[] bytes =
         Arrays.copyOf("%08d-%d".formatted(order, more).getBytes(StandardCharsets.UTF_8), KEY_BYTES);
