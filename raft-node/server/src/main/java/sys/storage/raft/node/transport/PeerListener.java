@@ -35,7 +35,7 @@ final class PeerListener {
   static final int MAX_FRAME_BYTES = 16 << 20;
 
   /** With Jetty's default of 4 KiB, a large value would take hundreds of reads. */
-  static final int READ_BYTES = 32 << 10;
+  static final int READ_BYTES = 64 << 10;
 
   private static final Logger log = LoggerFactory.getLogger(PeerListener.class);
 
