@@ -19,6 +19,7 @@ import sys.storage.raft.node.state.offheap.OffHeapBlockStore;
  *
  * <p>Any number of threads may read concurrently, provided that no thread writes.
  */
+@SuppressWarnings("ByteBufferBackingArray") // Each encoding starts at offset 0 of its array.
 public final class KeyRecordStore implements AutoCloseable {
 
   private static final int SEGMENT_BYTES = 1 << 20;
