@@ -133,9 +133,7 @@ public final class EtcdCommand {
         if (kind.number == number) {
           CodedInputStream in = UnsafeByteOperations.unsafeWrap(request).newCodedInput();
           in.enableAliasing(kind == Kind.PUT || kind == Kind.TXN);
-          MessageLite decoded = kind.parser.parseFrom(in);
-          in.checkLastTagWas(0); // A stray end of a group would otherwise end the request early.
-          return decoded;
+          return kind.parser.parseFrom(in);
         }
       }
       throw new EtcdFailure(Reason.MALFORMED);
