@@ -15,9 +15,9 @@ public interface DiskFile extends ReadableFile {
   /** Writes all remaining bytes of the buffer at the position. Durable after {@link #sync}. */
   void write(ByteBuffer source, long position) throws IOException;
 
-  /** Like {@link #write}, for a range that many small writes will overwrite. */
-  default void prefill(ByteBuffer source, long position) throws IOException {
-    write(source, position);
+  /** Writes zeros to a range that many small writes will overwrite. */
+  default void zeroFill(long position, int bytes) throws IOException {
+    write(ByteBuffer.allocate(bytes), position);
   }
 
   /** Like {@link #write}, for a file that holds only zeros from the position to its end. */

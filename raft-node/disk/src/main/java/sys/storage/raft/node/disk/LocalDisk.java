@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -39,8 +40,10 @@ public final class LocalDisk implements Disk {
   private static final int MAX_TRANSFER_BYTES = 256 << 10;
 
   private static final int PAGE_BYTES = 4 << 10;
-  private static final ByteBuffer ZERO_PAGE =
-      ByteBuffer.allocateDirect(PAGE_BYTES).asReadOnlyBuffer();
+
+  /** Aligned to a page, as direct I/O requires. */
+  private static final ByteBuffer ZEROS =
+      Arena.global().allocate(MAX_TRANSFER_BYTES, PAGE_BYTES).asByteBuffer().asReadOnlyBuffer();
 
   private final DirectorySync directorySync;
   private final SpaceReclaimer reclaimer;
@@ -281,10 +284,12 @@ public final class LocalDisk implements Disk {
     }
 
     @Override
-    public void prefill(ByteBuffer source, long position) throws IOException {
-      int start = source.position();
-      uncached.tryWrite(source, position);
-      write(source, position + source.position() - start);
+    public void zeroFill(long position, int bytes) throws IOException {
+      for (int done = 0; done < bytes; done += ZEROS.capacity()) {
+        ByteBuffer zeros = ZEROS.slice(0, Math.min(ZEROS.capacity(), bytes - done));
+        uncached.tryWrite(zeros, position + done);
+        write(zeros, position + done + zeros.position());
+      }
     }
 
     /**
@@ -296,7 +301,7 @@ public final class LocalDisk implements Disk {
         throws IOException {
       long lastPage = (position + source.remaining() - 1) / PAGE_BYTES * PAGE_BYTES;
       if (lastPage >= position && lastPage + PAGE_BYTES <= fileBytes) {
-        write(ZERO_PAGE.duplicate(), lastPage);
+        write(ZEROS.slice(0, PAGE_BYTES), lastPage);
       }
       write(source, position);
     }

@@ -2,7 +2,6 @@ package sys.storage.raft.node.disk;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
@@ -16,8 +15,6 @@ import java.util.Optional;
  * it. Not thread-safe.
  */
 final class UncachedWriter implements Closeable {
-  private static final int ALIGNMENT = 4 << 10;
-
   private final Path path;
   private Optional<FileChannel> channel = Optional.empty();
   private boolean refused;
@@ -29,18 +26,18 @@ final class UncachedWriter implements Closeable {
   /**
    * Writes as much as it can. The caller writes the buffer's remaining bytes in the ordinary way,
    * and so meets any lasting error.
+   *
+   * @param source a direct buffer that starts at a page boundary
    */
   void tryWrite(ByteBuffer source, long position) {
     if (refused) {
       return;
     }
-    try (Arena arena = Arena.ofConfined()) {
+    try {
       if (channel.isEmpty()) {
         channel = Optional.of(FileChannel.open(path, StandardOpenOption.WRITE, direct()));
       }
-      ByteBuffer aligned = arena.allocate(source.remaining(), ALIGNMENT).asByteBuffer();
-      int written = channel.get().write(aligned.put(source.duplicate()).flip(), position);
-      source.position(source.position() + written);
+      channel.get().write(source, position);
     } catch (IOException | UnsupportedOperationException | ReflectiveOperationException _) {
       refused = true; // Direct I/O needs support by the file system, and whole blocks.
     }

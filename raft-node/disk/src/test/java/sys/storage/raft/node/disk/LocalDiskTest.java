@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -152,11 +153,26 @@ final class LocalDiskTest {
   }
 
   @Test
-  void aSmallWriteToAPrefilledFileDirtiesOnePage() throws IOException {
+  void zeroFillingChangesExactlyItsRange() throws IOException {
+    for (int bytes : new int[] {512, 4 << 10, 600 << 10, (600 << 10) + 512}) {
+      Path path = directory.resolve("file" + bytes);
+      byte[] expected = new byte[1 << 20];
+      Arrays.fill(expected, (byte) 1);
+      Files.write(path, expected);
+      try (DiskFile file = disk.open(path)) {
+        file.zeroFill(8 << 10, bytes);
+      }
+      Arrays.fill(expected, 8 << 10, (8 << 10) + bytes, (byte) 0);
+      assertThat(path).hasBinaryContent(expected);
+    }
+  }
+
+  @Test
+  void aSmallWriteToAZeroFilledFileDirtiesOnePage() throws IOException {
     Path counters = Path.of("/proc/thread-self/io");
     assumeTrue(Files.isReadable(counters));
     try (DiskFile file = disk.create(directory.resolve("file"))) {
-      file.prefill(ByteBuffer.allocate(1 << 20), 0);
+      file.zeroFill(0, 1 << 20);
       file.sync();
       long before = writtenBytes(counters);
       file.write(ByteBuffer.allocate(512), 512 << 10);
@@ -172,7 +188,7 @@ final class LocalDiskTest {
       Path path = directory.resolve("file" + sectors);
       byte[] expected = new byte[sectors * 512];
       try (DiskFile file = disk.create(path)) {
-        file.prefill(ByteBuffer.wrap(expected), 0);
+        file.zeroFill(0, expected.length);
         for (int position = 0; position < expected.length; ) {
           byte[] bytes =
               new byte[Math.min(expected.length - position, 512 * random.nextInt(1, 12))];

@@ -44,7 +44,7 @@ public final class DurableLog implements LogReader, Closeable {
   private final Path directory;
   private final FrameEncoder encoder;
   private final UUID identity;
-  private final ByteBuffer staging = ByteBuffer.allocateDirect(STAGING_BYTES);
+  private ByteBuffer staging = ByteBuffer.allocateDirect(STAGING_BYTES);
 
   /** Guards segments, contents and position between the writer and readers. */
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -243,6 +243,10 @@ public final class DurableLog implements LogReader, Closeable {
   private FrameIndex.Location writeFrame(LogChange change) throws IOException {
     var location = new FrameIndex.Location(segments.active().generation(), position);
     long bytes = frameBytes(change);
+    if (bytes > staging.capacity() && bytes <= MAX_MERGED_BYTES) {
+      // A bulk load writes many such frames, and new memory for each would cause page faults.
+      staging = ByteBuffer.allocateDirect(MAX_MERGED_BYTES);
+    }
     if (bytes <= staging.capacity()) {
       writeFrame(change, staging);
     } else {

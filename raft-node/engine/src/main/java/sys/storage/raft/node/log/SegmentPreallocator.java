@@ -2,7 +2,6 @@ package sys.storage.raft.node.log;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -182,13 +181,12 @@ final class SegmentPreallocator {
 
   private void zeroFill(Path path, long bytes) throws IOException {
     disk.delete(path);
-    ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, bytes));
     try (DiskFile file = disk.create(path)) {
       for (long position = 0; position < bytes; position += CHUNK_BYTES) {
         if (closed) {
           throw new IOException("the log was closed while a segment was prepared");
         }
-        file.prefill(zeros.clear().limit((int) Math.min(CHUNK_BYTES, bytes - position)), position);
+        file.zeroFill(position, (int) Math.min(CHUNK_BYTES, bytes - position));
         if ((position + CHUNK_BYTES) % SYNC_BYTES == 0) {
           file.sync();
         }

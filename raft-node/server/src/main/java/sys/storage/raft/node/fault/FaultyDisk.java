@@ -107,8 +107,8 @@ final class FaultyDisk implements Disk {
     }
 
     @Override
-    public void prefill(ByteBuffer source, long position) throws IOException {
-      file.prefill(source, position);
+    public void zeroFill(long position, int bytes) throws IOException {
+      file.zeroFill(position, bytes);
     }
 
     @Override
