@@ -24,11 +24,11 @@ final class BTreeNodeStore implements Store {
   private static final byte[] NOTHING = new byte[0];
 
   /** With {@link #MOST_CACHED_BYTES}, this limits the cache to about 3 MiB of heap. */
-  private static final int CACHE_SLOTS = 1 << 11;
+  private static final int CACHE_SLOTS = 1 << 10;
 
-  private static final int MOST_CACHED_BYTES = 1 << 10;
+  private static final int MOST_CACHED_BYTES = 2 << 10;
 
-  /** With {@link #MOST_GROWTH_BYTES}, this limits the dirty nodes to about 1 MiB of heap. */
+  /** With {@link #MOST_GROWTH_BYTES}, this limits the dirty nodes to about 2 MiB of heap. */
   private static final int DIRTY_SLOTS = 1 << 9;
 
   private static final int MOST_GROWTH_BYTES = 128 << 10;

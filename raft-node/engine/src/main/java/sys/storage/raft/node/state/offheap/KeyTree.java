@@ -19,10 +19,10 @@ import org.mapdb.serializer.GroupSerializer;
  */
 public final class KeyTree implements AutoCloseable {
 
-  private static final int MAX_NODE_KEYS = 16;
+  private static final int MAX_NODE_KEYS = 32;
 
   /** The keys per node after a bulk load. Leaves room for later insertions. */
-  private static final int LOADED_NODE_KEYS = 12;
+  private static final int LOADED_NODE_KEYS = 24;
 
   private static final GroupSerializer<byte[]> KEYS = new BTreeKeySerializer();
 
