@@ -75,6 +75,7 @@ final class PeerConnector implements AutoCloseable {
 
   private WebSocketClient client() {
     HttpClient http = HttpClients.client("peer-client", tls, new InlineClientConnector());
+    http.setByteBufferPool(FrameBuffers.pool());
     http.setConnectTimeout(TIMEOUT.toMillis());
     if (tls.isPresent()) {
       http.setSocketAddressResolver(resolver);

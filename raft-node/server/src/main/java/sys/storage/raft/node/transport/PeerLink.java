@@ -18,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
 
 /**
@@ -134,7 +135,7 @@ final class PeerLink implements AutoCloseable {
   private boolean fillFrame(List<Message> messages) {
     frame.start(messages.getFirst().envelope().clusterId(), self, peer);
     for (Message message : messages) {
-      if (message instanceof Message.SnapshotChunk) {
+      if (isLarge(message)) {
         return false;
       }
       frame.add(message);
@@ -143,6 +144,18 @@ final class PeerLink implements AutoCloseable {
       }
     }
     return true;
+  }
+
+  /** Spares the sending thread an encoding that the link's thread would have to repeat. */
+  private static boolean isLarge(Message message) {
+    if (!(message instanceof Message.AppendRequest append)) {
+      return message instanceof Message.SnapshotChunk;
+    }
+    long bytes = 0;
+    for (Entry entry : append.entries()) {
+      bytes += entry.size();
+    }
+    return bytes > MOST_AT_ONCE_BYTES;
   }
 
   private void sendNow(PeerConnector.Connection open, int messages) {

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.eclipse.jetty.websocket.core.server.WebSocketServerComponents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.client.Problem;
@@ -87,6 +88,10 @@ final class PeerListener {
   }
 
   void routes(JavalinConfig config) {
+    config.jetty.modifyServletContextHandler(
+        context ->
+            context.setAttribute(
+                WebSocketServerComponents.WEBSOCKET_BUFFER_POOL_ATTRIBUTE, FrameBuffers.pool()));
     config.jetty.modifyWebSocketServletFactory(
         factory -> {
           factory.setMaxBinaryMessageSize(MAX_FRAME_BYTES);
