@@ -47,7 +47,7 @@ final class EtcdServer extends Server {
   private static final int PAGE_BYTES = 8 << 10;
 
   /** Netty allocates memory in chunks of {@code PAGE_BYTES << CHUNK_ORDER} bytes. */
-  private static final int CHUNK_ORDER = 5;
+  private static final int CHUNK_ORDER = 6;
 
   /** How many buffers each thread caches for reuse. */
   private static final int SMALL_BUFFERS = 64;

@@ -3,11 +3,14 @@ package sys.storage.raft.node.rpc;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
@@ -92,8 +95,7 @@ public final class Http2Streams {
             .decoderEnforceMaxRstFramesPerWindow(0, 0)
             .encoderEnforceMaxRstFramesPerWindow(0, 0)
             .build();
-    // Bytes that are decoded already would make the input buffer outgrow the allocator's chunks.
-    codec.setDiscardAfterReads(1);
+    codec.setCumulator(Http2Streams::appendInput);
     connection
         .pipeline()
         .addLast(
@@ -103,6 +105,15 @@ public final class Http2Streams {
             new ConnectionErrors());
     var unused =
         connection.writeAndFlush(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
+  }
+
+  /** Drops decoded bytes first. They would make the buffer outgrow the allocator's chunks. */
+  private static ByteBuf appendInput(ByteBufAllocator allocator, ByteBuf input, ByteBuf received) {
+    // A frame that is still in use shares the buffer, and its bytes must not move.
+    if (input.refCnt() == 1) {
+      input.discardReadBytes();
+    }
+    return ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, input, received);
   }
 
   /**
