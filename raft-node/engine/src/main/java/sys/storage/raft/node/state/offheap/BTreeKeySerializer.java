@@ -16,15 +16,29 @@ import org.mapdb.serializer.GroupSerializer;
  */
 @NullUnmarked // MapDB's API is not null-marked.
 final class BTreeKeySerializer implements GroupSerializer<byte[]> {
+  private static final int NO_HINT = -1;
 
-  /**
-   * The keys of one node. Immutable.
-   *
-   * @param places where each key is in {@code bytes}: its start in the upper half of the number,
-   *     and its end in the lower half
-   */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
-  private record Keys(byte[] bytes, long[] places) {
+  /** The keys of one node, which never change. */
+  private static final class Keys {
+    private final byte[] bytes;
+
+    /**
+     * Where each key is in {@link #bytes}: its start in the upper half of the number, and its end
+     * in the lower half.
+     */
+    private final long[] places;
+
+    /**
+     * Where the previous search or insertion ended. New keys tend to follow each other, and each
+     * other key that a search visits costs a cache miss. Concurrent readers may overwrite this
+     * field, because any value gives the same result.
+     */
+    private int hint = NO_HINT;
+
+    private Keys(byte[] bytes, long[] places) {
+      this.bytes = bytes;
+      this.places = places;
+    }
 
     private int start(int index) {
       return (int) (places[index] >>> Integer.SIZE);
@@ -81,8 +95,10 @@ final class BTreeKeySerializer implements GroupSerializer<byte[]> {
     Keys keys = (Keys) group;
     int low = 0;
     int high = keys.places.length - 1;
+    int hint = keys.hint;
     while (low <= high) {
-      int middle = (low + high) >>> 1;
+      // The two keys around the hint come first, as long as they are candidates.
+      int middle = low <= hint && hint <= high + 1 ? Math.max(low, hint - 1) : (low + high) >>> 1;
       int order =
           Arrays.compareUnsigned(
               keys.bytes, keys.start(middle), keys.end(middle), key, 0, key.length);
@@ -95,6 +111,7 @@ final class BTreeKeySerializer implements GroupSerializer<byte[]> {
         high = middle - 1;
       }
     }
+    keys.hint = low;
     return -low - 1;
   }
 
@@ -138,7 +155,9 @@ final class BTreeKeySerializer implements GroupSerializer<byte[]> {
     long[] places = Arrays.copyOf(keys.places, keys.places.length + 1);
     System.arraycopy(keys.places, index, places, index + 1, keys.places.length - index);
     places[index] = place(keys.bytes.length, key.length);
-    return new Keys(Bytes.concat(keys.bytes, key), places);
+    var grown = new Keys(Bytes.concat(keys.bytes, key), places);
+    grown.hint = index + 1;
+    return grown;
   }
 
   @Override

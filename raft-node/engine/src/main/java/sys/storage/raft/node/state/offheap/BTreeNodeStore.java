@@ -35,7 +35,7 @@ final class BTreeNodeStore implements Store {
 
   private record Cached(long recid, Object node) {}
 
-  private record Dirty<R>(long recid, R node, Serializer<R> serializer) {}
+  private record Dirty<R>(R node, Serializer<R> serializer) {}
 
   /**
    * Recently read nodes, because each lookup passes through the same upper ones. Nodes are
@@ -48,6 +48,9 @@ final class BTreeNodeStore implements Store {
    * block serves many insertions. Only the writing thread changes this table.
    */
   private final Dirty<?>[] dirty = new Dirty<?>[DIRTY_SLOTS];
+
+  /** The record in each slot of {@link #dirty}, or 0. A lookup here follows no pointer. */
+  private final long[] dirtyRecids = new long[DIRTY_SLOTS];
 
   /** The bytes of keys that dirty nodes may still gain. Zero during a bulk load. */
   private int growthBytes;
@@ -93,30 +96,36 @@ final class BTreeNodeStore implements Store {
   public <R> void update(long recid, R record, Serializer<R> serializer) {
     cache[slot(recid)] = null;
     int slot = dirtySlot(recid);
-    if (!isDirty(recid)) {
+    boolean wasDirty = isDirty(recid);
+    if (!wasDirty) {
       clean(slot);
     }
-    dirty[slot] = new Dirty<>(recid, record, serializer);
-    if (growthBytes == 0 || blocks.isLongerThan((int) recid, MOST_CACHED_BYTES)) {
+    dirty[slot] = new Dirty<>(record, serializer);
+    dirtyRecids[slot] = recid;
+    if (growthBytes == 0 || (!wasDirty && blocks.isLongerThan((int) recid, MOST_CACHED_BYTES))) {
       clean(slot);
     }
   }
 
   private boolean isDirty(long recid) {
-    Dirty<?> changed = dirty[dirtySlot(recid)];
-    return changed != null && changed.recid == recid;
+    return dirtyRecids[dirtySlot(recid)] == recid;
   }
 
   private void clean(int slot) {
     if (dirty[slot] != null) {
-      write(dirty[slot]);
-      dirty[slot] = null;
+      write(dirtyRecids[slot], dirty[slot]);
+      forget(slot);
     }
   }
 
-  private <R> void write(Dirty<R> changed) {
+  private void forget(int slot) {
+    dirty[slot] = null;
+    dirtyRecids[slot] = 0;
+  }
+
+  private <R> void write(long recid, Dirty<R> changed) {
     serialize(changed.node, changed.serializer);
-    blocks.set((int) changed.recid, out.buf, out.pos);
+    blocks.set((int) recid, out.buf, out.pos);
   }
 
   private <R> void serialize(R record, Serializer<R> serializer) {
@@ -131,12 +140,12 @@ final class BTreeNodeStore implements Store {
   @Override
   @SuppressWarnings("unchecked") // MapDB reads a record with the same serializer each time.
   public <R> R get(long recid, Serializer<R> serializer) {
+    if (isDirty(recid)) {
+      return (R) dirty[dirtySlot(recid)].node;
+    }
     Cached cached = cache[slot(recid)];
     if (cached != null && cached.recid == recid) {
       return (R) cached.node;
-    }
-    if (isDirty(recid)) {
-      return (R) dirty[dirtySlot(recid)].node;
     }
     byte[] bytes = blocks.get((int) recid);
     try {
@@ -168,7 +177,7 @@ final class BTreeNodeStore implements Store {
   public <R> void delete(long recid, Serializer<R> serializer) {
     cache[slot(recid)] = null;
     if (isDirty(recid)) {
-      dirty[dirtySlot(recid)] = null;
+      forget(dirtySlot(recid));
     }
     blocks.remove((int) recid);
   }
