@@ -128,11 +128,13 @@ final class BenchCommand implements Callable<Integer> {
               + " needs about eight times as much memory.")
   private Optional<Integer> megabytes = Optional.empty();
 
+  // etcd's run is the shorter one. In this order, the machine's speed has less time to change
+  // between the steps that are compared.
   @Option(
       names = "--store",
       paramLabel = "NAME",
       split = ",",
-      defaultValue = "raftcluster,etcd",
+      defaultValue = "etcd,raftcluster",
       description =
           "Stores that the large benchmark measures, in order (default: ${DEFAULT-VALUE}).")
   private List<LargeStores.Kind> stores = new ArrayList<>();
