@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -39,6 +41,9 @@ public final class DurableLog implements LogReader, Closeable {
   private static final int STAGING_BYTES = 256 << 10;
   private static final int FIRST_GENERATION = 1;
 
+  /** A step of deletions ends once it has freed this much, usually after one segment. */
+  static final int DELETION_STEP_BYTES = 4 << 20;
+
   private final SegmentPreallocator supply;
   private final Disk disk;
   private final Path directory;
@@ -55,6 +60,9 @@ public final class DurableLog implements LogReader, Closeable {
   private long nextSequence;
   private long position;
   private boolean poisoned;
+
+  /** Closed segments whose files still exist, oldest first. */
+  private final Queue<Segment> obsolete = new ConcurrentLinkedQueue<>();
 
   private DurableLog(
       Disk disk,
@@ -223,6 +231,9 @@ public final class DurableLog implements LogReader, Closeable {
    */
   private void beginSegment(long bytes) throws IOException {
     int generation = segments.active().generation() + 1;
+    if (hasObsolete() && !supply.hasSpareFor(bytes + FrameHeader.SEAL_BYTES)) {
+      deleteObsolete(Long.MAX_VALUE); // Otherwise this thread might wait for their space forever.
+    }
     Segment next = supply.take(generation, bytes + FrameHeader.SEAL_BYTES);
     seal(segments.active(), position);
     lock.writeLock().lock();
@@ -264,7 +275,10 @@ public final class DurableLog implements LogReader, Closeable {
     segments.active().file().sync();
   }
 
-  /** Deletes the segments that hold nothing but entries up to {@code index}. */
+  /**
+   * Drops the segments that hold nothing but entries up to {@code index}, and takes the first step
+   * of {@link #deleteSomeObsolete}.
+   */
   public void compactTo(long index) throws IOException {
     requireUsable();
     if (position == 0) {
@@ -282,13 +296,41 @@ public final class DurableLog implements LogReader, Closeable {
     } finally {
       lock.writeLock().unlock();
     }
-    poisoned = true; // If a deletion fails, deleting later segments would leave a gap.
+    poisoned = true; // A segment that was left out would cause a gap.
     for (Segment segment : dropped) {
       segment.close();
-      // Each deletion is made durable before the next, so that a crash cannot leave a gap.
-      disk.discard(segment.path(), /* durably= */ true);
+      obsolete.add(segment);
     }
     poisoned = false;
+    deleteSomeObsolete();
+  }
+
+  /**
+   * Deletes the files of some dropped segments. Each deletion needs an fsync, so deleting gigabytes
+   * in one step would delay writes for long enough to cost a leader its leadership.
+   */
+  public void deleteSomeObsolete() throws IOException {
+    requireUsable();
+    poisoned = true; // If a deletion fails, deleting later segments would leave a gap.
+    deleteObsolete(DELETION_STEP_BYTES);
+    poisoned = false;
+  }
+
+  private void deleteObsolete(long bytes) throws IOException {
+    for (long freed = 0; freed < bytes && hasObsolete(); freed += obsolete.remove().bytes()) {
+      // Each deletion is made durable before the next, so that a crash cannot leave a gap.
+      disk.discard(obsolete.element().path(), /* durably= */ true);
+    }
+  }
+
+  /** Whether dropped segments wait for their deletion. Any thread may call this. */
+  public boolean hasObsolete() {
+    return !obsolete.isEmpty();
+  }
+
+  /** The size of the segments that wait for their deletion. Any thread may call this. */
+  public long obsoleteBytes() {
+    return obsolete.stream().mapToLong(Segment::bytes).sum();
   }
 
   @Override

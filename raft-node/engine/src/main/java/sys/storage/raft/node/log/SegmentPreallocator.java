@@ -88,7 +88,7 @@ final class SegmentPreallocator {
    */
   Segment take(int generation, long bytes) throws IOException {
     Path path = directory.resolve(Segment.name(generation));
-    if (bytes <= segmentBytes && isSpareReady()) {
+    if (hasSpareFor(bytes)) {
       preparation = Optional.empty();
       disk.rename(directory.resolve(SPARE), path);
     } else {
@@ -98,6 +98,11 @@ final class SegmentPreallocator {
     }
     disk.syncDirectory(directory);
     return Segment.open(disk, directory, generation);
+  }
+
+  /** Whether {@link #take} needs no new space for a segment of this size. */
+  boolean hasSpareFor(long bytes) {
+    return bytes <= segmentBytes && isSpareReady();
   }
 
   /**

@@ -37,17 +37,26 @@ final class LogWriter implements Work {
 
   @Override
   public long restNanos() {
-    return waiting.restNanos();
+    return storage.hasObsoleteLog() ? 0 : waiting.restNanos();
   }
 
   @Override
   public boolean take() {
     writing = waiting.takeAll();
-    return !writing.isEmpty();
+    return !writing.isEmpty() || storage.hasObsoleteLog();
   }
 
   @Override
   public void carryOut() throws IOException {
+    if (!writing.isEmpty()) {
+      write();
+    }
+    if (storage.hasObsoleteLog()) {
+      storage.deleteSomeObsoleteLog();
+    }
+  }
+
+  private void write() throws IOException {
     long before = clock.nanos();
     WriteResult result = storage.write(writing);
     listener.written(writing, result, clock.nanos() - before);

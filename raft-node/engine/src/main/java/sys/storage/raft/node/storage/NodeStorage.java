@@ -271,6 +271,16 @@ public final class NodeStorage implements Closeable {
     return result;
   }
 
+  /** Whether {@link #deleteSomeObsoleteLog} has work. Any thread may call this. */
+  public boolean hasObsoleteLog() {
+    return log.hasObsolete();
+  }
+
+  /** Continues a compaction. The writing thread must call this between its writes. */
+  public void deleteSomeObsoleteLog() throws IOException {
+    log.deleteSomeObsolete();
+  }
+
   private WriteResult writeInOrder(List<PersistBatch> batches) throws IOException {
     var refused = new ArrayList<RefusedSnapshot>();
     var changes = new ArrayList<LogChange>();
@@ -361,7 +371,7 @@ public final class NodeStorage implements Closeable {
   public VolumeUse volumeUse() throws IOException {
     SnapshotMetadata newest = snapshots.newest();
     return new VolumeUse(
-        directory.usableBytes(),
+        log.obsoleteBytes() + directory.usableBytes(),
         log.bytes(),
         log.bytesAfter(newest.index()),
         snapshots.bytes(),

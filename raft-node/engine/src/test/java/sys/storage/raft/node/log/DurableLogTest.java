@@ -111,6 +111,42 @@ final class DurableLogTest {
   }
 
   @Test
+  void largeSegmentsAreDeletedOneAtATimeBetweenWrites() throws IOException {
+    DurableLog log = compactedLargeLog();
+
+    for (int left = 3; left > 0; left--) {
+      assertThat(log.obsoleteBytes() / DurableLog.DELETION_STEP_BYTES).isEqualTo(left);
+      log.write(List.of(append(entries(log.lastIndex() + 1, 1, 1, 10))));
+      DurableLog recovered = LogDriver.open(disk.crash(NOTHING_UNSYNCED));
+      assertThat(recovered.firstIndex()).isEqualTo(log.firstIndex() - left);
+      assertThat(recovered.read(5, log.lastIndex(), Long.MAX_VALUE)).isEqualTo(readAll(log));
+      log.deleteSomeObsolete();
+    }
+
+    assertThat(disk.files(path -> path.toString().contains("segment"))).hasSize(1);
+  }
+
+  @Test
+  void aSegmentThatNeedsNewSpaceFirstDeletesAllObsoleteOnes() throws IOException {
+    DurableLog log = compactedLargeLog();
+
+    log.write(List.of(append(entries(6, 1, 1, LogDriver.SEGMENT_BYTES))));
+
+    assertThat(disk.files(path -> path.toString().contains("segment"))).hasSize(2);
+  }
+
+  /** Entries 1 to 4 had a large segment each, and are dropped. */
+  private DurableLog compactedLargeLog() throws IOException {
+    DurableLog log = LogDriver.create(disk);
+    for (int index = 1; index <= 4; index++) {
+      log.write(List.of(append(entries(index, 1, 1, DurableLog.DELETION_STEP_BYTES))));
+    }
+    log.write(List.of(append(entries(5, 1, 1, 10))));
+    log.compactTo(4);
+    return log;
+  }
+
+  @Test
   void compactionKeepsEverythingBehindItsIndex() throws IOException {
     DurableLog log = LogDriver.create(disk);
     for (int i = 0; i < 40; i++) {
