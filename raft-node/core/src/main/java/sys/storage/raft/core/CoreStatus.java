@@ -40,6 +40,18 @@ public record CoreStatus(
     Set<MemberId> removalConfirmed,
     boolean diskStalled) {
 
+  /** Whether this leader sends a snapshot, or the older part of its log to a learner. */
+  public boolean sendsFromDisk() {
+    for (PeerStatus peer : peers) {
+      if (peer.active()
+          && (peer.replication() == Replication.SNAPSHOT
+              || (!peer.caughtUp() && !configuration.isVoter(peer.member())))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The replication state of a peer, as in the progress tracker of etcd-io/raft. */
   public enum Replication {
     PROBE,

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sys.storage.raft.core.configuration.Configuration;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.driver.CoreDriver;
+import sys.storage.raft.core.log.SnapshotMetadata;
 import sys.storage.raft.core.message.Message;
 
 /** A leader hands over if its disk holds up a healthy quorum. The election timeout is 300 ms. */
@@ -67,6 +68,39 @@ class LeaderPaceTest {
       write(own, others);
     }
     assertThat(!successors.isEmpty()).isEqualTo(handsOver);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, 300", "33, 1200"})
+  void aLeaderThatSendsALargeSnapshotMayStallForLonger(int mebibytes, int limitMillis) {
+    var withLearner =
+        new Configuration(
+            new TreeSet<>(List.of(A, B, C)),
+            new TreeSet<>(),
+            new TreeSet<>(List.of(D)),
+            new TreeSet<>());
+    core = leading(CoreDriver.with(withLearner), B, C);
+    write(0, 0);
+    long index = core.status().commitIndex();
+    byte[] file = new byte[mebibytes << 20];
+    var snapshot =
+        new SnapshotMetadata(index, core.status().term(), 0, 1, 0, withLearner, file.length);
+    core.disk().saveSnapshot(snapshot, file);
+    write(0, 0);
+    core.step(new Event.SnapshotSaved(snapshot), new Event.LogTooLarge(index));
+    core.sync();
+    pass(200);
+    assertThat(core.status().sendsFromDisk()).isTrue();
+
+    core.propose(10);
+    acknowledge(B, C);
+    pass(limitMillis - TURN_MILLIS);
+    assertThat(successors).isEmpty();
+    pass(TURN_MILLIS);
+    assertThat(successors).hasSize(1);
+
+    acknowledge(D);
+    assertThat(core.status().sendsFromDisk()).isFalse();
   }
 
   @Test

@@ -68,7 +68,7 @@ public final class DriverDisk implements LogReader, SnapshotReader {
   }
 
   /** The state machine's own snapshot; older ones are deleted. */
-  void saveSnapshot(SnapshotMetadata metadata, byte[] data) {
+  public void saveSnapshot(SnapshotMetadata metadata, byte[] data) {
     snapshots.clear();
     snapshots.put(metadata.index(), new SnapshotFile(metadata, data));
   }

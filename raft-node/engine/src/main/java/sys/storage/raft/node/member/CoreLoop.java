@@ -121,6 +121,15 @@ final class CoreLoop implements Work {
     return Math.min(mailbox.restNanos(now), dueNanos - now);
   }
 
+  /**
+   * A log writer that ran turns which wait for the disk would fall behind with its own writes. The
+   * leader would then take its disk for slow, and hand over.
+   */
+  @Override
+  public boolean isShort() {
+    return !status.sendsFromDisk();
+  }
+
   @Override
   public boolean take() {
     turn = mailbox.take(clock.nanos());
