@@ -35,8 +35,7 @@ final class DurabilityMutants {
             "It leads by a vote, and commits an entry, that a crash takes back (etcd #14370,"
                 + " sofa-jraft #1245).",
             killedBy("RecoveryKeepsDurable"),
-            server(
-                "member.LogWriter", new CallReplaced("carryOut", "write", "writtenWithTheNext"))),
+            server("member.LogWriter", new CallReplaced("write", "write", "writtenWithTheNext"))),
         mutant(
             "a confirmed write counts although it was cut off meanwhile",
             "The entry at its index is another one by then: the ABA race (etcd,"
@@ -48,20 +47,19 @@ final class DurabilityMutants {
             "Who says which batch is durable must not count those behind it (etcd,"
                 + " async_storage_writes).",
             killedBy("DurableBeforeAcknowledged", "CommitRule", "OneVotePerTerm"),
-            server("member.LogWriter", new CallReplaced("carryOut", "number", "newest", "queued"))),
+            server("member.LogWriter", new CallReplaced("write", "number", "newest", "queued"))),
         mutant(
             "entries are written before the term and vote that came with them",
             "A crash in between leaves a log of a term in which the member may vote again"
                 + " (openraft, io_ordering.md).",
             killedBy("RecoveryKeepsDurable"),
             server(
-                "member.LogWriter",
-                new CallReplaced("carryOut", "write", "entriesBeforeHardState"))),
+                "member.LogWriter", new CallReplaced("write", "write", "entriesBeforeHardState"))),
         mutant(
             "of several batches that share a write the last is forgotten",
             "All of them are confirmed by the number of the last (group commit).",
             killedBy("RecoveryKeepsDurable", "IllegalArgumentException"),
-            server("member.LogWriter", new CallReplaced("carryOut", "write", "withoutTheLast"))),
+            server("member.LogWriter", new CallReplaced("write", "write", "withoutTheLast"))),
         mutant(
             "commands that are held back are never let go",
             "Held commands wait for others to share a write with, and must not wait for ever.",
