@@ -21,11 +21,6 @@ final class LeaderPace {
   /** Slow writes may add up to this many election timeouts. */
   private static final int SLOW_TIMEOUTS = 5;
 
-  /** A stall may last this many election timeouts while the leader sends a large snapshot. */
-  private static final int SENDING_TIMEOUTS = 4;
-
-  private static final long LARGE_SNAPSHOT_BYTES = 32 << 20;
-
   private static final int RECENT_WRITES = 16;
   private static final int RECENT_TIMEOUTS = 10;
 
@@ -81,14 +76,9 @@ final class LeaderPace {
     return !watched.isHere && watched.ownNanos >= stallLimitNanos() && isOutpaced(watched);
   }
 
-  /**
-   * A stalled leader gets as much time as a silent one, unless it is reading a large snapshot for a
-   * peer. A successor would start that transfer again, with the same load on its own disk.
-   */
+  /** A stalled leader gets as much time as a silent one. */
   private long stallLimitNanos() {
-    boolean sending =
-        node.snapshot().sizeBytes() > LARGE_SNAPSHOT_BYTES && replication.sendsSnapshots();
-    return sending ? SENDING_TIMEOUTS * timeoutNanos : timeoutNanos;
+    return timeoutNanos;
   }
 
   /** Whether this leader's writes finish, but most of them much later than those of the others. */

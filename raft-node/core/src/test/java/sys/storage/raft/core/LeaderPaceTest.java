@@ -70,9 +70,8 @@ class LeaderPaceTest {
     assertThat(!successors.isEmpty()).isEqualTo(handsOver);
   }
 
-  @ParameterizedTest
-  @CsvSource({"8, 300", "33, 1200"})
-  void aLeaderThatSendsALargeSnapshotMayStallForLonger(int mebibytes, int limitMillis) {
+  @Test
+  void aHungLeaderThatSendsASnapshotAlsoHandsOverAfterAnElectionTimeout() {
     var withLearner =
         new Configuration(
             new TreeSet<>(List.of(A, B, C)),
@@ -82,7 +81,7 @@ class LeaderPaceTest {
     core = leading(CoreDriver.with(withLearner), B, C);
     write(0, 0);
     long index = core.status().commitIndex();
-    byte[] file = new byte[mebibytes << 20];
+    byte[] file = new byte[33 << 20];
     var snapshot =
         new SnapshotMetadata(index, core.status().term(), 0, 1, 0, withLearner, file.length);
     core.disk().saveSnapshot(snapshot, file);
@@ -94,7 +93,7 @@ class LeaderPaceTest {
 
     core.propose(10);
     acknowledge(B, C);
-    pass(limitMillis - TURN_MILLIS);
+    pass(300 - TURN_MILLIS);
     assertThat(successors).isEmpty();
     pass(TURN_MILLIS);
     assertThat(successors).hasSize(1);
