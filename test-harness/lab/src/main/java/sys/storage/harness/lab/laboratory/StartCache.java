@@ -26,7 +26,7 @@ public final class StartCache {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
   /** A fixed wall-clock limit: a build must not wait longer, however busy the machine is. */
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /**
    * Lowers the compile thresholds to a tenth, and keeps profiling while the compilers are busy, so
@@ -51,7 +51,7 @@ public final class StartCache {
   /**
    * Writes the cache to {@code file}, replacing an existing one.
    *
-   * @throws LaboratoryException if the training run fails, or takes longer than five minutes
+   * @throws LaboratoryException if the training run fails, or takes longer than three minutes
    */
   public void write(Path file) throws IOException {
     Files.deleteIfExists(file);
