@@ -135,7 +135,8 @@ final class PeerLink implements AutoCloseable {
   private boolean fillFrame(List<Message> messages) {
     frame.start(messages.getFirst().envelope().clusterId(), self, peer);
     for (Message message : messages) {
-      if (isLarge(message)) {
+      // The link's thread would have to encode a large message a second time.
+      if (isLarge(message, MOST_AT_ONCE_BYTES)) {
         return false;
       }
       frame.add(message);
@@ -146,8 +147,8 @@ final class PeerLink implements AutoCloseable {
     return true;
   }
 
-  /** Spares the sending thread an encoding that the link's thread would have to repeat. */
-  private static boolean isLarge(Message message) {
+  /** Whether a message is a snapshot chunk, or has more than so many bytes of entries. */
+  static boolean isLarge(Message message, long limitBytes) {
     if (!(message instanceof Message.AppendRequest append)) {
       return message instanceof Message.SnapshotChunk;
     }
@@ -155,7 +156,7 @@ final class PeerLink implements AutoCloseable {
     for (Entry entry : append.entries()) {
       bytes += entry.size();
     }
-    return bytes > MOST_AT_ONCE_BYTES;
+    return bytes > limitBytes;
   }
 
   private void sendNow(PeerConnector.Connection open, int messages) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raft.core.log.Entry;
 import sys.storage.raft.core.message.Message;
 
 /**
@@ -68,14 +67,7 @@ final class PeerLinks implements AutoCloseable {
   }
 
   private static boolean isLarge(Message message) {
-    if (!(message instanceof Message.AppendRequest append)) {
-      return message instanceof Message.SnapshotChunk;
-    }
-    long bytes = 0;
-    for (Entry entry : append.entries()) {
-      bytes += entry.size();
-    }
-    return bytes > LARGE_BYTES;
+    return PeerLink.isLarge(message, LARGE_BYTES);
   }
 
   private PeerLink link(ConcurrentHashMap<MemberId, PeerLink> all, MemberId peer) {
