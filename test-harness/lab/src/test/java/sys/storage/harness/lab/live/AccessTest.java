@@ -21,6 +21,7 @@ class AccessTest {
       "--as=system:serviceaccount:raftcluster-system:raftcluster-operator";
 
   private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]*");
+  private static final Pattern USER_NAME = Pattern.compile("user\\.name = (\\S+)");
 
   @ParameterizedTest
   @ValueSource(
@@ -68,17 +69,16 @@ class AccessTest {
   @Test
   void nothingRunsAsRootAndTheNamespaceCouldForbidIt(Clusters clusters) throws IOException {
     clusters.create("rootless", 3);
-    for (String namespace : List.of("default", "raftcluster-system")) {
-      String users =
-          Commands.run(
-              "kubectl",
-              "-n",
-              namespace,
-              "get",
-              "pods",
-              "-o",
-              "jsonpath={range .items[*]}{.spec.securityContext.runAsUser}{\"\\n\"}{end}");
-      assertThat(users.lines()).isNotEmpty().allMatch(NUMBER.asMatchPredicate());
+    assertThat(ofPods("default", ".spec.securityContext.runAsUser"))
+        .isNotEmpty()
+        .allMatch(NUMBER.asMatchPredicate());
+    // The operator's pods name no user, because OpenShift refuses a fixed one. With runAsNonRoot,
+    // the kubelet starts a container only if its image names a numeric user other than 0.
+    assertThat(ofPods(Operators.NAMESPACE, ".metadata.name"))
+        .isNotEmpty()
+        .allSatisfy(pod -> assertThat(userOfOperator(pod)).isNotEqualTo("root"));
+    for (String namespace : List.of("default", Operators.NAMESPACE)) {
+      assertThat(ofPods(namespace, ".spec.securityContext.runAsNonRoot")).containsOnly("true");
       assertThat(
               Commands.run(
                   "kubectl",
@@ -91,6 +91,27 @@ class AccessTest {
           .as("pods that the level restricted would refuse")
           .doesNotContain("Warning");
     }
+  }
+
+  private static List<String> ofPods(String namespace, String field) {
+    String format = "jsonpath={range .items[*]}{%s}{\"\\n\"}{end}".formatted(field);
+    return Commands.run("kubectl", "-n", namespace, "get", "pods", "-o", format).lines().toList();
+  }
+
+  /** Asks a JVM in the container, because the image has no other programs. */
+  private static String userOfOperator(String pod) {
+    String settings =
+        Commands.run(
+            "kubectl",
+            "-n",
+            Operators.NAMESPACE,
+            "exec",
+            pod,
+            "--",
+            "java",
+            "-XshowSettings:properties",
+            "-version");
+    return USER_NAME.matcher(settings).results().findFirst().orElseThrow().group(1);
   }
 
   private static String may(String what) {
