@@ -2,6 +2,7 @@
 
 import argparse
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -22,6 +23,13 @@ CLIENTS = {
 }
 
 
+def accepted_differences() -> set[str]:
+    """A table in the manual is the only list of accepted differences, so that users can read each reason."""
+    manual = (ROOT / "docs/etcd-api.md").read_text()
+    table = manual.partition("| passes on etcd only | reason |\n")[2].partition("\n\n")[0]
+    return {test for row in table.splitlines() for test in re.findall(r"`([^`]+)`", row.split("|")[1])}
+
+
 def compare(client: str) -> list[str]:
     """Prints the client's row, and returns the problems."""
     suite = CLIENTS[client]()
@@ -32,10 +40,9 @@ def compare(client: str) -> list[str]:
     print(f"| {client} | {len(there | here)} | {sum(there.values())} | {sum(here.values())} |", flush=True)
     if sum(there.values()) * 2 <= len(there):
         return [f"most tests did not pass even on etcd, so little was compared: see {suites.OUT / client}"]
-    # The manual is the only list of accepted differences, so that users can read each reason.
-    manual = (ROOT / "docs/etcd-api.md").read_text()
+    accepted = accepted_differences()
     lost = [test for test, passed in there.items() if passed and not here.get(test)]
-    return [f"{test} passes on etcd only" for test in lost if f"`{test}`" not in manual]
+    return [f"{test} passes on etcd only" for test in lost if test not in accepted]
 
 
 def main() -> int:
