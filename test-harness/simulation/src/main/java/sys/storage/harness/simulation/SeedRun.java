@@ -42,7 +42,7 @@ import sys.storage.raft.core.SafetyMode;
 /**
  * One random run in two phases. The first phase injects faults and checks that nothing is lost
  * (safety). The second checks that all pending work completes (liveness). It injects no faults,
- * except for {@link SickDisks} and one of the {@link Endings} in some runs.
+ * except for {@link SickDisks}, one of the {@link Endings} and a lost disk in some runs.
  *
  * <p>The run is a {@link Scenario} that is generated while it is played. Replaying the recorded
  * scenario with the same seed produces exactly the same events.
@@ -56,6 +56,10 @@ public final class SeedRun {
 
   private static final Duration LEADER_BOUND = Duration.ofSeconds(30);
   private static final Duration SETTLED_BOUND = Duration.ofMinutes(2);
+
+  /** Long enough for several passes of the operator, each of which waits for timeouts. */
+  private static final Duration OTHERS_HIDDEN = Duration.ofSeconds(10);
+
   private static final int WRITES_AFTER_CHAOS = 20;
   private static final int CALM_TIMEOUTS = 10;
   private static final double READ_REPLICAS_SHARE = 0.25;
@@ -128,6 +132,7 @@ public final class SeedRun {
       addReadReplicas();
       letThingsGoWrong();
       recover();
+      loseFirstDisk();
     } catch (ScenarioFailure failure) {
       endedBy(failure.isNever() ? new Violation("Liveness", failure.reason()) : failure.why());
     } catch (Violation | InvariantViolation failure) {
@@ -226,6 +231,21 @@ public final class SeedRun {
     perform(
         new StayCalm(
             Duration.ofNanos(CALM_TIMEOUTS * options.node().core().electionTimeoutNanos())));
+  }
+
+  /**
+   * Shows the operator nothing but a blank member at ordinal 0, as before the bootstrap. Random
+   * faults seldom last long enough for that. A second bootstrap would violate {@code LogMatching}.
+   */
+  private void loseFirstDisk() {
+    List<Step> steps = faults.wipeAndHideOthers("demo-0");
+    if (setting.safetyMode() == SafetyMode.SAFE && !steps.isEmpty()) {
+      steps.forEach(this::perform);
+      perform(new Run(OTHERS_HIDDEN));
+      perform(new Calm());
+      perform(new Until(new Fact.Settled(), SETTLED_BOUND));
+      perform(new Until(new Fact.Converged(), SETTLED_BOUND));
+    }
   }
 
   private String describe() {

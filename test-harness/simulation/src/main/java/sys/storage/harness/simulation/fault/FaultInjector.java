@@ -149,6 +149,20 @@ public final class FaultInjector {
     };
   }
 
+  /**
+   * Wipes a member's disk while the operator can reach no other member. Empty if the run has no
+   * wipes, or if the cluster cannot do without that disk.
+   */
+  public List<Step> wipeAndHideOthers(String victim) {
+    var steps = new ArrayList<>(disks.wipe(victim));
+    if (steps.isEmpty() || !faults().contains(Fault.WIPE)) {
+      return List.of();
+    }
+    String operator = scene.operators().newest().name();
+    scene.allBut(victim).forEach(other -> steps.add(new NetworkStep.Cut(operator, other)));
+    return steps;
+  }
+
   private String leaderOrAny() {
     return draws.chance(0.5) ? scene.leaderName().orElseGet(scene::any) : scene.any();
   }
