@@ -19,15 +19,41 @@ import org.eclipse.jetty.websocket.core.OpCode;
 public final class SessionWire implements FragmentWriter.Wire {
 
   private final CoreSession session;
+  private final boolean omitsMasks;
   private volatile boolean withinMessage;
 
+  /** Creates a wire that masks frames as RFC 6455 requires. */
   public SessionWire(Session session) {
+    this(session, /* omitsMasks= */ false);
+  }
+
+  private SessionWire(Session session, boolean omitsMasks) {
     this.session = ((WebSocketSession) session).getCoreSession();
+    this.omitsMasks = omitsMasks;
+  }
+
+  /** Creates a wire for a client whose server uses an {@link OptionalMaskConnection}. */
+  public static SessionWire withoutMasks(Session session) {
+    return new SessionWire(session, /* omitsMasks= */ true);
+  }
+
+  /** Ignores the mask that Jetty assigns to each frame of a client. */
+  private static final class UnmaskedFrame extends Frame {
+    private UnmaskedFrame(byte opCode, boolean last, ByteBuffer payload) {
+      super(opCode, last, payload);
+    }
+
+    @Override
+    public Frame setMask(byte[] mask) {
+      return this;
+    }
   }
 
   @Override
   public void write(ByteBuffer fragment, boolean last, Callback written) {
-    var frame = new Frame(withinMessage ? OpCode.CONTINUATION : OpCode.BINARY, last, fragment);
+    byte opCode = withinMessage ? OpCode.CONTINUATION : OpCode.BINARY;
+    Frame frame =
+        omitsMasks ? new UnmaskedFrame(opCode, last, fragment) : new Frame(opCode, last, fragment);
     withinMessage = !last;
     session.sendFrame(
         frame, org.eclipse.jetty.util.Callback.from(written::succeed, written::fail), false);

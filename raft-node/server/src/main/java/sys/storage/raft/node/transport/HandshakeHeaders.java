@@ -47,5 +47,11 @@ final class HandshakeHeaders {
   /** A response header that is present if the member refuses peers without a proof. */
   static final String PROOF_REQUIRED = "X-Raft-Proof-Required";
 
+  /**
+   * A response header that is present if the member accepts WebSocket frames without a mask.
+   * Releases before 0.3.0 do not send this header.
+   */
+  static final String MASK_OPTIONAL = "X-Raft-Mask-Optional";
+
   private HandshakeHeaders() {}
 }

@@ -17,6 +17,7 @@ final class HandshakeResponse implements JettyUpgradeListener {
   private volatile boolean notFound;
   private volatile String proof = "";
   private volatile boolean proofRequired;
+  private volatile boolean maskOptional;
 
   @Override
   public void onHandshakeResponse(Request request, Response response) {
@@ -28,6 +29,7 @@ final class HandshakeResponse implements JettyUpgradeListener {
             .orElse(0);
     proof = Objects.requireNonNullElse(response.getHeaders().get(HandshakeHeaders.PROOF), "");
     proofRequired = response.getHeaders().contains(HandshakeHeaders.PROOF_REQUIRED);
+    maskOptional = response.getHeaders().contains(HandshakeHeaders.MASK_OPTIONAL);
     notFound = response.getStatus() == HttpStatus.NOT_FOUND_404;
   }
 
@@ -49,6 +51,10 @@ final class HandshakeResponse implements JettyUpgradeListener {
       return PeerProof.MISSING;
     }
     return proofRequired ? PeerProof.REQUIRED : PeerProof.GIVEN;
+  }
+
+  boolean isMaskOptional() {
+    return maskOptional;
   }
 
   boolean isNotFound() {

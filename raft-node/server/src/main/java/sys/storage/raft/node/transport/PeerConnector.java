@@ -202,12 +202,7 @@ final class PeerConnector implements AutoCloseable {
         throw new IOException(objection.get());
       }
       var connection =
-          new Connection(
-              address,
-              session,
-              pongs,
-              answer.highestLevel(),
-              answer.proof(authenticator, handshake));
+          new Connection(address, session, pongs, answer, answer.proof(authenticator, handshake));
       if (!connection.isAdmitted()) {
         session.disconnect();
         throw new IOException(PeerAuthenticator.REFUSAL);
@@ -256,12 +251,17 @@ final class PeerConnector implements AutoCloseable {
     private long lastPingNanos = System.nanoTime();
 
     private Connection(
-        URI address, Session session, PongListener pongs, int highestLevel, PeerProof proof) {
+        URI address,
+        Session session,
+        PongListener pongs,
+        HandshakeResponse answer,
+        PeerProof proof) {
       this.proof = proof;
-      this.highestLevel = highestLevel;
+      this.highestLevel = answer.highestLevel();
       this.address = address;
       this.session = session;
-      this.wire = new SessionWire(session);
+      this.wire =
+          answer.isMaskOptional() ? SessionWire.withoutMasks(session) : new SessionWire(session);
       this.pongs = pongs;
     }
 

@@ -26,6 +26,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.core.message.Message;
 import sys.storage.raft.node.http.ClientCertificates;
 import sys.storage.raft.node.http.HttpRoute;
+import sys.storage.raft.node.jetty.OptionalMaskConnection;
 import sys.storage.raft.node.member.UncaughtErrors;
 import sys.storage.raft.node.problem.ProblemException;
 
@@ -238,6 +239,8 @@ final class PeerListener {
     ctx.attribute(
         CALLER, new DuplicateMemberDetector.Caller(from, process, address, promisedNanos(ctx)));
     seen.saw(from, address);
+    OptionalMaskConnection.useFor(ctx.req());
+    ctx.header(HandshakeHeaders.MASK_OPTIONAL, "true");
   }
 
   /**

@@ -1,0 +1,78 @@
+package sys.storage.raft.node.jetty;
+
+import jakarta.servlet.ServletRequest;
+import java.lang.reflect.Field;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpStream;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.websocket.core.Frame;
+import org.eclipse.jetty.websocket.core.WebSocketConnection;
+import org.eclipse.jetty.websocket.core.WebSocketCoreSession;
+
+/**
+ * The server's end of a WebSocket that also accepts frames without a mask.
+ *
+ * <p>RFC 6455 requires masks so that a script in a browser cannot poison the cache of an HTTP
+ * proxy. Members connect to each other directly, and Jetty's masking is the largest single cost of
+ * replicating large values. Ports for clients must not use this class.
+ */
+public final class OptionalMaskConnection extends WebSocketConnection {
+  private OptionalMaskConnection(
+      WebSocketConnection original, Connector connector, WebSocketCoreSession session) {
+    super(
+        original.getEndPoint(),
+        original.getExecutor(),
+        connector.getScheduler(),
+        connector.getByteBufferPool(),
+        session);
+    setUseInputDirectByteBuffers(original.isUseInputDirectByteBuffers());
+    setUseOutputDirectByteBuffers(original.isUseOutputDirectByteBuffers());
+    connector.getEventListeners().forEach(this::addEventListener);
+  }
+
+  /** Makes masks optional on the WebSocket to which a request is about to be upgraded. */
+  public static void useFor(ServletRequest upgrade) {
+    Request request = ServletContextRequest.getServletContextRequest(upgrade);
+    request.addHttpStreamWrapper(
+        stream ->
+            new HttpStream.Wrapper(stream) {
+              @Override
+              public void succeeded() {
+                replaceUnopenedConnection(request);
+                super.succeeded();
+              }
+            });
+  }
+
+  private static void replaceUnopenedConnection(Request request) {
+    if (request.getAttribute(HttpStream.UPGRADE_CONNECTION_ATTRIBUTE)
+        instanceof WebSocketConnection original) {
+      WebSocketCoreSession session = sessionOf(original);
+      Connector connector = request.getConnectionMetaData().getConnector();
+      var replacement = new OptionalMaskConnection(original, connector, session);
+      session.setWebSocketConnection(replacement);
+      request.setAttribute(HttpStream.UPGRADE_CONNECTION_ATTRIBUTE, replacement);
+    }
+  }
+
+  /** Jetty's API reveals a session only after its connection has been opened. */
+  private static WebSocketCoreSession sessionOf(WebSocketConnection connection) {
+    try {
+      Field session = WebSocketConnection.class.getDeclaredField("coreSession");
+      session.setAccessible(true);
+      return (WebSocketCoreSession) session.get(connection);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this Jetty release has no WebSocketConnection.coreSession", e);
+    }
+  }
+
+  @Override
+  protected void onFrame(Frame.Parsed frame) {
+    if (!frame.isMasked()) {
+      // Jetty's parser leaves a mask of zeros on each frame that it has unmasked.
+      frame.setMask(new byte[Integer.BYTES]);
+    }
+    super.onFrame(frame);
+  }
+}
