@@ -111,6 +111,13 @@ public final class Payload implements AutoCloseable {
     return bytes;
   }
 
+  /** Returns the bytes on the heap, without a copy if possible. The caller must not change them. */
+  public synchronized ByteBuffer toByteBuffer() throws IOException {
+    Optional<ByteBuffer> view =
+        head.length == 0 && isOpen() ? spool.orElseThrow().view(from, to) : Optional.empty();
+    return view.isPresent() ? view.get() : ByteBuffer.wrap(toByteArray());
+  }
+
   /** Returns an unbuffered stream of the bytes, which is valid until this payload is closed. */
   public InputStream input() {
     return new Input();

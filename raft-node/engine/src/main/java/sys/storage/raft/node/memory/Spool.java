@@ -158,6 +158,13 @@ public final class Spool implements AutoCloseable {
     read += length;
   }
 
+  /** Returns a section without copying it, or empty if a part of that section is in the file. */
+  Optional<ByteBuffer> view(long from, long to) {
+    return to <= inMemory
+        ? Optional.of(ByteBuffer.wrap(memory, (int) from, (int) (to - from)))
+        : Optional.empty();
+  }
+
   void copy(long position, int length, ByteBuffer into) throws IOException {
     int done = Math.clamp(inMemory - position, 0, length);
     if (done > 0) {

@@ -80,6 +80,25 @@ class SpoolTest {
   }
 
   @Test
+  void aBufferHasTheBytesOfItsSectionWhereverTheyAreStored() throws IOException {
+    var bytes = new byte[100_000];
+    new Random(1).nextBytes(bytes);
+    int inMemory = 4_096;
+    try (Spool spool = account.newSpool()) {
+      spool.append(ByteBuffer.wrap(bytes, 0, inMemory));
+      spool.append(ByteBuffer.wrap(bytes, inMemory, bytes.length - inMemory));
+      for (int end : new int[] {5, 6, inMemory, inMemory + 1, bytes.length}) {
+        try (Payload whole = spool.toPayload();
+            Payload section = whole.part(5, end);
+            Payload framed = section.withPrefix(Arrays.copyOf(bytes, 5))) {
+          assertThat(section.toByteBuffer()).isEqualTo(ByteBuffer.wrap(bytes, 5, end - 5));
+          assertThat(framed.toByteBuffer()).isEqualTo(ByteBuffer.wrap(bytes, 0, end));
+        }
+      }
+    }
+  }
+
+  @Test
   void payloadsShareTheirBytesUntilTheLastOneIsClosed() throws IOException {
     var bytes = new byte[FILE_BYTES];
     new Random(1).nextBytes(bytes);

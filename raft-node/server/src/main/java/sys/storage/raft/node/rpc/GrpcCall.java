@@ -175,7 +175,7 @@ final class GrpcCall extends ApiCall {
 
   private Message parse(Payload request) throws IOException {
     try (request) {
-      return requestType.getParserForType().parseFrom(request.toByteArray());
+      return requestType.getParserForType().parseFrom(request.toByteBuffer());
     }
   }
 

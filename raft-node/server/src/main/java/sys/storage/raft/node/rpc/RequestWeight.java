@@ -63,7 +63,7 @@ public final class RequestWeight {
   private static CodedInputStream decoder(Payload message) throws IOException {
     return message.isLarge()
         ? CodedInputStream.newInstance(message.input(), Payload.TINY_BYTES)
-        : CodedInputStream.newInstance(message.toByteArray());
+        : CodedInputStream.newInstance(message.toByteBuffer());
   }
 
   private void count(Descriptor type, CodedInputStream in, int depth) throws IOException {
