@@ -29,7 +29,10 @@ final class BTreeNodeStore implements Store {
   private static final int MOST_CACHED_BYTES = 2 << 10;
 
   /** With {@link #MOST_GROWTH_BYTES}, this limits the dirty nodes to about 2 MiB of heap. */
-  private static final int DIRTY_SLOTS = 1 << 9;
+  private static final int MOST_DIRTY_NODES = 1 << 9;
+
+  /** The table is sparse, because two busy nodes in one slot would be written at each change. */
+  private static final int DIRTY_SLOTS = 8 * MOST_DIRTY_NODES;
 
   private static final int MOST_GROWTH_BYTES = 128 << 10;
 
@@ -52,6 +55,8 @@ final class BTreeNodeStore implements Store {
   /** The record in each slot of {@link #dirty}, or 0. A lookup here follows no pointer. */
   private final long[] dirtyRecids = new long[DIRTY_SLOTS];
 
+  private int dirtyNodes;
+
   /** The bytes of keys that dirty nodes may still gain. Zero during a bulk load. */
   private int growthBytes;
 
@@ -72,9 +77,7 @@ final class BTreeNodeStore implements Store {
   void makeRoom(int keyBytes) {
     growthBytes -= keyBytes;
     if (growthBytes <= 0) {
-      for (int slot = 0; slot < DIRTY_SLOTS; slot++) {
-        clean(slot);
-      }
+      cleanAll();
       growthBytes = MOST_GROWTH_BYTES;
     }
   }
@@ -94,11 +97,15 @@ final class BTreeNodeStore implements Store {
 
   @Override
   public <R> void update(long recid, R record, Serializer<R> serializer) {
-    cache[slot(recid)] = null;
     int slot = dirtySlot(recid);
     boolean wasDirty = isDirty(recid);
     if (!wasDirty) {
+      evict(recid);
       clean(slot);
+      if (dirtyNodes == MOST_DIRTY_NODES) {
+        cleanAll();
+      }
+      dirtyNodes++;
     }
     dirty[slot] = new Dirty<>(record, serializer);
     dirtyRecids[slot] = recid;
@@ -111,6 +118,12 @@ final class BTreeNodeStore implements Store {
     return dirtyRecids[dirtySlot(recid)] == recid;
   }
 
+  private void cleanAll() {
+    for (int slot = 0; slot < DIRTY_SLOTS; slot++) {
+      clean(slot);
+    }
+  }
+
   private void clean(int slot) {
     if (dirty[slot] != null) {
       write(dirtyRecids[slot], dirty[slot]);
@@ -121,6 +134,7 @@ final class BTreeNodeStore implements Store {
   private void forget(int slot) {
     dirty[slot] = null;
     dirtyRecids[slot] = 0;
+    dirtyNodes--;
   }
 
   private <R> void write(long recid, Dirty<R> changed) {
@@ -143,15 +157,21 @@ final class BTreeNodeStore implements Store {
     if (isDirty(recid)) {
       return (R) dirty[dirtySlot(recid)].node;
     }
-    Cached cached = cache[slot(recid)];
-    if (cached != null && cached.recid == recid) {
-      return (R) cached.node;
+    int first = firstSlot(recid);
+    for (int slot = first; slot <= first + 1; slot++) {
+      Cached cached = cache[slot];
+      if (cached != null && cached.recid == recid) {
+        return (R) cached.node;
+      }
     }
     byte[] bytes = blocks.get((int) recid);
     try {
       R node = serializer.deserialize(new DataInput2.ByteArray(bytes), bytes.length);
       if (bytes.length <= MOST_CACHED_BYTES) {
-        cache[slot(recid)] = new Cached(recid, node);
+        if (cache[first] != null) {
+          cache[first + 1] = cache[first];
+        }
+        cache[first] = new Cached(recid, node);
       }
       return node;
     } catch (IOException impossible) {
@@ -159,8 +179,19 @@ final class BTreeNodeStore implements Store {
     }
   }
 
-  private static int slot(long recid) {
-    return (int) (recid % CACHE_SLOTS);
+  /** Concurrent readers may have put the same node into both slots. */
+  private void evict(long recid) {
+    int first = firstSlot(recid);
+    for (int slot = first; slot <= first + 1; slot++) {
+      if (cache[slot] != null && cache[slot].recid == recid) {
+        cache[slot] = null;
+      }
+    }
+  }
+
+  /** A node may also be in the next slot, so that two busy nodes do not evict each other. */
+  private static int firstSlot(long recid) {
+    return (int) (2 * recid % CACHE_SLOTS);
   }
 
   private static int dirtySlot(long recid) {
@@ -175,7 +206,7 @@ final class BTreeNodeStore implements Store {
 
   @Override
   public <R> void delete(long recid, Serializer<R> serializer) {
-    cache[slot(recid)] = null;
+    evict(recid);
     if (isDirty(recid)) {
       forget(dirtySlot(recid));
     }

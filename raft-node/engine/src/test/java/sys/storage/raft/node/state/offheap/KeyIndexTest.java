@@ -90,7 +90,7 @@ final class KeyIndexTest {
     var random = new Random(seed);
     var expected = new TreeMap<Key, Integer>();
     try (var index = new KeyIndex(new KeyTree(), 0, 0)) {
-      for (int i = 0; i < 40_000; i++) {
+      for (int i = 0; i < 100_000; i++) {
         Key key =
             Key.of("%d/%08d".formatted(random.nextInt(1_000), i).getBytes(StandardCharsets.UTF_8));
         index.add(key.bytes(), i);
