@@ -64,6 +64,9 @@ public final class EtcdExecutor {
   private final int featureLevel;
   private boolean changed;
 
+  /** The puts of a transaction have one revision, so they share this response. */
+  private PutResponse plainPut = PutResponse.getDefaultInstance();
+
   private EtcdExecutor(Keyspace keyspace, int featureLevel) {
     this.keyspace = keyspace;
     this.featureLevel = featureLevel;
@@ -256,11 +259,12 @@ public final class EtcdExecutor {
         put.getIgnoreLease() ? before.map(KeyValue::lease).orElse(Leases.NONE) : put.getLease();
     var unused = keyspace.put(key, value, lease);
     changed = true;
-    var response = PutResponse.newBuilder().setHeader(header());
-    if (put.getPrevKv()) {
-      before.map(EtcdRangeReader::message).ifPresent(response::setPrevKv);
+    if (!plainPut.hasHeader()) {
+      plainPut = PutResponse.newBuilder().setHeader(header()).build();
     }
-    return response.build();
+    return put.getPrevKv() && before.isPresent()
+        ? plainPut.toBuilder().setPrevKv(EtcdRangeReader.message(before.get())).build()
+        : plainPut;
   }
 
   private ByteString delete(DeleteRangeRequest request) throws EtcdFailure {
