@@ -30,7 +30,10 @@ def suite(command: list[str | Path], cwd: Path, line: str, **variables: str) -> 
     def run(cluster: Cluster) -> Results:
         log = cluster.directory / "tests.log"
         with log.open("wb") as output:
-            subprocess.run(command, cwd=cwd, env=os.environ | variables, stdout=output, stderr=output, timeout=1800, check=False)
+            ended = subprocess.run(command, cwd=cwd, env=os.environ | variables, stdout=output, stderr=output, timeout=1800, check=False)
+        # Failed tests give 1. A suite that aborts on both stores would otherwise show no difference.
+        if ended.returncode not in (0, 1):
+            raise OSError(f"the suite aborted with exit code {ended.returncode}: see {log}")
         results: Results = {}
         for found in re.finditer(line, log.read_text(errors="replace"), re.MULTILINE):
             results[found["name"]] = results.get(found["name"], True) and bool(found["passed"])
