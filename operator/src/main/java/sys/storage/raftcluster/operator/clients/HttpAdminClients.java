@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import sys.storage.raft.client.Answer;
 import sys.storage.raft.client.Problem;
 import sys.storage.raft.client.admin.AdminApi;
@@ -41,13 +42,19 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
   private final Map<Authorization, Client> clients = new HashMap<>();
   private final Set<String> identified = ConcurrentHashMap.newKeySet();
   private final int port;
+  private final LongSupplier nanoTime;
 
   public HttpAdminClients() {
     this(Ports.ADMIN);
   }
 
   HttpAdminClients(int port) {
+    this(port, System::nanoTime);
+  }
+
+  HttpAdminClients(int port, LongSupplier nanoTime) {
     this.port = port;
+    this.nanoTime = nanoTime;
   }
 
   /** The authorities that an HTTP client trusts and the certificate it presents, per cluster. */
@@ -144,15 +151,15 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
   }
 
   private Optional<HttpClient> client(MemberTlsSettings access) {
+    dropIdle(nanoTime.getAsLong());
     return access.hosts().isEmpty() ? Optional.empty() : Optional.of(tls(access));
   }
 
   private synchronized HttpClient tls(MemberTlsSettings access) {
-    long now = System.nanoTime();
+    long now = nanoTime.getAsLong();
     var key = Authorization.of(access);
     Client known = clients.get(key);
     if (known == null) {
-      dropIdle(now);
       known = make(access, now);
     }
     known.trust.expect(access.hosts());
@@ -169,7 +176,7 @@ public final class HttpAdminClients implements AdminClients, AutoCloseable {
     }
   }
 
-  private void dropIdle(long now) {
+  private synchronized void dropIdle(long now) {
     clients
         .values()
         .removeIf(

@@ -14,12 +14,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -219,5 +221,20 @@ class HttpAdminClientsTest {
                     Map.of("10.0.0.1", HOST), files.authorities(), Optional.of(files))))
         .as("another pod has one")
         .isInstanceOf(Answer.Ok.class);
+  }
+
+  @Test
+  void anIdleTlsClientIsClosedAlthoughNoOtherClusterUsesTls()
+      throws IOException, GeneralSecurityException {
+    var nanos = new AtomicLong();
+    try (var nodes = new HttpAdminClients(serveOverTls(files), nanos::get)) {
+      AdminClients deleted = nodes.over(access(HOST, files));
+      await("an answer").until(() -> deleted.at(LOOPBACK).status(false) instanceof Answer.Ok);
+
+      nanos.set(Duration.ofMinutes(6).toNanos());
+      var unused = nodes.over(MemberTlsSettings.PLAIN);
+
+      assertThat(deleted.at(LOOPBACK).status(false)).isInstanceOf(Answer.Unreachable.class);
+    }
   }
 }
