@@ -70,7 +70,7 @@ public final class OptionalMaskConnection extends WebSocketConnection {
   @Override
   protected void onFrame(Frame.Parsed frame) {
     if (!frame.isMasked()) {
-      // Jetty's parser leaves a mask of zeros on each frame that it has unmasked.
+      // Jetty's session refuses a frame without a mask, and a mask of zeros changes no byte.
       frame.setMask(new byte[Integer.BYTES]);
     }
     super.onFrame(frame);
