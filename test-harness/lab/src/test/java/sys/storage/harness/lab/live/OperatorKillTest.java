@@ -64,6 +64,8 @@ class OperatorKillTest {
         test.cluster().scale(5);
         test.awaitThat("the kill", moment::hasStruck);
       }
+      // The standby operator would otherwise finish the change while slow writes are under way.
+      laboratory.stopOperator();
       test.awaitWrites(200);
       assertThat(members.joint()).contains(true);
       laboratory.startOperator();
