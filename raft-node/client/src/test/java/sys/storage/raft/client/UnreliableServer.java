@@ -162,7 +162,8 @@ public final class UnreliableServer implements AutoCloseable {
       try {
         Socket client = listener.accept();
         sockets.add(client);
-        Thread.ofVirtual().start(() -> serve(client));
+        // Virtual threads are not preempted, so an endless response would delay other tests.
+        Thread.ofPlatform().daemon().start(() -> serve(client));
       } catch (IOException e) {
         return; // The server is closed.
       }

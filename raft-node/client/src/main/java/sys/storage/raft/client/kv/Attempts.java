@@ -165,7 +165,7 @@ final class Attempts {
                 : new Outcome.Refused<>(problem);
           }
           lastProblem = Optional.of(problem);
-          neededNanos = Math.max(SHORTEST_ATTEMPT_NANOS, System.nanoTime() - begunNanos);
+          neededNanos = Math.max(reserveNanos(call), System.nanoTime() - begunNanos);
           lastReason = problem.detail();
           mayHaveTakenEffect |= call.changesState() && isDoubtful(problem);
           Optional<URI> leader = leader(problem);
@@ -209,6 +209,17 @@ final class Attempts {
         pauseMillis = Math.min(pauseMillis * 2, LONGEST_PAUSE_MILLIS);
       }
     }
+  }
+
+  /**
+   * Returns the time to keep for the last retry after a refusal. With too little, one garbage
+   * collection of the member would turn a refused write into one with an unknown outcome.
+   */
+  private long reserveNanos(Call<?> call) {
+    long tenth = options.deadline().toNanos() / 10;
+    return call.changesState()
+        ? Math.max(SHORTEST_ATTEMPT_NANOS, Math.min(tenth, options.attemptTimeout().toNanos()))
+        : SHORTEST_ATTEMPT_NANOS;
   }
 
   private <T> AttemptResult<T> attempt(URI node, Call<T> call, boolean forward, Duration left) {

@@ -342,6 +342,26 @@ class KvClientStreamTest {
     assertThat(put(node.uri())).isInstanceOf(Outcome.Refused.class);
   }
 
+  @Test
+  void aMemberThatPausesJustBeforeTheDeadlineLeavesAWriteRefused() {
+    Duration deadline = DEADLINE.multipliedBy(2);
+    try (var client = new KvClient(new KvClientOptions(List.of(node.uri()), deadline, ATTEMPT))) {
+      long pauseBeginsNanos = System.nanoTime() + deadline.minusMillis(100).toNanos();
+      Script pausing =
+          stream -> {
+            while (true) {
+              StreamRequest request = stream.receive().getFirst();
+              if (System.nanoTime() - pauseBeginsNanos < 0) {
+                stream.send(List.of(reply(request, Status.OVERLOADED, "busy")));
+              }
+            }
+          };
+      node.thenStream(stream(pausing));
+
+      assertThat(client.put("k", VALUE)).isInstanceOf(Outcome.Refused.class);
+    }
+  }
+
   /** Each answer takes a third of the deadline: after two there is no time for another one. */
   @Test
   void aRefusalStaysOneWhereTheNextAnswerWouldComeTooLate() {
