@@ -155,9 +155,9 @@ release: dist ## write all files of a release to target/release
 clean: ## remove the build output
 	@$(MAVEN) clean clean
 
-##@ Test deeply: docs/testing.md describes each target
+##@ Test deeply: docs/internals/testing.md describes each target
 conformance: ## run the public test data for Raft and linearizability; CONFORMANCE_DATA=DIR
-	@[ -d '$(or $(CONFORMANCE_DATA),conformance-data)' ] || { echo "conformance: the test data is missing: set CONFORMANCE_DATA to a directory with the files that docs/testing.md lists under Public test data" >&2; exit 2; }
+	@[ -d '$(or $(CONFORMANCE_DATA),conformance-data)' ] || { echo "conformance: the test data is missing: set CONFORMANCE_DATA to a directory with the files that docs/internals/testing.md lists under Public test data" >&2; exit 2; }
 	@$(TESTS) -pl raft-node/core,test-harness/linearizability -am -Dtest='*Conformance*' \
 	  $(if $(CONFORMANCE_DATA),-Dconformance.data='$(call absolute,$(CONFORMANCE_DATA))')
 

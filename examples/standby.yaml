@@ -1,6 +1,6 @@
 # A read-only standby that copies the cluster in examples/raftcluster-safe.yaml.
 # To promote it: kubectl patch raftcluster standby --type=merge -p '{"spec":{"replicaOf":null}}'
-# See docs/replicas.md#a-standby-cluster.
+# See docs/operate/replicas.md#a-standby-cluster.
 apiVersion: storage.sys/v1
 kind: RaftCluster
 metadata:

@@ -1074,7 +1074,7 @@ spec:
                 description: Unique ID of the Raft cluster. The operator records it before it bootstraps the cluster
                 type: string
               conditions:
-                description: Current conditions of the cluster. docs/conditions.md lists them all
+                description: Current conditions of the cluster. docs/reference/conditions.md lists them all
                 items:
                   properties:
                     lastTransitionTime:

@@ -1,5 +1,5 @@
 # Deleting the CRD would delete every RaftCluster. This policy therefore keeps the CRD when
-# `kubectl delete -k manifests` removes the operator. To delete the CRD too, see docs/install.md#removal.
+# `kubectl delete -k manifests` removes the operator. To delete the CRD too, see docs/start/install.md#removal.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -19,7 +19,7 @@ spec:
       reason: Forbidden
       message: >-
         the CRD is kept, because every RaftCluster would be deleted with it.
-        You can remove and reinstall the operator without deleting the CRD. To delete the CRD too, see "Removal" in docs/install.md
+        You can remove and reinstall the operator without deleting the CRD. To delete the CRD too, see "Removal" in docs/start/install.md
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -1,6 +1,6 @@
 ---------------------------- MODULE RaftCluster ----------------------------
 (* Raft with joint consensus, learners, lost disks and an operator.
-   The rule numbers are those of docs/protocol.md.
+   The rule numbers are those of docs/internals/protocol.md.
 
    There are no messages. A member may act on anything that a leader has ever
    had in its log, at any later time, any number of times, or never. That

@@ -1,4 +1,4 @@
-# Alerts for the Prometheus operator. docs/troubleshooting.md has a runbook for each alert, under its name.
+# Alerts for the Prometheus operator. docs/repair/alerts.md has a runbook for each alert, under its name.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -15,8 +15,8 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has had no leader for a minute and cannot accept writes"
-            runbook: docs/troubleshooting.md#raftnoleader
-            runbook_url: docs/troubleshooting.md#raftnoleader
+            runbook: docs/repair/alerts.md#raftnoleader
+            runbook_url: docs/repair/alerts.md#raftnoleader
         - alert: RaftQuorumLost
           # If no member responds, use the last known number of voters.
           expr: >-
@@ -27,8 +27,8 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has {{ $value }} voters, and at least half of them are not responding"
-            runbook: docs/troubleshooting.md#raftquorumlost
-            runbook_url: docs/troubleshooting.md#raftquorumlost
+            runbook: docs/repair/alerts.md#raftquorumlost
+            runbook_url: docs/repair/alerts.md#raftquorumlost
         - alert: RaftVoterMissing
           # Counts the voters that are present, because a pending pod is not a scrape target.
           expr: >-
@@ -38,47 +38,47 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has lacked {{ $value }} of its voters for five minutes"
-            runbook: docs/troubleshooting.md#raftvotermissing
-            runbook_url: docs/troubleshooting.md#raftvotermissing
+            runbook: docs/repair/alerts.md#raftvotermissing
+            runbook_url: docs/repair/alerts.md#raftvotermissing
         - alert: RaftMajorityOnOneNode
           expr: max by (namespace, raftcluster) (raftcluster_majority_on_one_node) == 1
           for: 1h
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} would lose its quorum with one Kubernetes node"
-            runbook: docs/troubleshooting.md#raftmajorityononenode
-            runbook_url: docs/troubleshooting.md#raftmajorityononenode
+            runbook: docs/repair/alerts.md#raftmajorityononenode
+            runbook_url: docs/repair/alerts.md#raftmajorityononenode
         - alert: RaftMajorityInOneZone
           expr: max by (namespace, raftcluster) (raftcluster_majority_in_one_zone) == 1
           for: 1h
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} would lose its quorum with one zone"
-            runbook: docs/troubleshooting.md#raftmajorityinonezone
-            runbook_url: docs/troubleshooting.md#raftmajorityinonezone
+            runbook: docs/repair/alerts.md#raftmajorityinonezone
+            runbook_url: docs/repair/alerts.md#raftmajorityinonezone
         - alert: RaftMemberLags
           expr: max by (namespace, raftcluster, peer) (raft_peer_lag) > 10000
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.peer }} in {{ $labels.namespace }} is {{ $value }} entries behind its leader"
-            runbook: docs/troubleshooting.md#raftmemberlags
-            runbook_url: docs/troubleshooting.md#raftmemberlags
+            runbook: docs/repair/alerts.md#raftmemberlags
+            runbook_url: docs/repair/alerts.md#raftmemberlags
         - alert: RaftFull
           expr: max by (namespace, raftcluster, pod) (raft_full) == 1
           labels: {severity: critical}
           annotations:
             summary: "{{ $labels.pod }} in {{ $labels.namespace }} rejects new data because its disk or memory is full"
-            runbook: docs/troubleshooting.md#raftfull
-            runbook_url: docs/troubleshooting.md#raftfull
+            runbook: docs/repair/alerts.md#raftfull
+            runbook_url: docs/repair/alerts.md#raftfull
         - alert: RaftFillsUp
           expr: predict_linear(raft_room_bytes[1h], 6 * 3600) < 0 and raft_room_bytes > 0
           for: 30m
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.pod }} in {{ $labels.namespace }} will run out of {{ $labels.resource }} within six hours at the last hour's growth rate"
-            runbook: docs/troubleshooting.md#raftfillsup
-            runbook_url: docs/troubleshooting.md#raftfillsup
+            runbook: docs/repair/alerts.md#raftfillsup
+            runbook_url: docs/repair/alerts.md#raftfillsup
         - alert: RaftSlowDisk
           expr: >-
             histogram_quantile(0.99, sum by (namespace, raftcluster, pod, le) (rate(raft_log_write_seconds_bucket[5m]))) > 0.1
@@ -86,45 +86,45 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "The 99th percentile of disk write latency of {{ $labels.pod }} in {{ $labels.namespace }} is {{ $value | humanizeDuration }}"
-            runbook: docs/troubleshooting.md#raftslowdisk
-            runbook_url: docs/troubleshooting.md#raftslowdisk
+            runbook: docs/repair/alerts.md#raftslowdisk
+            runbook_url: docs/repair/alerts.md#raftslowdisk
         - alert: RaftManyElections
           expr: sum by (namespace, raftcluster) (increase(raft_leader_elections_total[15m])) > 5
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} had {{ $value | humanize }} leader elections in 15 minutes"
-            runbook: docs/troubleshooting.md#raftmanyelections
-            runbook_url: docs/troubleshooting.md#raftmanyelections
+            runbook: docs/repair/alerts.md#raftmanyelections
+            runbook_url: docs/repair/alerts.md#raftmanyelections
         - alert: RaftChangeStuck
           expr: max by (namespace, raftcluster) (raft_joint) == 1
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: "The membership change of {{ $labels.namespace }}/{{ $labels.raftcluster }} has been stuck in the joint configuration for ten minutes"
-            runbook: docs/troubleshooting.md#raftchangestuck
-            runbook_url: docs/troubleshooting.md#raftchangestuck
+            runbook: docs/repair/alerts.md#raftchangestuck
+            runbook_url: docs/repair/alerts.md#raftchangestuck
         - alert: RaftCertificateRunsOut
           expr: min by (namespace, raftcluster, pod) (raft_tls_certificate_not_after_seconds) - time() < 14 * 86400
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: "The certificate of {{ $labels.pod }} in {{ $labels.namespace }} expires in {{ $value | humanizeDuration }}"
-            runbook: docs/troubleshooting.md#raftcertificaterunsout
-            runbook_url: docs/troubleshooting.md#raftcertificaterunsout
+            runbook: docs/repair/alerts.md#raftcertificaterunsout
+            runbook_url: docs/repair/alerts.md#raftcertificaterunsout
         - alert: RaftUnsafeMode
           expr: max by (namespace, raftcluster, mode) (raft_unsafe) == 1
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} runs in {{ $labels.mode }} mode, which loses acknowledged writes"
-            runbook: docs/troubleshooting.md#raftunsafemode
-            runbook_url: docs/troubleshooting.md#raftunsafemode
+            runbook: docs/repair/alerts.md#raftunsafemode
+            runbook_url: docs/repair/alerts.md#raftunsafemode
         - alert: RaftImpossibleState
           expr: sum by (namespace, raftcluster, pod) (raft_violations_total) > 0
           labels: {severity: critical}
           annotations:
             summary: "{{ $labels.pod }} in {{ $labels.namespace }} has detected a violation of a safety invariant"
-            runbook: docs/troubleshooting.md#raftimpossiblestate
-            runbook_url: docs/troubleshooting.md#raftimpossiblestate
+            runbook: docs/repair/alerts.md#raftimpossiblestate
+            runbook_url: docs/repair/alerts.md#raftimpossiblestate
         - alert: RaftOperatorMissing
           # Counts passes, because a standby that never takes over is up too.
           expr: >-
@@ -134,48 +134,48 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "No operator is working, so the status of every RaftCluster may be outdated"
-            runbook: docs/troubleshooting.md#raftoperatormissing
-            runbook_url: docs/troubleshooting.md#raftoperatormissing
+            runbook: docs/repair/alerts.md#raftoperatormissing
+            runbook_url: docs/repair/alerts.md#raftoperatormissing
         - alert: RaftOperatorFails
           expr: sum by (namespace, action) (increase(raftcluster_operator_actions_total{outcome="failed"}[5m])) > 0
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: "The operator repeatedly fails at the action {{ $labels.action }}"
-            runbook: docs/troubleshooting.md#raftoperatorfails
-            runbook_url: docs/troubleshooting.md#raftoperatorfails
+            runbook: docs/repair/alerts.md#raftoperatorfails
+            runbook_url: docs/repair/alerts.md#raftoperatorfails
         - alert: RaftBackupOverdue
           expr: time() - max by (namespace, raftcluster) (raftcluster_backup_due_timestamp_seconds) > 3600
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} has had no successful backup since one was due {{ $value | humanizeDuration }} ago"
-            runbook: docs/troubleshooting.md#raftbackupoverdue
-            runbook_url: docs/troubleshooting.md#raftbackupoverdue
+            runbook: docs/repair/alerts.md#raftbackupoverdue
+            runbook_url: docs/repair/alerts.md#raftbackupoverdue
         - alert: RaftBackupNotVerified
           expr: max by (namespace, raftcluster) (raftcluster_backup_verified) == 0
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: "The latest restore drill of {{ $labels.namespace }}/{{ $labels.raftcluster }} failed to restore a backup"
-            runbook: docs/troubleshooting.md#raftbackupnotverified
-            runbook_url: docs/troubleshooting.md#raftbackupnotverified
+            runbook: docs/repair/alerts.md#raftbackupnotverified
+            runbook_url: docs/repair/alerts.md#raftbackupnotverified
         - alert: RaftDrillOverdue
           expr: time() - max by (namespace, raftcluster) (raftcluster_drill_due_timestamp_seconds) > 6 * 3600
           for: 10m
           labels: {severity: warning}
           annotations:
             summary: "The restore drill of {{ $labels.namespace }}/{{ $labels.raftcluster }} is overdue by {{ $value | humanizeDuration }}"
-            runbook: docs/troubleshooting.md#raftdrilloverdue
-            runbook_url: docs/troubleshooting.md#raftdrilloverdue
+            runbook: docs/repair/alerts.md#raftdrilloverdue
+            runbook_url: docs/repair/alerts.md#raftdrilloverdue
         - alert: RaftLogNotArchived
           expr: max by (namespace, raftcluster) (raftcluster_log_archived) == 0
           for: 5m
           labels: {severity: warning}
           annotations:
             summary: "The log archive of {{ $labels.namespace }}/{{ $labels.raftcluster }} lacks recent writes"
-            runbook: docs/troubleshooting.md#raftlognotarchived
-            runbook_url: docs/troubleshooting.md#raftlognotarchived
+            runbook: docs/repair/alerts.md#raftlognotarchived
+            runbook_url: docs/repair/alerts.md#raftlognotarchived
         - alert: RaftStandbyLags
           # "unless" also catches a standby whose delay is unknown (NaN).
           expr: >-
@@ -185,13 +185,13 @@ spec:
           labels: {severity: warning}
           annotations:
             summary: "The standby {{ $labels.namespace }}/{{ $labels.raftcluster }} is more than a minute behind its primary, or its delay is unknown"
-            runbook: docs/troubleshooting.md#raftstandbylags
-            runbook_url: docs/troubleshooting.md#raftstandbylags
+            runbook: docs/repair/alerts.md#raftstandbylags
+            runbook_url: docs/repair/alerts.md#raftstandbylags
         - alert: RaftFenced
           expr: max by (namespace, raftcluster) (raft_standby_role{role="fenced"}) == 1
           for: 5m
           labels: {severity: warning}
           annotations:
             summary: "{{ $labels.namespace }}/{{ $labels.raftcluster }} refuses writes and copies nothing, because a standby has taken over"
-            runbook: docs/troubleshooting.md#raftfenced
-            runbook_url: docs/troubleshooting.md#raftfenced
+            runbook: docs/repair/alerts.md#raftfenced
+            runbook_url: docs/repair/alerts.md#raftfenced

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Writes {@code docs/api.md}, the reference of the resources, from their definitions. */
+/** Writes {@code docs/reference/api.md}, the reference of the resources, from their definitions. */
 final class ApiPage {
 
   private final StringBuilder page = new StringBuilder();
@@ -32,7 +32,7 @@ final class ApiPage {
 
         # The RaftBackup resource
 
-        `apiVersion: storage.sys/v1`, `kind: RaftBackup`. See [backup.md](backup.md) for how to use it.
+        `apiVersion: storage.sys/v1`, `kind: RaftBackup`. See [backup.md](../operate/backup.md) for how to use it.
         """);
     page.resource(backups);
     return page.page.toString();

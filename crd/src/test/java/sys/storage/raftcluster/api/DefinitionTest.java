@@ -38,7 +38,7 @@ class DefinitionTest {
 
   @Test
   void theReferenceIsTheGeneratedOne() throws IOException {
-    assertCheckedIn("docs/api.md", ApiPage.of(definition, backups));
+    assertCheckedIn("docs/reference/api.md", ApiPage.of(definition, backups));
   }
 
   private static void assertCheckedIn(String file, String generated) throws IOException {

@@ -274,7 +274,7 @@ final class Conditions {
             .collect(joining("; "));
     return ends.isEmpty()
         ? ""
-        : "; if they are permanently lost, see docs/lost-majority.md (last log entries: %s)"
+        : "; if they are permanently lost, see docs/repair/lost-majority.md (last log entries: %s)"
             .formatted(ends);
   }
 

@@ -33,7 +33,7 @@ public final class FaultTolerance {
           TYPE,
           "NodesUnreadable",
           ("the operator cannot read Nodes and PersistentVolumes (%s), so it neither checks the"
-                  + " placement nor heals: see Permissions in docs/install.md")
+                  + " placement nor heals: see Permissions in docs/start/install.md")
               .formatted(unreadable.get()));
     }
     return it.situation()

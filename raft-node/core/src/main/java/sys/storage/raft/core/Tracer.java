@@ -9,7 +9,7 @@ import sys.storage.raft.core.configuration.MemberId;
 
 /**
  * Describes each step of the protocol as a line of text, for a check against the TLA+
- * specification. The steps carry the names of the specification's actions. docs/specification.md
+ * specification. The steps carry the names of the specification's actions. docs/internals/specification.md
  * has the format.
  */
 final class Tracer {

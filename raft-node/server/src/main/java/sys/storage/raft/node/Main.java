@@ -244,7 +244,7 @@ public final class Main implements Callable<Integer> {
   private static void logDamage(Exception damage) {
     log.error(
         "{}. This member may have acknowledged that data, so it must be replaced. {}."
-            + " If the other voters are no majority, keep the directory, and see docs/lost-majority.md",
+            + " If the other voters are no majority, keep the directory, and see docs/repair/lost-majority.md",
         damage.getMessage(),
         Remedy.REPLACE_MEMBER.text());
   }

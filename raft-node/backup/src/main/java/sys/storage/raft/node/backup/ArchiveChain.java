@@ -10,7 +10,7 @@ import sys.storage.raft.node.export.LogMark;
 /**
  * Follows the archived log from a backup, file by file. The folder may hold other histories, with
  * other entries at the same indexes. The chain takes only files that continue the entry that it has
- * reached (rule 31 in docs/protocol.md). Not thread-safe.
+ * reached (rule 31 in docs/internals/protocol.md). Not thread-safe.
  */
 final class ArchiveChain {
 

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Decides which backups and which part of the archived log are kept (rule 32 in docs/protocol.md).
+ * Decides which backups and which part of the archived log are kept (rule 32 in docs/internals/protocol.md).
  * Only scheduled backups and the archiver's own backups expire. The newest confirmed backup and all
  * later ones never expire. An unconfirmed backup does not count, because it may lack writes that an
  * older backup has.

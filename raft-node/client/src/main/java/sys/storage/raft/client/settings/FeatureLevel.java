@@ -4,10 +4,10 @@ import java.util.Arrays;
 
 /**
  * The feature level from which each behaviour is in effect. A cluster raises its level once all
- * members support the new level; see docs/upgrade.md.
+ * members support the new level; see docs/operate/upgrade.md.
  *
  * <p>Logs and snapshots store these numbers, so a released number never changes. To add a level,
- * add a constant with the next number, and a row to the table in docs/upgrade.md.
+ * add a constant with the next number, and a row to the table in docs/operate/upgrade.md.
  */
 public enum FeatureLevel {
   /** A client's session is protected from eviction for two minutes. */

@@ -14,7 +14,7 @@ import sys.storage.raft.node.state.settings.ClusterSecret;
 /**
  * A snapshot as it leaves the cluster: for a backup, for {@code etcdctl snapshot save} or for a
  * standby. Its bytes are those of the member's file, but with zeros in place of the {@link
- * ClusterSecret} (rule 33 in docs/protocol.md). Thread-safe.
+ * ClusterSecret} (rule 33 in docs/internals/protocol.md). Thread-safe.
  */
 public final class ExportedSnapshot implements Closeable {
 

@@ -62,7 +62,7 @@ public final class LogPageReader {
         log.clusterId(), newest.index() == last, confirmed, log.created(newest), entries);
   }
 
-  /** Implements rule 31 in docs/protocol.md. */
+  /** Implements rule 31 in docs/internals/protocol.md. */
   private static Optional<LogAnswer> refusal(
       Log log, LogMark expected, long last, boolean confirmed) {
     if (expected.index() > last) {

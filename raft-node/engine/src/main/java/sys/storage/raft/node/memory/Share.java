@@ -5,7 +5,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * The parts into which a {@link MemoryAccount} divides a member's memory. The heap that no share
- * covers is for Raft, the execution of commands and the program itself. docs/storage.md adds all
+ * covers is for Raft, the execution of commands and the program itself. docs/operate/production.md adds all
  * parts up.
  *
  * <p>A request that holds memory of one share may wait only for a share that is listed later. This

@@ -74,7 +74,7 @@ public final class CommittedLogReader {
     long revision = state.revision();
     StateHash hash = state.hash();
     // Stop at the applied index, so that only committed entries are sent (rule 26 in
-    // docs/protocol.md).
+    // docs/internals/protocol.md).
     long last = hash.appliedIndex();
     Optional<List<Entry>> entries =
         after >= last ? Optional.of(List.of()) : entries(state, log, epoch, after, last);

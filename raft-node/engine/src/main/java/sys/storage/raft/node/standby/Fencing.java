@@ -9,7 +9,7 @@ import sys.storage.raft.node.state.lineage.StandbyCommand;
 
 /**
  * Makes a former primary stop accepting writes after a standby was promoted without its consent
- * (rule 28 in docs/protocol.md).
+ * (rule 28 in docs/internals/protocol.md).
  */
 public final class Fencing {
 
@@ -38,7 +38,7 @@ public final class Fencing {
 
   /**
    * Explains why a primary must not become a standby of the cluster at some endpoints. Both would
-   * refuse writes if that cluster is its predecessor (rule 35 in docs/protocol.md).
+   * refuse writes if that cluster is its predecessor (rule 35 in docs/internals/protocol.md).
    *
    * @return empty if the cluster may follow
    */

@@ -32,7 +32,7 @@ import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 
 /**
- * {@code docs/http-api.md} is true: its examples are run, its fields and its problems are looked
+ * {@code docs/use/http-api.md} is true: its examples are run, its fields and its problems are looked
  * up.
  */
 class ApiDocumentTest {
@@ -96,7 +96,7 @@ class ApiDocumentTest {
   }
 
   private static String document() throws IOException {
-    return Files.readString(Path.of(System.getProperty("project.root"), "docs", "http-api.md"));
+    return Files.readString(Path.of(System.getProperty("project.root"), "docs/use/http-api.md"));
   }
 
   @Test

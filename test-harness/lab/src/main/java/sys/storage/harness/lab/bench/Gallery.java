@@ -29,7 +29,7 @@ final class Gallery {
       </style>
       <h1>RaftCluster bench</h1>
       <p>Bars show medians, thin lines the range of the runs. The figures are in the files
-      <code>*.json</code> beside this page; <code>docs/performance.md</code> says what they mean.</p>
+      <code>*.json</code> beside this page; <code>docs/internals/performance.md</code> says what they mean.</p>
       """;
 
   private Gallery() {}

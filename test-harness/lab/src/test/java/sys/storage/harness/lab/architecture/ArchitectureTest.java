@@ -69,7 +69,7 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(CORE, "java..", "org.jspecify.annotations..")
-          .because("the protocol is a pure state machine (docs/architecture.md)");
+          .because("the protocol is a pure state machine (docs/internals/architecture.md)");
 
   @ArchTest
   static final ArchRule theCheckerDependsOnNothingButTheJdk =
@@ -79,7 +79,7 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(CHECKER, "java..", "org.jspecify.annotations..")
-          .because("it can be used alone (docs/linearizability.md)");
+          .because("it can be used alone (docs/internals/linearizability.md)");
 
   @ArchTest
   static final ArchRule theMakerOfMutantsDependsOnNothingButTheJdk =
@@ -250,7 +250,7 @@ class ArchitectureTest {
           .resideOutsideOfPackage("sys.storage.raft.node.memory..")
           .should()
           .callMethod(Runtime.class, "maxMemory")
-          .because("budgets that nothing adds up can exceed the heap (docs/storage.md)");
+          .because("budgets that nothing adds up can exceed the heap (docs/operate/production.md)");
 
   @ArchTest
   static final ArchRule fragmentsAreSentThroughSessionWire =

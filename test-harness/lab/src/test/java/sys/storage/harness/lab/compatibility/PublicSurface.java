@@ -128,7 +128,7 @@ final class PublicSurface {
 
   /** The metrics with their labels and second names. MetricsPageTest keeps the page true. */
   static Stream<String> metrics(Path root) throws IOException {
-    return Files.readAllLines(root.resolve("docs/metrics.md")).stream()
+    return Files.readAllLines(root.resolve("docs/reference/metrics.md")).stream()
         .filter(line -> line.startsWith("| `"))
         .map(row -> found(Pattern.compile("`(\\w+)`"), row).toList())
         .flatMap(

@@ -33,7 +33,7 @@ final class CommandsTest {
   }
 
   private static Set<String> targets() throws IOException {
-    try (Stream<Path> documents = Files.list(ROOT.resolve("docs"))) {
+    try (Stream<Path> documents = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(
               documents.filter(path -> path.toString().endsWith(".md")),
               Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")))

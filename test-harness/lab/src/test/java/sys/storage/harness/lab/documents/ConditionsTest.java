@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/conditions.md} names every reason that a condition or an event may have. */
+/** {@code docs/reference/conditions.md} names every reason that a condition or an event may have. */
 final class ConditionsTest {
 
   private static final Path ROOT = Path.of(System.getProperty("project.root"));
@@ -48,7 +48,7 @@ final class ConditionsTest {
 
   @Test
   void everyReasonIsDocumented() throws IOException {
-    String document = Files.readString(ROOT.resolve("docs/conditions.md"));
+    String document = Files.readString(ROOT.resolve("docs/reference/conditions.md"));
     Set<String> reasons = reasons();
     assertThat(reasons)
         .contains("ScaleInRefused", "MembersUnhealthy", "NodeFails", "StaleOperator")

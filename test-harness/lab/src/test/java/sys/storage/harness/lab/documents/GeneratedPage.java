@@ -13,7 +13,7 @@ final class GeneratedPage {
 
   /** Compares the page with the text. With {@code -Dgenerated.write=true}, writes it first. */
   static void assertCurrent(String name, String generated) throws IOException {
-    Path page = Path.of(System.getProperty("project.root"), "docs", name);
+    Path page = Path.of(System.getProperty("project.root"), "docs/reference", name);
     if (Boolean.getBoolean("generated.write")) {
       Files.writeString(page, generated);
     }

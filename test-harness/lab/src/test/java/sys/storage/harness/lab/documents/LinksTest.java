@@ -42,7 +42,7 @@ final class LinksTest {
 
   /** Pages of the archive are left out: their links hold where the archive is unpacked. */
   static List<Path> documents() throws IOException {
-    try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
+    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
       return Stream.concat(
               docs.filter(path -> path.toString().endsWith(".md")),
               Stream.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md")))

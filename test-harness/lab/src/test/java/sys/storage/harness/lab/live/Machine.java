@@ -63,7 +63,7 @@ final class Machine {
     run("kube-partition", path(pod), "--", "@api");
   }
 
-  /** Changes the Kubernetes nodes with {@code kube-node}; see docs/testing.md. */
+  /** Changes the Kubernetes nodes with {@code kube-node}; see docs/internals/testing.md. */
   void node(String action, List<String> arguments) {
     run("kube-node", Stream.concat(Stream.of(action), arguments.stream()).toArray(String[]::new));
   }

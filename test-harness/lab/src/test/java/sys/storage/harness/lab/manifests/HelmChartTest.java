@@ -163,9 +163,9 @@ class HelmChartTest {
             alert -> {
               assertThat(yaml)
                   .contains(
-                      "runbook_url: https://example.com/docs/troubleshooting.md#"
+                      "runbook_url: https://example.com/docs/repair/alerts.md#"
                           + alert.toLowerCase(Locale.ROOT));
-              assertThat(read(ROOT.resolve("docs/troubleshooting.md"))).contains("# " + alert);
+              assertThat(read(ROOT.resolve("docs/repair/alerts.md"))).contains("# " + alert);
             });
   }
 

@@ -46,7 +46,7 @@ import sys.storage.raft.node.Main;
 import sys.storage.raft.node.voters.Steps;
 import sys.storage.raft.node.voters.VoterChange;
 
-/** The commands of docs/standalone.md, with real processes. */
+/** The commands of docs/operate/standalone.md, with real processes. */
 class VotersCommandTest {
 
   private static final String PROGRAM =

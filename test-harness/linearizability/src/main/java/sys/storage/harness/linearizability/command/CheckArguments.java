@@ -19,7 +19,7 @@ final class CheckArguments {
         FILE             a history in UTF-8 or UTF-16; - reads the standard input
         --model          the data type that the operations act on. jsonl supports every model (default: kv); porcupine
                          supports kv; jepsen and jepsen-edn support registers with compare-and-set
-        --format         jepsen: jepsen.log or history.txt; jepsen-edn: history.edn; porcupine: EDN maps; jsonl: docs/history-format.md
+        --format         jepsen: jepsen.log or history.txt; jepsen-edn: history.edn; porcupine: EDN maps; jsonl: test-harness/linearizability/README.md
         --failed-cas     what :fail means for a :cas. unequal: the values differed, so a history in which they must have been equal
                          is a violation. no-effect: the operation had no effect, for any reason; this always applies if an error
                          is given. Default: unequal for logs with "jepsen.util - ", such as the public etcd logs; no-effect for

@@ -14,7 +14,7 @@ import sys.storage.harness.linearizability.picture.Annotation;
 import sys.storage.harness.linearizability.picture.JsonText;
 
 /**
- * Reads and writes key-value histories in the project's own format; see docs/history-format.md. Use
+ * Reads and writes key-value histories in the project's own format; see test-harness/linearizability/README.md. Use
  * {@link DataType} to read histories of other data types.
  */
 public final class JsonLines {

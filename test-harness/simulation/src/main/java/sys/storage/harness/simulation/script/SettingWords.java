@@ -79,7 +79,7 @@ final class SettingWords {
         return;
       }
     }
-    throw line.expected("an option (docs/scenarios.md lists them)");
+    throw line.expected("an option (test-harness/simulation/README.md lists them)");
   }
 
   private static double value(Option option, Line line) {

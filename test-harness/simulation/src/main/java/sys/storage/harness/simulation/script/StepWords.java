@@ -27,7 +27,7 @@ final class StepWords {
         .orElseThrow(
             () ->
                 line.before(
-                    "a step (docs/scenarios.md lists them), or a client and 'writes', 'reads' or"
+                    "a step (test-harness/simulation/README.md lists them), or a client and 'writes', 'reads' or"
                         + " 'retries'"));
   }
 

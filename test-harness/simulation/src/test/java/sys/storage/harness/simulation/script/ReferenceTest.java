@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The reference of the language, docs/scenarios.md, is true and complete. */
+/** The reference of the language, test-harness/simulation/README.md, is true and complete. */
 final class ReferenceTest {
 
-  private static final Path REFERENCE = Path.of("../../docs/scenarios.md");
+  private static final Path REFERENCE = Path.of("../../test-harness/simulation/README.md");
   private static final Pattern BLOCK =
       Pattern.compile("```(scenario|steps)\n(.*?)```", Pattern.DOTALL);
   private static final String MEMBERS = "voters n1 n2 n3\n";

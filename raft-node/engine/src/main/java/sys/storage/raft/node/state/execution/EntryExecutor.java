@@ -114,7 +114,7 @@ public final class EntryExecutor implements AutoCloseable {
     }
     if (lineage.standing().acceptsWrites()) {
       // The uncommitted entries do not count as shared with the previous epoch, because a standby
-      // may have different writes at their revisions (rule 29 in docs/protocol.md).
+      // may have different writes at their revisions (rule 29 in docs/internals/protocol.md).
       long revision = Math.max(0, data.keyspace().revision() - rules.uncommitted());
       data.apply(rules);
       if (newCluster && !lineage.epochs().isEmpty()) {
@@ -187,7 +187,7 @@ public final class EntryExecutor implements AutoCloseable {
     }
     // If the primary has handed over to another standby, that standby uses the next epoch number.
     // This cluster then skips that number, because it needs a higher one to fence the other standby
-    // (rule 28 in docs/protocol.md).
+    // (rule 28 in docs/internals/protocol.md).
     long number =
         lineage.epochs().number() + (!lossless && lineage.successor().isPresent() ? 2 : 1);
     long version = lineage.standing().version() + 1;

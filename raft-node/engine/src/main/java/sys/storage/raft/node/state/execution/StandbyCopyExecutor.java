@@ -143,7 +143,7 @@ final class StandbyCopyExecutor {
 
   /**
    * Saves the writes that this cluster has and the primary's snapshot lacks, because acknowledged
-   * writes must never be discarded without a record (rule 29 in docs/protocol.md).
+   * writes must never be discarded without a record (rule 29 in docs/internals/protocol.md).
    */
   private Lineage keepDiverged(Lineage lineage, EpochHistory source) throws IOException {
     long revision = data.keyspace().revision();

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * How much history one member retains beyond the {@link HistoryLimits}. Only reads and watches see
- * the retained history, so members may retain different amounts (rule 21 in docs/protocol.md).
+ * the retained history, so members may retain different amounts (rule 21 in docs/internals/protocol.md).
  *
  * @param time how long a revision stays readable after the next one was written
  * @param historyBytes the size of the whole history at which the retention ends earlier

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 
 /**
- * The secret part of the key that signs tokens (rule 33 in docs/protocol.md). All members of one
+ * The secret part of the key that signs tokens (rule 33 in docs/internals/protocol.md). All members of one
  * cluster have it. Backups, archived logs and standbys do not, and it is not part of the state's
  * hash. The ability to read a backup therefore gives no access to the running cluster.
  *

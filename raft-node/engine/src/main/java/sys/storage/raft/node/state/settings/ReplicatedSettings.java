@@ -78,7 +78,7 @@ public record ReplicatedSettings(
     return new ReplicatedSettings(level, history, usedRevisions, uncommitted, restored, next);
   }
 
-  /** Returns an entry as it may leave the cluster (rule 33 in docs/protocol.md). */
+  /** Returns an entry as it may leave the cluster (rule 33 in docs/internals/protocol.md). */
   public static Entry withoutSecret(Entry entry) {
     if (entry.kind() != Entry.Kind.FEATURE_LEVEL || !decode(entry.payload()).secret.exists()) {
       return entry;

@@ -4,7 +4,7 @@ import sys.storage.raft.client.settings.FeatureLevel;
 
 /**
  * Decides how many revisions a cluster skips when it is created from another cluster's data (rule
- * 22 in docs/protocol.md).
+ * 22 in docs/internals/protocol.md).
  *
  * <p>The other cluster's last revision is unknown: its last writes may be on lost disks, or newer
  * than the backup. The new cluster therefore derives its first revision from a clock that runs
