@@ -3,9 +3,9 @@
 SHELL := /bin/sh
 .SUFFIXES:
 
-MAVEN := bin/build-step
+MAVEN := scripts/build-step
 CLUSTER ?= embedded
-TESTS = bin/run-tests $@
+TESTS = scripts/run-tests $@
 LAB := bin/lab
 LAB_MODULE := -pl test-harness/lab -am
 lab_options = $(if $(filter-out embedded,$(CLUSTER)),--cluster='$(CLUSTER)',)
@@ -28,8 +28,8 @@ cluster_goals := $(filter test test-slow soak $(if $(lab_options),,demo bug1 bug
 linux_goals := $(filter dist test-dist release docker-build docker-push setup-kind,$(MAKECMDGOALS))
 .PHONY: system-fits
 system-fits:
-	@$(if $(linux_goals),bin/check-system linux 'make $(linux_goals)')
-	@$(if $(cluster_goals),bin/check-system cluster 'make $(cluster_goals)')
+	@$(if $(linux_goals),scripts/check-system linux 'make $(linux_goals)')
+	@$(if $(cluster_goals),scripts/check-system cluster 'make $(cluster_goals)')
 
 ##@ Try it
 .PHONY: store live demo bug1 bug2 bug3 up down status
@@ -61,7 +61,7 @@ status: ## show a live table of the members
 
 .PHONY: monitoring test-monitoring
 monitoring: build ## run Prometheus with all alerts, after make up
-	@bin/monitoring
+	@scripts/monitoring
 
 .PHONY: bench
 bench: build ## benchmark a cluster; QUICK=1 takes 5 minutes
@@ -72,23 +72,23 @@ BASE_IMAGE ?=
 IMAGE_TAG ?= $(or $(tag),latest)
 .PHONY: docker-build docker-push
 docker-build: build ## build the images in target/images, without Docker
-	@BASE_IMAGE='$(BASE_IMAGE)' IMAGE_TAG='$(IMAGE_TAG)' bin/images
+	@BASE_IMAGE='$(BASE_IMAGE)' IMAGE_TAG='$(IMAGE_TAG)' scripts/images
 
 REGISTRY ?=
 docker-push: build ## push the images to a registry: REGISTRY=HOST/PATH
 	@[ -n "$(REGISTRY)" ] || { echo "docker-push: set REGISTRY to the registry to push to, for example registry.example.com/team" >&2; exit 2; }
-	@BASE_IMAGE='$(BASE_IMAGE)' REGISTRY='$(REGISTRY)' IMAGE_TAG='$(IMAGE_TAG)' bin/images
+	@BASE_IMAGE='$(BASE_IMAGE)' REGISTRY='$(REGISTRY)' IMAGE_TAG='$(IMAGE_TAG)' scripts/images
 
 .PHONY: setup-kind teardown-kind install-crd deploy-operator deploy deploy-unsafe-early deploy-unsafe-nojoint delete undeploy-operator
 # If a deploy target is requested along with a build, report a missing cluster before the build.
 ifneq ($(filter deploy-operator deploy,$(MAKECMDGOALS)),)
 build: cluster-there
 endif
-# Unless a tag is given, bin/deploy takes the one that the images were built with.
-DEPLOY = IMAGE_TAG='$(if $(filter file,$(origin IMAGE_TAG)),$(tag),$(IMAGE_TAG))' bin/deploy
+# Unless a tag is given, scripts/deploy takes the one that the images were built with.
+DEPLOY = IMAGE_TAG='$(if $(filter file,$(origin IMAGE_TAG)),$(tag),$(IMAGE_TAG))' scripts/deploy
 .PHONY: cluster-there
 cluster-there:
-	@bin/deploy check
+	@scripts/deploy check
 
 KIND_CLUSTER ?= raftcluster
 setup-kind: docker-build ## create a kind cluster and load the images into it
@@ -122,12 +122,12 @@ deploy-unsafe-nojoint: ## create an unsafe cluster: no joint consensus
 	@$(DEPLOY) examples/raftcluster-unsafe-nojoint.yaml
 
 delete: ## delete the clusters that make deploy has created
-	@bin/deploy delete
+	@scripts/deploy delete
 
 ##@ Develop
 .PHONY: build test lint conformance bench-checker test-api clean
 build: system-fits ## compile and package all modules, without tests
-	@bin/build
+	@scripts/build
 	@bin/start-cache make
 
 test: build ## run the tests (about 10 minutes) and print the totals
@@ -146,11 +146,11 @@ outdated: ## list the libraries that have a newer release
 
 .PHONY: dist test-dist
 dist: build ## build an archive for Linux that needs no Java
-	@bin/dist
+	@scripts/dist
 
 .PHONY: release
 release: dist ## write all files of a release to target/release
-	@BASE_IMAGE='$(BASE_IMAGE)' bin/release
+	@BASE_IMAGE='$(BASE_IMAGE)' scripts/release
 
 clean: ## remove the build output
 	@$(MAVEN) clean clean
@@ -231,16 +231,16 @@ test-overload: build ## send members more than their memory holds, with every ro
 
 .PHONY: kubernetes-on-raft
 kubernetes-on-raft: build ## run a Kubernetes control plane that stores its objects in a RaftCluster, while that cluster is scaled and loses its leader: OBJECTS=n, STORIES=MainJobTest,AccessTest to run end-to-end tests on it, KUBE_UP=COMMAND KUBE_DOWN=COMMAND
-	@bin/kubernetes-on-raft
+	@scripts/kubernetes-on-raft
 
 .PHONY: test-clients
 test-clients: build ## run the test suites of etcd clients against etcd and against RaftCluster: ETCD_BIN=FILE with etcdctl in the same directory, CLIENTS='patroni jetcd' to select clients
-	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' bin/test-clients $(CLIENTS)
+	@ETCD_BIN='$(call absolute,$(ETCD_BIN))' scripts/test-clients $(CLIENTS)
 
 .PHONY: test-robustness
 test-robustness: RUNS = 2
 test-robustness: build ## validate members under faults and scaling with the traffic and the model of etcd's robustness tests; needs Go: RUNS=n, SEED=x to repeat the faults
-	@bin/test-robustness --runs '$(RUNS)' $(if $(SEED),--seed '$(SEED)')
+	@scripts/test-robustness --runs '$(RUNS)' $(if $(SEED),--seed '$(SEED)')
 
 .PHONY: lint-clients
 lint-clients: ## check style and types of the Python, Go and JavaScript files of make test-clients and make test-robustness
@@ -271,7 +271,7 @@ test-upgrade: build ## upgrade a cluster from an earlier release to this one und
 	 $(TESTS) $(LAB_MODULE) -Dtest=UpgradeTest -Dearlier.release="$$earlier"
 
 test-monitoring: build ## check that each alert fires when it should and that Prometheus has data for each panel; needs prometheus and promtool
-	@bin/monitoring check
+	@scripts/monitoring check
 	@$(TESTS) $(LAB_MODULE) -Dtest=MonitoringTest -Dexcluded.groups=real
 
 SEEDS ?= 200
@@ -310,7 +310,7 @@ soak: build ## run mixed load with random faults and scaling, then check lineari
 	@$(LAB) soak --duration '$(DURATION)' $(if $(SEED),--seed '$(SEED)',) $(SOAK_OPTIONS)
 
 test-dist: dist ## test the archive in an empty directory, and an external Maven project that uses the client and the checker
-	@bin/test-dist
+	@scripts/test-dist
 
 .PHONY: bench-ratis
 bench-ratis: build ## compare write and read performance with etcd and Apache Ratis, a library for the JVM (50 MB to download)

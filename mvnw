@@ -7,7 +7,7 @@ version=3.9.11
 sha512=bcfe4fe305c962ace56ac7b5fc7a08b87d5abd8b7e89027ab251069faebee516b0ded8961445d6d91ec1985dfe30f8153268843c89aa392733d1a3ec956c9978
 root=$(cd "$(dirname "$0")" && pwd)
 "$root/bin/install-jdk"
-. "$root/bin/java-settings"
+. "$root/scripts/java-settings"
 # Maven's own libraries still use what the JDK now warns of.
 MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}"
 export MAVEN_OPTS

@@ -235,7 +235,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.7.0</version></plugin>
         <plugin>
-          <!-- bin/images runs Jib and chooses the base image. A module that builds an image sets jib.skip to false.
+          <!-- scripts/images runs Jib and chooses the base image. A module that builds an image sets jib.skip to false.
                The Dockerfile repeats the user, the environment and the entry points. -->
           <groupId>com.google.cloud.tools</groupId><artifactId>jib-maven-plugin</artifactId><version>3.5.2</version>
           <configuration>

@@ -51,7 +51,9 @@ final class FirstBuildTest {
   @BeforeEach
   void copyScriptsAndStartMirror() throws Exception {
     Files.createDirectories(clone.resolve("bin"));
-    try (Stream<Path> scripts = Files.list(PROJECT.resolve("bin"))) {
+    Files.createDirectories(clone.resolve("scripts"));
+    try (Stream<Path> scripts =
+        Stream.concat(Files.list(PROJECT.resolve("bin")), Files.list(PROJECT.resolve("scripts")))) {
       for (Path file : Stream.concat(scripts, Stream.of(PROJECT.resolve("Makefile"))).toList()) {
         Files.copy(
             file, clone.resolve(PROJECT.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
@@ -113,11 +115,11 @@ final class FirstBuildTest {
 
   @Test
   void aBuildDownloadsTheJdkOnce() throws Exception {
-    Output first = run("bin/build-step", "build");
+    Output first = run("scripts/build-step", "build");
     assertThat(first.exitCode()).as(first.text()).isZero();
     assertThat(first.text()).contains("needs a JDK 25", "downloading Eclipse Temurin");
     assertThat(run("bin/find-jdk")).isEqualTo(new Output(0, cache.resolve("jdk-25").toString()));
-    assertThat(run("bin/build-step", "build")).isEqualTo(new Output(0, ""));
+    assertThat(run("scripts/build-step", "build")).isEqualTo(new Output(0, ""));
     assertThat(requests).singleElement().asString().matches("/jdks/OpenJDK25U-jdk_.*\\.tar\\.gz");
   }
 
@@ -178,7 +180,7 @@ final class FirstBuildTest {
       })
   void aFailedStepShowsItsReason(String maven) throws Exception {
     script("mvnw", maven);
-    Output output = run("bin/build-step", "build");
+    Output output = run("scripts/build-step", "build");
     assertThat(output.exitCode()).isNotZero();
     assertThat(output.text()).containsOnlyOnce("the reason").contains("target/build.log");
   }

@@ -32,7 +32,7 @@ class MovedFolderTest {
   @BeforeEach
   void copyWhatWasBuilt() throws IOException {
     copy("mvnw");
-    for (String directory : List.of("bin", "raft-node", "crd", "operator", "test-harness")) {
+    for (String directory : List.of("bin", "scripts", "raft-node", "crd", "operator", "test-harness")) {
       try (Stream<Path> files = Files.walk(PROJECT.resolve(directory), 4)) {
         for (Path file : files.filter(MovedFolderTest::isNeeded).toList()) {
           copy(PROJECT.relativize(file).toString());
@@ -72,7 +72,7 @@ class MovedFolderTest {
   @Test
   void theProgramsRunWithTheJarsOfTheirOwnFolder() throws Exception {
     assertThat(run("bin/raft-node", "--version")).isEqualTo(new Said(0, "raft-node 0.3.0"));
-    assertThat(run("bin/class-path", "lab").text().split(":", -1))
+    assertThat(run("scripts/class-path", "lab").text().split(":", -1))
         .filteredOn(entry -> entry.contains("/target/"))
         .hasSizeGreaterThan(5)
         .allMatch(entry -> entry.startsWith(folder.toString()));
@@ -119,11 +119,11 @@ class MovedFolderTest {
   void aLockOfAKilledBuildIsTakenAlsoIfAnotherProcessHasItsNumberNow() throws Exception {
     ProcessIdentity self = ProcessIdentity.of(ProcessHandle.current());
     write("target/build.lock/owner", self.pid() + " 1\n");
-    assertThat(run("bin/build-step", "build", "--version").exitCode()).isZero();
+    assertThat(run("scripts/build-step", "build", "--version").exitCode()).isZero();
 
     if (self.start() instanceof Start.SinceBoot(long ticks, _)) {
       write("target/build.lock/owner", self.pid() + " " + ticks + "\n");
-      Said said = run("bin/build-step", "build", "--version");
+      Said said = run("scripts/build-step", "build", "--version");
       assertThat(said.exitCode()).isEqualTo(1);
       assertThat(said.text()).contains("another build (process " + self.pid() + ")");
     }

@@ -22,7 +22,7 @@ class ImageScriptsTest {
 
   private static final String LAYERS =
       """
-      cp -R "$PROJECT/bin" .
+      cp -R "$PROJECT/bin" "$PROJECT/scripts" .
       mkdir -p base/usr/lib top/opt/java/bin top/opt/java/lib top/app
       for library in $(ldd "$(command -v sed)" | grep -o '/[^ ]*'); do
         mkdir -p "base${library%/*}"
@@ -95,7 +95,7 @@ class ImageScriptsTest {
         mkdir base/etc top/etc base/app
         touch base/etc/kept base/etc/gone top/etc/.wh.gone base/app/old top/app/.wh..wh..opq
         """;
-    assertThat(shell(layers + PACK + "bin/unpack-image image.tar out")).isEqualTo("0 ");
+    assertThat(shell(layers + PACK + "scripts/unpack-image image.tar out")).isEqualTo("0 ");
     assertThat(shell("cd out/root; find app etc -type f"))
         .isEqualTo("0 app/jib-classpath-file\netc/kept\n");
   }
@@ -112,7 +112,7 @@ class ImageScriptsTest {
         echo 'libz.so.1 pkg:conda/libzlib@1.3.1' >top/opt/java/legal/copied-libraries
         printf '{\\n  "components" : [\\n{"purl":"maven"}],\\n  "dependencies" : [\\n{}]}' >bom.json
         """;
-    assertThat(shell(layers + PACK + "bin/image-sbom bom.json image.tar >all.json"))
+    assertThat(shell(layers + PACK + "scripts/image-sbom bom.json image.tar >all.json"))
         .isEqualTo("0 ");
     JsonNode sbom = new ObjectMapper().readTree(folder.resolve("all.json").toFile());
     assertThat(sbom.get("components").findValuesAsText("purl"))
