@@ -1,6 +1,7 @@
 /**
- * The entry point of a member's process. This package reads the settings from the environment and
- * the command line, and wires the subpackages together. The store's logic is in the subpackages.
+ * The entry point of {@code raft-node}. Images and scripts start {@code Main} by its full name, so
+ * it stays in this package. It reads the {@code settings}, and then starts the member's {@code
+ * process} or runs a {@code command}.
  */
 @NullMarked
 package sys.storage.raft.node;

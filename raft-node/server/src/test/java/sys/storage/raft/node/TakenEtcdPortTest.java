@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminRequest;
+import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.testing.EtcdClient;
 import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.RealNode;

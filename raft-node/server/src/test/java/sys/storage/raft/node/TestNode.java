@@ -24,6 +24,8 @@ import sys.storage.raft.node.disk.LocalDisk;
 import sys.storage.raft.node.fault.MemberFaultInjector;
 import sys.storage.raft.node.member.FatalErrorHandler;
 import sys.storage.raft.node.member.MemberOptions;
+import sys.storage.raft.node.process.NodeProcess;
+import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.storage.StorageOptions;
 import sys.storage.raft.node.telemetry.LogSetup;

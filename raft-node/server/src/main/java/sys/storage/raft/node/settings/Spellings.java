@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.settings;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
 import sys.storage.raft.core.SafetyMode;
 
 /** Converts the usual spellings of a setting to its value. */
-final class Spellings {
+public final class Spellings {
 
   private Spellings() {}
 
@@ -55,7 +55,7 @@ final class Spellings {
   }
 
   /** Durations such as {@code 500ms}, {@code 30s} and {@code 1h30m}. */
-  static final class OfDuration implements ITypeConverter<Duration> {
+  public static final class OfDuration implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
       try {

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.settings;
 
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Tells a command's variables from misspelt ones, and from those that Kubernetes adds to a pod. */
-final class EnvironmentVariables {
+public final class EnvironmentVariables {
 
   private static final Pattern DECLARATION =
       Pattern.compile("\\$\\{env:(?<name>\\w+)(:-(?<default>.*))?}");
@@ -43,7 +43,7 @@ final class EnvironmentVariables {
 
   private final SortedMap<String, String> values;
 
-  EnvironmentVariables(Map<String, String> values) {
+  public EnvironmentVariables(Map<String, String> values) {
     this.values = new TreeMap<>(values);
   }
 
@@ -51,7 +51,7 @@ final class EnvironmentVariables {
    * Keeps an option's default if its variable comes from a Service: {@code raft-client} sets {@code
    * RAFT_CLIENT_PORT=tcp://…}.
    */
-  void ignoreServices(CommandLine program) {
+  public void ignoreServices(CommandLine program) {
     var defaults = new IdentityHashMap<ArgSpec, String>();
     optionsOf(program.getCommandSpec())
         .forEach(
@@ -63,7 +63,7 @@ final class EnvironmentVariables {
   }
 
   /** Whether the variable of an option has a value. */
-  boolean sets(OptionSpec option) {
+  public boolean sets(OptionSpec option) {
     return declaration(option)
         .map(it -> it.group("name"))
         .filter(name -> values.containsKey(name) && !isOfService(name))
@@ -71,7 +71,7 @@ final class EnvironmentVariables {
   }
 
   /** Returns a warning for each ignored variable. Values are left out, as they may be secrets. */
-  List<String> warnings(CommandSpec command) {
+  public List<String> warnings(CommandSpec command) {
     List<String> known = Stream.concat(OF_LAUNCHER.stream(), variablesOf(command)).toList();
     return values.keySet().stream()
         .filter(MEANT_FOR_MEMBER.asMatchPredicate())

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -60,6 +60,7 @@ import sys.storage.raft.node.member.ThreadLanes;
 import sys.storage.raft.node.memory.MemoryAccount;
 import sys.storage.raft.node.page.MemberFeed;
 import sys.storage.raft.node.query.QueryExecutor;
+import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.standby.MemberClusterAccess;
 import sys.storage.raft.node.standby.StandbyFiles;
 import sys.storage.raft.node.standbylink.StandbyLink;
@@ -152,7 +153,7 @@ public final class NodeProcess implements AutoCloseable {
    * @throws IOException when the data directory or a port cannot be used
    * @throws sys.storage.raft.node.disk.CorruptionException when the data directory is damaged
    */
-  static NodeProcess start(
+  public static NodeProcess start(
       NodeSettings settings,
       MemberOptions options,
       PeerAddresses addresses,
@@ -183,7 +184,7 @@ public final class NodeProcess implements AutoCloseable {
    * @param faults already applied to the directory's disk; this method also applies them to the
    *     member's messages. Empty if fault injection is off
    */
-  static NodeProcess start(
+  public static NodeProcess start(
       DataDirectory directory,
       Optional<MemberFaultInjector> faults,
       NodeSettings settings,
@@ -443,11 +444,11 @@ public final class NodeProcess implements AutoCloseable {
     return etcdPort.map(port -> OptionalInt.of(port.port())).orElse(OptionalInt.empty());
   }
 
-  int peerPort() {
+  public int peerPort() {
     return peerPort.port();
   }
 
-  int adminPort() {
+  public int adminPort() {
     return adminPort.port();
   }
 
@@ -455,7 +456,7 @@ public final class NodeProcess implements AutoCloseable {
    * Gives clients time to move to other members before shutdown. The member reports not ready and
    * transfers leadership, but still answers the requests that arrive. The wait is bounded.
    */
-  void depart() {
+  public void depart() {
     drain.begin();
     handOver();
     if (node.member().isEmpty()) {
@@ -469,7 +470,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** Transfers leadership, so that the cluster need not wait for an election. Takes at most 1 s. */
-  void handOver() {
+  public void handOver() {
     LeadershipHandover.run(node);
   }
 

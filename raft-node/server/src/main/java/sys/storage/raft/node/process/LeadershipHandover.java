@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.settings;
 
 import java.net.InetAddress;
 import java.net.URI;
@@ -19,7 +19,7 @@ import sys.storage.raft.node.memory.ProcessLimits;
  * The user's settings for a member. Each setting has a flag and a matching environment variable.
  * The flag takes precedence.
  */
-final class NodeSettings {
+public final class NodeSettings {
 
   private static final Duration SHORTEST_SNAPSHOT_INTERVAL =
       Duration.ofMillis(SettingLimits.SHORTEST_SNAPSHOT_INTERVAL_MILLIS);
@@ -44,10 +44,10 @@ final class NodeSettings {
   private static final long LEAST_DIRECT_MEBIBYTES = 20;
 
   /** The standard client port of etcd. */
-  static final int ETCD_PORT = 2_379;
+  public static final int ETCD_PORT = 2_379;
 
   /** Whether the member refuses to start if etcd's standard port is taken. */
-  boolean needsEtcdPort;
+  public boolean needsEtcdPort;
 
   @Option(
       names = "--name",
@@ -55,7 +55,7 @@ final class NodeSettings {
       defaultValue = "${env:RAFT_NAME}",
       description =
           "Name of this member; in Kubernetes, the pod name. RAFT_NAME; default: the host name.")
-  String name = hostName();
+  public String name = hostName();
 
   @Option(
       names = "--data-dir",
@@ -63,7 +63,7 @@ final class NodeSettings {
       defaultValue = "${env:RAFT_DATA_DIR:-/data}",
       description =
           "Directory for the member's identity, log and snapshots. RAFT_DATA_DIR; default /data.")
-  Path dataDir = Path.of("/data");
+  public Path dataDir = Path.of("/data");
 
   @Option(
       names = "--place",
@@ -73,21 +73,21 @@ final class NodeSettings {
           "Where this member runs; in Kubernetes, the namespace of its pod. Data written in"
               + " another place is treated as a copy, and the member stays inactive. RAFT_PLACE;"
               + " default: the namespace in the pod's DNS search path, if any.")
-  String place = "";
+  public String place = "";
 
   @Option(
       names = "--bind-address",
       paramLabel = "ADDRESS",
       defaultValue = "${env:RAFT_BIND_ADDRESS:-0.0.0.0}",
       description = "Address to listen on. RAFT_BIND_ADDRESS; default 0.0.0.0.")
-  String bindAddress = "0.0.0.0";
+  public String bindAddress = "0.0.0.0";
 
   @Option(
       names = "--client-port",
       paramLabel = "PORT",
       defaultValue = "${env:RAFT_CLIENT_PORT:-8080}",
       description = "Port for the key-value API and metrics. RAFT_CLIENT_PORT; default 8080.")
-  int clientPort = 8080;
+  public int clientPort = 8080;
 
   @Option(
       names = "--etcd-port",
@@ -96,14 +96,14 @@ final class NodeSettings {
       description =
           "Port for the etcd v3 API, used by etcdctl and all etcd clients; 0 disables it."
               + " RAFT_ETCD_PORT; default 2379.")
-  int etcdPort = ETCD_PORT;
+  public int etcdPort = ETCD_PORT;
 
   @Option(
       names = "--peer-port",
       paramLabel = "PORT",
       defaultValue = "${env:RAFT_PEER_PORT:-9000}",
       description = "Port for traffic between members. RAFT_PEER_PORT; default 9000.")
-  int peerPort = 9000;
+  public int peerPort = 9000;
 
   @Option(
       names = "--admin-port",
@@ -111,7 +111,7 @@ final class NodeSettings {
       defaultValue = "${env:RAFT_ADMIN_PORT:-9090}",
       description =
           "Port for the admin API, intended only for the operator. RAFT_ADMIN_PORT; default 9090.")
-  int adminPort = 9090;
+  public int adminPort = 9090;
 
   @Option(
       names = "--admin-secrets",
@@ -121,7 +121,7 @@ final class NodeSettings {
           "File with the secrets of the admin API, one per line. A caller must present one of"
               + " them. The file is read on each call. RAFT_ADMIN_SECRETS; default: none, so the"
               + " admin API needs no authentication.")
-  String adminSecrets = "";
+  public String adminSecrets = "";
 
   @Option(
       names = "--tls-dir",
@@ -135,7 +135,7 @@ final class NodeSettings {
               + " signed by a CA in ca.crt or in the optional client-ca.crt. Health checks need no"
               + " certificate. Nor does the admin port: protect it with --admin-secrets. RAFT_TLS_DIR;"
               + " default: none (plain text).")
-  String tlsDir = "";
+  public String tlsDir = "";
 
   @Option(
       names = "--peer-host",
@@ -145,7 +145,7 @@ final class NodeSettings {
           "Template for a member's host name; {name} is replaced by the member name, for example"
               + " {name}.demo-peers.default.svc.cluster.local. Hosts can also be listed, as in"
               + " kv1=10.0.0.7,kv2=fd70::1. RAFT_PEER_HOST; default {name}.")
-  String peerHost = PeerHosts.NAME;
+  public String peerHost = PeerHosts.NAME;
 
   @Option(
       names = "--advertise-client-url",
@@ -176,7 +176,7 @@ final class NodeSettings {
       description =
           "Election timeout, 100 to 10000. A voter starts an election after one to two times this"
               + " interval without a leader. RAFT_ELECTION_TIMEOUT_MILLIS; default 300.")
-  long electionTimeoutMillis = 300;
+  public long electionTimeoutMillis = 300;
 
   @Option(
       names = "--snapshot-interval",
@@ -187,7 +187,7 @@ final class NodeSettings {
           "Interval between snapshots, for example 500ms, 30s, 5m or 1h. A store above 32 MiB"
               + " saves less often. RAFT_SNAPSHOT_INTERVAL;"
               + " default 30s.")
-  Duration snapshotInterval = Duration.ofSeconds(30);
+  public Duration snapshotInterval = Duration.ofSeconds(30);
 
   @Option(
       names = "--safety-mode",
@@ -198,7 +198,7 @@ final class NodeSettings {
           "Either safe, or a mode that breaks one safety rule: unsafe-early-vote,"
               + " unsafe-no-joint, unsafe-identity-reuse. Must be the same on all members."
               + " RAFT_SAFETY_MODE; default safe.")
-  SafetyMode safetyMode = SafetyMode.SAFE;
+  public SafetyMode safetyMode = SafetyMode.SAFE;
 
   @Option(
       names = "--history-revisions",
@@ -207,7 +207,7 @@ final class NodeSettings {
       description =
           "Number of revisions kept regardless of their age, within 16 MiB. The leader's value applies"
               + " to all members. RAFT_HISTORY_REVISIONS; default 100000.")
-  long historyRevisions = 100_000;
+  public long historyRevisions = 100_000;
 
   @Option(
       names = "--history-retention",
@@ -218,7 +218,7 @@ final class NodeSettings {
           "How long this member keeps revisions for watches and historical reads, within a quarter"
               + " of its memory for data. RAFT_HISTORY_RETENTION; default 10m, or 0s if"
               + " --history-revisions is below its default.")
-  Optional<Duration> historyRetention = Optional.empty();
+  public Optional<Duration> historyRetention = Optional.empty();
 
   @Option(
       names = "--connections-per-client",
@@ -229,7 +229,7 @@ final class NodeSettings {
               + " ports. Must be at least 1000, because members also forward requests from a"
               + " single address. 0 lets one address use seven eighths of the port's"
               + " connections. RAFT_CONNECTIONS_PER_CLIENT; default 0.")
-  int connectionsPerClient;
+  public int connectionsPerClient;
 
   @Option(
       names = "--read-replica",
@@ -240,7 +240,7 @@ final class NodeSettings {
       description =
           "Run as a read replica, which serves reads and never votes. It reports ready while it"
               + " is a learner. RAFT_READ_REPLICA; default false.")
-  boolean readReplica;
+  public boolean readReplica;
 
   @Option(
       names = "--fault-injection",
@@ -249,7 +249,7 @@ final class NodeSettings {
       defaultValue = "${env:RAFT_FAULT_INJECTION:-false}",
       converter = Spellings.OfBoolean.class,
       description = "Allow POST /admin/faults. RAFT_FAULT_INJECTION; default false.")
-  boolean faultInjection;
+  public boolean faultInjection;
 
   @Option(
       names = "--trace-file",
@@ -258,7 +258,7 @@ final class NodeSettings {
       description =
           "Append each step of the protocol to this file, for a check against the specification."
               + " Only for tests. RAFT_TRACE_FILE; default: none.")
-  String traceFile = "";
+  public String traceFile = "";
 
   @Option(
       names = "--log-level",
@@ -266,7 +266,7 @@ final class NodeSettings {
       defaultValue = "${env:RAFT_LOG_LEVEL:-info}",
       converter = Spellings.OfLogSetting.class,
       description = "Log level: error, warn, info or debug. RAFT_LOG_LEVEL; default info.")
-  String logLevel = "info";
+  public String logLevel = "info";
 
   @Option(
       names = "--log-format",
@@ -276,19 +276,19 @@ final class NodeSettings {
       description =
           "Log format: text, or json (one object per line, for log collectors). RAFT_LOG_FORMAT;"
               + " default text.")
-  String logFormat = "text";
+  public String logFormat = "text";
 
-  Optional<Path> adminSecrets() {
+  public Optional<Path> adminSecrets() {
     return adminSecrets.isEmpty() ? Optional.empty() : Optional.of(Path.of(adminSecrets));
   }
 
-  AdvertisedUrls advertisedUrls() {
+  public AdvertisedUrls advertisedUrls() {
     return new AdvertisedUrls(
         Optional.of(advertiseClientUrl).filter(url -> !url.isEmpty()),
         Optional.of(advertiseEtcdUrl).filter(url -> !url.isEmpty()));
   }
 
-  Optional<Path> tlsDir() {
+  public Optional<Path> tlsDir() {
     return tlsDir.isEmpty() ? Optional.empty() : Optional.of(Path.of(tlsDir));
   }
 
@@ -305,7 +305,7 @@ final class NodeSettings {
    *
    * @throws IllegalArgumentException when a value is out of range; the message is for the user
    */
-  void check() {
+  public void check() {
     require(
         PLACE.matcher(place).matches(),
         "--place '%s' must consist of at most 63 letters, digits, '-', '_' and '.'"
@@ -367,7 +367,7 @@ final class NodeSettings {
         "--log-format '%s' is not one of %s".formatted(logFormat, SettingLimits.LOG_FORMATS));
   }
 
-  static void checkMemory(ProcessLimits limits) {
+  public static void checkMemory(ProcessLimits limits) {
     require(
         limits.directBytes() >= LEAST_DIRECT_MEBIBYTES << 20,
         "RAFT_DIRECT_MEMORY gives %d bytes, but a member needs at least %dm: use a size with a unit, such as 2Gi"
@@ -389,7 +389,7 @@ final class NodeSettings {
             .formatted(flag, template));
   }
 
-  static void requirePort(String flag, int port) {
+  public static void requirePort(String flag, int port) {
     require(port >= 1 && port <= 65_535, "%s %d is outside 1..65535".formatted(flag, port));
   }
 

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

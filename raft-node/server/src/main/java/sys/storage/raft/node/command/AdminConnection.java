@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.command;
 
 import java.io.IOException;
 import java.net.URI;
@@ -20,6 +20,10 @@ import picocli.CommandLine.Spec;
 import sys.storage.raft.client.admin.AdminApi;
 import sys.storage.raft.client.admin.AdminClient;
 import sys.storage.raft.client.admin.AdminSecrets;
+import sys.storage.raft.node.settings.NodeSettings;
+import sys.storage.raft.node.settings.PeerHosts;
+import sys.storage.raft.node.settings.Printable;
+import sys.storage.raft.node.settings.Spellings;
 import sys.storage.raft.node.tls.NodeTls;
 import sys.storage.raft.node.voters.Steps;
 

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import java.io.IOException;
 import java.net.URI;
@@ -14,6 +14,7 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.node.admin.PeerReports;
 import sys.storage.raft.node.adminapi.AdvertisedUrls;
 import sys.storage.raft.node.member.NodeView;
+import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /**

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,10 +9,11 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raft.node.member.RaftNode;
+import sys.storage.raft.node.settings.NodeSettings;
 import sys.storage.raft.node.voters.VoterChange;
 
 /** The flag {@code --single}: a store of one member, which needs no second command. */
-final class SingleMember {
+public final class SingleMember {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration USUAL_START = Duration.ofSeconds(10);
@@ -27,7 +28,7 @@ final class SingleMember {
    * @param isGiven whether the user has set a flag or its variable
    * @throws IllegalArgumentException when a setting does not fit a single member
    */
-  static void adjust(NodeSettings settings, Predicate<String> isGiven) {
+  public static void adjust(NodeSettings settings, Predicate<String> isGiven) {
     if (settings.readReplica) {
       throw new IllegalArgumentException("--single needs a voter: remove --read-replica");
     }
@@ -45,12 +46,12 @@ final class SingleMember {
   }
 
   /** Makes a blank member the only voter of a new cluster. Any other member keeps its cluster. */
-  static void createIfBlank(RaftNode node) throws IOException {
+  public static void createIfBlank(RaftNode node) throws IOException {
     var unused = node.bootstrap(UUID.randomUUID(), VoterChange.FIRST_EPOCH, node.self());
   }
 
   /** Waits until the member is ready, and logs that. A long wait is logged with its reason. */
-  static void announce(NodeProcess process, NodeSettings settings) throws InterruptedException {
+  public static void announce(NodeProcess process, NodeSettings settings) throws InterruptedException {
     long began = System.nanoTime();
     boolean warned = false;
     for (Optional<String> problem = process.readinessProblem();

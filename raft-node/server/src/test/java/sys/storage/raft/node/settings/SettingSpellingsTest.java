@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.settings;
 
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import sys.storage.raft.node.Main;
 
 /** Every option of a member, with the spellings and the mistakes of its kind. */
 class SettingSpellingsTest {

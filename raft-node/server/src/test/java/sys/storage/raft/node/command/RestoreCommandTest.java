@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sys.storage.raft.node.Main;
 import sys.storage.raft.node.etcdfile.Recorded;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 

@@ -1,15 +1,15 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.settings;
 
 import java.util.regex.Pattern;
 
 /** Keeps text from users and other programs on one line of a terminal or a log. */
-final class Printable {
+public final class Printable {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
   private Printable() {}
 
   /** Makes control characters visible, such as the carriage return of a file from Windows. */
-  static String of(String text) {
+  public static String of(String text) {
     return CONTROL
         .matcher(text)
         .replaceAll(found -> "<U+%04X>".formatted((int) found.group().charAt(0)));

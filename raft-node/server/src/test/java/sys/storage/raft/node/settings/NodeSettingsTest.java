@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
+import sys.storage.raft.node.Main;
 
 /** Every flag with every mistake: exit code 2, one line that says what is wrong, no start. */
 class NodeSettingsTest {

@@ -1,11 +1,12 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import java.net.URI;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.settings.PeerHosts;
 import sys.storage.raft.node.transport.PeerAddresses;
 
 /** Builds the addresses of members from a host name template. All members use the same ports. */
-record HostTemplatePeerAddresses(
+public record HostTemplatePeerAddresses(
     PeerHosts hosts, int clientPort, int peerPort, int adminPort, int etcdPort)
     implements PeerAddresses {
 

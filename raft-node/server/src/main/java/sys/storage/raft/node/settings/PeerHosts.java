@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.settings;
 
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -14,16 +14,16 @@ import sys.storage.raft.node.directory.MemberNameValidator;
  * @param listed the hosts by member name
  * @param template gives the hosts of all other members
  */
-record PeerHosts(Map<String, String> listed, String template) {
+public record PeerHosts(Map<String, String> listed, String template) {
 
-  static final String NAME = "{name}";
+  public static final String NAME = "{name}";
 
   /**
    * Reads {@code NAME=HOST} pairs and at most one template, separated by commas.
    *
    * @throws IllegalArgumentException with a message for the user
    */
-  static PeerHosts parse(String text) {
+  public static PeerHosts parse(String text) {
     var listed = new HashMap<String, String>();
     var templates = new ArrayList<String>();
     for (String item : text.split(", *", -1)) {
@@ -45,7 +45,7 @@ record PeerHosts(Map<String, String> listed, String template) {
   }
 
   /** Rejects a name that gives no valid address. The error would otherwise appear much later. */
-  void check(String name) {
+  public void check(String name) {
     MemberNameValidator.check(name);
     if (!isHost(host(name))) {
       throw new IllegalArgumentException(
@@ -55,7 +55,7 @@ record PeerHosts(Map<String, String> listed, String template) {
   }
 
   /** A template without the name is no error, because it suits a cluster of one member. */
-  Optional<String> warning() {
+  public Optional<String> warning() {
     return template.contains(NAME) || !listed.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -63,7 +63,7 @@ record PeerHosts(Map<String, String> listed, String template) {
                 .formatted(template));
   }
 
-  URI address(String scheme, String name, int port) {
+  public URI address(String scheme, String name, int port) {
     return URI.create(scheme + "://" + bracketed(host(name)) + ":" + port);
   }
 

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks the operating system's limit on the open files and connections of this process. */
-final class OpenFileLimitCheck {
+public final class OpenFileLimitCheck {
 
   /** Covers the JARs, the log segments, the peers and a few hundred clients. */
   private static final long ENOUGH = 1_024;
@@ -19,7 +19,7 @@ final class OpenFileLimitCheck {
    * Logs a warning if the limit is too low. The member would start anyway, and fail later with "Too
    * many open files". The JVM has already raised the soft limit to the hard limit.
    */
-  static void check() {
+  public static void check() {
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         && system.getMaxFileDescriptorCount() < ENOUGH) {
       log.warn(

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raft.node.settings.PeerHosts;
 
 class HostTemplatePeerAddressesTest {
 

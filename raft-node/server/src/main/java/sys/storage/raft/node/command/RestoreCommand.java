@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.command;
 
 import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
@@ -38,7 +38,7 @@ import sys.storage.raft.node.storage.SnapshotRestoration;
           + " are told to read the keys again."
     },
     sortOptions = false)
-final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand implements Callable<Integer> {
 
   private static final int CANNOT_RESTORE = 1;
 

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.command;
 
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;

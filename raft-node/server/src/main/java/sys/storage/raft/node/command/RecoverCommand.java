@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.command;
 
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -29,7 +29,7 @@ import sys.storage.raft.node.voters.MajorityRecovery;
       "1:--from is missing, or the recovery is refused or not complete",
       "2:invalid arguments"
     })
-final class RecoverCommand implements Callable<Integer> {
+public final class RecoverCommand implements Callable<Integer> {
 
   @Option(
       names = "--from",

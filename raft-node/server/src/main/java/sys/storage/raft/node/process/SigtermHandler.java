@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;
@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * cannot tell the two apart. The JDK's only API for this is {@code sun.misc.Signal}. This class
  * uses reflection, because the compiler warns about every direct reference to that API.
  */
-final class SigtermHandler {
+public final class SigtermHandler {
 
   private static final Logger log = LoggerFactory.getLogger(SigtermHandler.class);
 
@@ -23,7 +23,7 @@ final class SigtermHandler {
    *
    * @param action runs in a new thread on each SIGTERM
    */
-  static void handle(Runnable action) {
+  public static void handle(Runnable action) {
     try {
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> handler = Class.forName("sun.misc.SignalHandler");

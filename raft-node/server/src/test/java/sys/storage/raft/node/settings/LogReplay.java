@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.settings;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.command;
 
 import java.util.Optional;
 import java.util.UUID;
@@ -30,7 +30,7 @@ import sys.storage.raft.node.voters.VoterChange;
       "1:the change is not complete",
       "2:invalid arguments"
     })
-final class VotersCommand implements Callable<Integer> {
+public final class VotersCommand implements Callable<Integer> {
 
   @Option(
       names = "--create",

@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

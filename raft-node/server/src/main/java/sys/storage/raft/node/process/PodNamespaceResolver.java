@@ -1,4 +1,4 @@
-package sys.storage.raft.node;
+package sys.storage.raft.node.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
