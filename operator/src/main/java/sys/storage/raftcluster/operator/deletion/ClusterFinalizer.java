@@ -23,6 +23,10 @@ import sys.storage.raftcluster.operator.workload.ManagedObject;
  * retainStorage}, or if no user asked to delete the cluster (see {@link DeletionCause}). The
  * garbage collector deletes the other objects, but never a claim, because claims have no owner
  * reference.
+ *
+ * <p>Without an operator, a deleted RaftCluster keeps its finalizer until one starts, and the
+ * deletion of the CRD stays pending too. After the CRD is installed again, a RaftCluster of the
+ * same name adopts the pods and the volumes.
  */
 public final class ClusterFinalizer {
 

@@ -21,6 +21,9 @@ import sys.storage.raftcluster.api.RaftCluster;
  * finalizers would block the namespace forever. Kubernetes deletes a namespace's pods before its
  * other objects, so the operator still has its permissions while it shuts down. Skipping the usual
  * cleanup is safe, because the disks are deleted with the namespace in any case.
+ *
+ * <p>Kubernetes 1.30 to 1.32 may revoke the permissions first. The namespace then stays {@code
+ * Terminating} until someone removes the finalizers by hand.
  */
 public record TerminatingNamespaceCleanup(
     KubernetesClient client, Set<String> watched, String finalizer) {

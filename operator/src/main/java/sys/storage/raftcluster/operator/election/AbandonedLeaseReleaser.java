@@ -20,6 +20,10 @@ import org.slf4j.LoggerFactory;
  * election of the Kubernetes client compares the renew time with its own clock, and would wait
  * until that time. This class treats a Lease as abandoned when it has not changed for the lease
  * duration, measured by a monotonic clock.
+ *
+ * <p>The opposite error needs no remedy. An operator whose clock is ahead by more than the lease
+ * duration takes the Lease from the active one, which exits and returns as the standby. That
+ * happens only once.
  */
 public final class AbandonedLeaseReleaser {
 

@@ -9,6 +9,12 @@ import sys.storage.raft.core.log.SnapshotMetadata;
  * The safeguard of the unsafe modes. It records a protocol violation, and continues as a node
  * without such checks would. The current leader's entry wins, and the state machine keeps what it
  * has executed. This safeguard does not rely on guarantees that the mode breaks.
+ *
+ * <p>The node must continue, or a demonstration would end before a client sees any effect. Relying
+ * on a broken guarantee would cause a second fault, and hide which rule was to blame. A follower
+ * therefore confirms only what the last append proved to match, instead of all that it has
+ * committed. The node still stops at a conflict in the compacted part of its log, where nothing is
+ * left to compare.
  */
 final class LooseSafeguard implements Safeguard {
 

@@ -18,7 +18,13 @@ import sys.storage.harness.lab.figures.Figure;
 import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.raftcluster.api.RaftCluster;
 
-/** One operator and twenty clusters, in a namespace that then goes with all of them. */
+/**
+ * One operator and twenty clusters, in a namespace that then goes with all of them.
+ *
+ * <p>{@code E2E_TESTS=ManyClustersTest make e2e} prints the operator's memory and its load on the
+ * API server. Creating a cluster takes about 20 writes. While nothing changes, the operator writes
+ * nothing: it polls each member every two seconds, and rereads each RaftCluster once a minute.
+ */
 @Tag("real")
 @Live
 @Isolated("it needs the whole machine")
