@@ -165,7 +165,15 @@ class HttpAdminClientsTest {
         0,
         List.of(),
         "safe",
-        List.of());
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static Answer<NodeStatus> ask(int port, MemberTlsSettings access) {

@@ -370,6 +370,10 @@ final class BackupWorld {
             Optional.of(new NodeStatus.FeatureLevel(featureLevel, featureLevel)),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return List.of(
         kubelet

@@ -111,7 +111,10 @@ final class ModelNode implements AdminApi, StandbyApi {
         Optional.ofNullable(world.tls.get(ordinal))
             .map(mode -> new NodeStatus.Tls(mode, "2027-01-01T00:00:00Z")),
         Optional.empty(),
-        world.standby.status(disk));
+        world.standby.status(disk),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   @Override

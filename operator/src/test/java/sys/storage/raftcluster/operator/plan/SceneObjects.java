@@ -79,7 +79,15 @@ final class SceneObjects {
         50,
         peers,
         "safe",
-        List.of());
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** What a node says that has a copy of the disk of a voter in the namespace default. */
@@ -123,7 +131,11 @@ final class SceneObjects {
         level,
         Optional.empty(),
         Optional.empty(),
-        copy);
+        copy,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** What is not as usual about a claim. */

@@ -168,7 +168,11 @@ final class StandbyScene {
                 Optional.of(level),
                 it.full(),
                 it.tls(),
-                it.copy())
+                it.copy(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
             .with(
                 new StandbyStatus(
                     role, roleVersion, roleVersion / 2, version, copying, promotion, diverged)));

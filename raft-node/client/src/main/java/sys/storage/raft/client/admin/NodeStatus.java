@@ -43,6 +43,7 @@ import sys.storage.raft.client.Member;
 @JsonIgnoreProperties(ignoreUnknown = true)
 // Without this, Jackson would treat isLeader() as the getter of the field "leader".
 @JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE)
+@SuppressWarnings("InlineMeSuggester") // The client does not depend on Error Prone's annotations.
 public record NodeStatus(
     Member member,
     String state,
@@ -71,7 +72,12 @@ public record NodeStatus(
     Optional<String> portProblem,
     Optional<String> fileProblem) {
 
-  /** Creates the status of a member that has no problem with its ports or files. */
+  /**
+   * Creates the status of a member that has no problem with its ports or files.
+   *
+   * @deprecated use the canonical constructor, with empty values for the remaining components
+   */
+  @Deprecated
   public NodeStatus(
       Member member,
       String state,
@@ -157,7 +163,12 @@ public record NodeStatus(
         fileProblem);
   }
 
-  /** Creates the status of a member from which no log archiver has read. */
+  /**
+   * Creates the status of a member from which no log archiver has read.
+   *
+   * @deprecated use the canonical constructor, with empty values for the remaining components
+   */
+  @Deprecated
   public NodeStatus(
       Member member,
       String state,
@@ -240,7 +251,12 @@ public record NodeStatus(
         fileProblem);
   }
 
-  /** Creates the status of a member whose cluster has never been a standby or had one. */
+  /**
+   * Creates the status of a member whose cluster has never been a standby or had one.
+   *
+   * @deprecated use the canonical constructor, with empty values for the remaining components
+   */
+  @Deprecated
   public NodeStatus(
       Member member,
       String state,
@@ -321,7 +337,12 @@ public record NodeStatus(
         fileProblem);
   }
 
-  /** Creates the status of a member whose data is not a copy. */
+  /**
+   * Creates the status of a member whose data is not a copy.
+   *
+   * @deprecated use the canonical constructor, with empty values for the remaining components
+   */
+  @Deprecated
   public NodeStatus(
       Member member,
       String state,
@@ -369,7 +390,12 @@ public record NodeStatus(
         Optional.empty());
   }
 
-  /** Creates the status of a member whose release predates feature levels. */
+  /**
+   * Creates the status of a member whose release predates feature levels.
+   *
+   * @deprecated use the canonical constructor, with empty values for the remaining components
+   */
+  @Deprecated
   public NodeStatus(
       Member member,
       String state,

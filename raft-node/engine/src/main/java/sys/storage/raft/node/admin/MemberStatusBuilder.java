@@ -123,7 +123,11 @@ public final class MemberStatusBuilder {
         Optional.of(new NodeStatus.FeatureLevel(0, FeatureLevel.HIGHEST)),
         Optional.empty(),
         tls.get(),
-        copy);
+        copy,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Builds the member's status from the given status of its Raft core. */
@@ -154,6 +158,10 @@ public final class MemberStatusBuilder {
                         member.state().featureLevel(), FeatureLevel.HIGHEST)),
                 member.full(),
                 tls.get(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .with(standby.get());
     return withProblems(archive.get().map(status::with).orElse(status));
@@ -182,6 +190,10 @@ public final class MemberStatusBuilder {
             Optional.of(new NodeStatus.FeatureLevel(0, FeatureLevel.HIGHEST)),
             Optional.empty(),
             tls.get(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty())
         .with(standby.get());
   }

@@ -56,7 +56,15 @@ class ClusterFrameBuilderTest {
                 .map(it -> new NodeStatus.Peer(ALL.get(it), "replicate", 5, 0, true, true, 1))
                 .toList(),
             "safe",
-            List.of());
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     return new MemberObservation(status, List.of(SECRET), List.of());
   }
 
@@ -148,7 +156,15 @@ class ClusterFrameBuilderTest {
             1,
             List.of(),
             "safe",
-            List.of()),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
         List.of(),
         List.of());
   }

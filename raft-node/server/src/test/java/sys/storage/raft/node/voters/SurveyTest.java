@@ -55,7 +55,15 @@ class SurveyTest {
                   0,
                   List.of(),
                   "safe",
-                  List.of()));
+                  List.of(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.empty()));
     }
   }
 
