@@ -27,7 +27,64 @@ final class PublicSurface {
 
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)");
 
+  /**
+   * The types that applications are meant to use. An entry that ends in a dot is a whole package.
+   * The other types are public only because another package of this project needs them.
+   */
+  private static final Set<String> SUPPORTED_TYPES =
+      Set.of(
+          "client.Consistency",
+          "client.Login",
+          "client.Problem",
+          "client.kv.AsyncKvClient",
+          "client.kv.BatchOperation",
+          "client.kv.Condition",
+          "client.kv.KvClient",
+          "client.kv.KvClientOptions",
+          "client.kv.KvReply",
+          "client.kv.Outcome",
+          "client.kv.ReadPreference",
+          "client.tls.Authorities",
+          "linearizability.Checker",
+          "linearizability.CheckerOptions",
+          "linearizability.command.Story",
+          "linearizability.history.",
+          "linearizability.model.",
+          "linearizability.search.Limits",
+          "linearizability.search.Reduction",
+          "linearizability.verdict.");
+
+  /**
+   * The supported types that applications only receive. If their constructors were promised, each
+   * new field would leave one more constructor behind.
+   */
+  private static final Set<String> RESPONSE_TYPES =
+      Set.of("client.Problem", "client.kv.KvReply", "client.kv.Outcome", "linearizability.verdict.");
+
+  private static final Set<String> SUPPORTED_PROGRAMS = Set.of("raft-node", "raft-operator");
+
+  /** A section of the Makefile whose targets serve only the development of this project. */
+  private static final Pattern DEEP_TESTS = Pattern.compile("(?ms)^##@ Test deeply.*?(?=^##@|\\z)");
+
+  private static final Pattern TARGET = Pattern.compile("(?m)^([a-z0-9-]+):.*## ");
+
   private PublicSurface() {}
+
+  /** Whether a release promises to keep a line of {@link #javaSignatures}. */
+  static boolean isSupportedSignature(String signature) {
+    String outermostType = signature.replaceFirst("[$ ].*", "");
+    return includes(SUPPORTED_TYPES, outermostType)
+        && !(signature.contains(" new(") && includes(RESPONSE_TYPES, outermostType));
+  }
+
+  private static boolean includes(Set<String> types, String type) {
+    return types.contains(type) || types.contains(type.substring(0, type.lastIndexOf('.') + 1));
+  }
+
+  /** Whether a release promises to keep a line of {@link #flags}. */
+  static boolean isSupportedFlag(String line) {
+    return SUPPORTED_PROGRAMS.contains(line.replaceFirst(" .*", ""));
+  }
 
   /** The public types of the client and the checker, with their supertypes and members. */
   static Stream<String> javaSignatures() {
@@ -138,9 +195,13 @@ final class PublicSurface {
                     names.stream().skip(1).map(it -> names.getFirst() + " " + it)));
   }
 
-  static Stream<String> makeTargets(Path root) throws IOException {
-    return found(
-        Pattern.compile("(?m)^([a-z0-9-]+):.*## "), Files.readString(root.resolve("Makefile")));
+  static Stream<String> makeTargets(String makefile) {
+    return found(TARGET, makefile);
+  }
+
+  /** The targets that a release promises to keep. */
+  static List<String> supportedMakeTargets(String makefile) {
+    return makeTargets(DEEP_TESTS.matcher(makefile).replaceAll("")).toList();
   }
 
   private static Stream<String> found(Pattern pattern, String text) {
