@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import sys.storage.raft.node.backup.store.BackupStore;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 
 /** Verifies a backup by restoring it into a temporary member. */
 @Command(
@@ -113,7 +113,7 @@ final class TryBackupCommand implements Callable<Integer> {
         "revision %d (%d in the etcd API) with %d %s"
             .formatted(
                 found.revision(),
-                found.revision() + EtcdRangeReader.FIRST_REVISION,
+                EtcdRevisions.toEtcd(found.revision()),
                 found.keys(),
                 found.keys() == 1 ? "key" : "keys");
     return found.compared()

@@ -19,7 +19,7 @@ import sys.storage.raft.etcd.api.Lease;
 import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
 import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.state.auth.Accounts;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.format.ImportedState;
 
 /**
@@ -164,7 +164,7 @@ public final class EtcdFile implements Closeable {
 
   /** Returns the initial state for a new cluster. */
   public ImportedState state() {
-    return new ImportedState(revision - EtcdRangeReader.FIRST_REVISION, accounts, leases, keys);
+    return new ImportedState(EtcdRevisions.fromEtcd(revision), accounts, leases, keys);
   }
 
   @Override

@@ -16,7 +16,7 @@ import sys.storage.raft.node.snapshot.ProgressListener;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.command.Value;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.format.ImportedState;
 import sys.storage.raft.node.state.offheap.KeyTree;
 
@@ -54,7 +54,7 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
 
   private int used;
   private long size;
-  private long revision = EtcdRangeReader.FIRST_REVISION;
+  private long revision = EtcdRevisions.FIRST;
 
   /** The keys that exceed this store's size limits, each with a description for the error. */
   private final SortedMap<byte[], String> tooLarge = new TreeMap<>(Arrays::compareUnsigned);
@@ -99,7 +99,7 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
       throw file.damaged(entry.keyAt(), "a database key is not a valid revision");
     }
     revision = ByteBuffer.wrap(name).getLong();
-    if (revision < EtcdRangeReader.FIRST_REVISION || revision > MOST_REVISION) {
+    if (revision < EtcdRevisions.FIRST || revision > MOST_REVISION) {
       throw file.damaged(entry.keyAt(), "there is no revision " + revision);
     }
     MvccKeyRecord found = version(entry);
@@ -113,7 +113,7 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
       return;
     }
     if (found.modRevision() != revision
-        || found.createRevision() < EtcdRangeReader.FIRST_REVISION
+        || found.createRevision() < EtcdRevisions.FIRST
         || found.createRevision() > revision
         || found.version() < 1) {
       throw file.damaged(
@@ -197,8 +197,8 @@ final class LatestKeyVersionIndex implements ImportedState.Keys, AutoCloseable {
     return new KeyValue(
         Key.of(key),
         Value.of(found.getValue().toByteArray()),
-        found.getCreateRevision() - EtcdRangeReader.FIRST_REVISION,
-        found.getModRevision() - EtcdRangeReader.FIRST_REVISION,
+        EtcdRevisions.fromEtcd(found.getCreateRevision()),
+        EtcdRevisions.fromEtcd(found.getModRevision()),
         found.getVersion(),
         found.getLease());
   }

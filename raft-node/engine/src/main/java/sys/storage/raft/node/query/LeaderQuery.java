@@ -6,7 +6,7 @@ import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.read.RangeQuery;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableRights;
 
 /** A read that the leader answers. Each query states the content of its reply. */
 public sealed interface LeaderQuery {
@@ -44,7 +44,7 @@ public sealed interface LeaderQuery {
    */
   record SameUsersAndMembers(long accountsRevision, boolean authEnabled, long configurationIndex)
       implements LeaderQuery {
-    public static SameUsersAndMembers as(MemberView member, ReadableState state) {
+    public static SameUsersAndMembers as(MemberView member, ReadableRights state) {
       Accounts accounts = state.rights().accounts();
       return new SameUsersAndMembers(
           accounts.revision(), accounts.enabled(), member.status().configurationIndex());

@@ -13,10 +13,10 @@ import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableLeases;
 
 /** Describes leases with their remaining time. The responses have no header. May block. */
-record LeaseReports(ReadableState state, Lessor lessor) {
+record LeaseReports(ReadableLeases state, Lessor lessor) {
   private static final int MAX_KEYS = 100_000;
   private static final int KEYS_PER_READ = 256;
 

@@ -31,6 +31,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.etcd.EtcdTxnReader;
 import sys.storage.raft.node.state.read.RangePage;
 import sys.storage.raft.node.state.read.RangeQuery;
@@ -132,7 +133,7 @@ public final class QueryExecutor implements Queries {
   private ByteString read(MemberView leader, LeaseReports leases, QueryRequest request)
       throws EtcdFailure {
     Caller caller = request.caller();
-    long etcdRevision = leader.revision() + EtcdRangeReader.FIRST_REVISION;
+    long etcdRevision = EtcdRevisions.toEtcd(leader.revision());
     return switch (request.query()) {
       case LeaderQuery.OneKey(Key key) -> {
         KeyPermissions.requireKey(state.rights(), caller, key);

@@ -24,7 +24,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdCommand;
 import sys.storage.raft.node.state.command.EtcdFailure;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 
 /**
  * Does the leader's part of a request. The leader's own clients and the other members reach the
@@ -102,7 +102,7 @@ final class LeaderService {
 
   private static CommandResult renewed(MemberView leader, long id, long seconds) {
     var header =
-        ResponseHeader.newBuilder().setRevision(leader.revision() + EtcdRangeReader.FIRST_REVISION);
+        ResponseHeader.newBuilder().setRevision(EtcdRevisions.toEtcd(leader.revision()));
     var response = LeaseKeepAliveResponse.newBuilder().setHeader(header).setID(id).setTTL(seconds);
     return new CommandResult.Executed(0, EtcdCommand.reply(response.build()));
   }

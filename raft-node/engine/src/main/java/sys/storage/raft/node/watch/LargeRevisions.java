@@ -19,7 +19,7 @@ import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.history.ChangeEvent;
 import sys.storage.raft.node.state.history.HistoryPins.Pin;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableChanges;
 
 /**
  * Encodes the events of revisions that are too large for one piece. The events are encoded once for
@@ -33,7 +33,7 @@ public final class LargeRevisions {
 
   private static final int BUFFER_BYTES = 16 << 10;
 
-  private final ReadableState state;
+  private final ReadableChanges state;
   private final MemoryAccount account;
   private final int pieceBytes;
   private final Map<Subject, Events> inUse = new HashMap<>();
@@ -44,7 +44,7 @@ public final class LargeRevisions {
    * @param pieceBytes the size of a batch of events, and of a fragment. The last event of a
    *     fragment may exceed it
    */
-  public LargeRevisions(ReadableState state, MemoryAccount account, int pieceBytes) {
+  public LargeRevisions(ReadableChanges state, MemoryAccount account, int pieceBytes) {
     this.state = state;
     this.account = account;
     this.pieceBytes = pieceBytes;

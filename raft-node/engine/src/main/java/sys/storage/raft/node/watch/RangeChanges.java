@@ -6,7 +6,7 @@ import sys.storage.raft.node.state.changes.ChangeSubscriptions;
 import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.history.HistoryPins;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableChanges;
 
 /**
  * Follows the changes of one key range. The reader reads until it can {@link #pause}, waits to be
@@ -15,7 +15,7 @@ import sys.storage.raft.node.state.read.ReadableState;
  */
 public final class RangeChanges implements AutoCloseable {
 
-  private final ReadableState state;
+  private final ReadableChanges state;
   private final KeyRange range;
   private final ChangeSubscriptions.Subscription subscription;
   private final Optional<HistoryPins.Pin> backlog;
@@ -29,7 +29,7 @@ public final class RangeChanges implements AutoCloseable {
    * @param wake runs on the apply thread when the range changes during a pause, so it must be quick
    */
   public RangeChanges(
-      ReadableState state,
+      ReadableChanges state,
       KeyRange range,
       long from,
       Optional<HistoryPins.Pin> backlog,

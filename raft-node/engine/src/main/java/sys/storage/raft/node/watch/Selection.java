@@ -7,6 +7,7 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.history.ChangeEvent;
 
 /**
@@ -39,7 +40,7 @@ record Selection(KeyRange range, boolean puts, boolean deletes, boolean previous
               .setKv(
                   sys.storage.raft.etcd.api.KeyValue.newBuilder()
                       .setKey(UnsafeByteOperations.unsafeWrap(key.bytes()))
-                      .setModRevision(revision + EtcdRangeReader.FIRST_REVISION));
+                      .setModRevision(EtcdRevisions.toEtcd(revision)));
     }
     if (previous) {
       change.before().map(EtcdRangeReader::message).ifPresent(event::setPrevKv);

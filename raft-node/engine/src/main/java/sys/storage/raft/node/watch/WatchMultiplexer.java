@@ -24,7 +24,7 @@ import sys.storage.raft.node.state.changes.RangeIndex;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.history.ChangeEvent;
 import sys.storage.raft.node.state.history.HistoryPins.Pin;
 import sys.storage.raft.node.state.read.ReadableState;
@@ -98,7 +98,7 @@ public final class WatchMultiplexer implements AutoCloseable {
 
   private WatchResponse.Builder response(long id, long revision) {
     return WatchResponse.newBuilder()
-        .setHeader(client.header(revision + EtcdRangeReader.FIRST_REVISION))
+        .setHeader(client.header(EtcdRevisions.toEtcd(revision)))
         .setWatchId(id);
   }
 
@@ -129,7 +129,7 @@ public final class WatchMultiplexer implements AutoCloseable {
    * notification, because its client would resume from a revision before the start revision.
    */
   private boolean hasBegun(Watcher watcher) {
-    return watcher.hasBegun(next - 1 + EtcdRangeReader.FIRST_REVISION);
+    return watcher.hasBegun(EtcdRevisions.toEtcd(next - 1));
   }
 
   private void create(WatchCreateRequest request) throws InterruptedException {
@@ -152,7 +152,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     // Start at internal revision 1 or later, because revision 0 is the empty store, which has no
     // events.
     long start =
-        afterSkip(Math.max(1, request.getStartRevision() - EtcdRangeReader.FIRST_REVISION));
+        afterSkip(Math.max(1, EtcdRevisions.fromEtcd(request.getStartRevision())));
 
     Optional<String> refusal = client.refusal(Watcher.key(request), request.getRangeEnd());
     if (refusal.isPresent()) {
@@ -185,7 +185,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     watchers.put(
         id, new Registration(watcher, byRange.add(range, watcher), subscription.add(range)));
     client.send(response(id, newest).setCreated(true).build());
-    if (request.getStartRevision() == EtcdRangeReader.FIRST_REVISION && oldest == start) {
+    if (request.getStartRevision() == EtcdRevisions.FIRST && oldest == start) {
       // This watch would miss no event, because only the empty store's revision was compacted.
       // Cancel it anyway, because etcd cancels every watch that starts below the compacted
       // revision.
@@ -280,7 +280,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     client.send(
         response(watcher.id())
             .setCanceled(true)
-            .setCompactRevision(oldest + EtcdRangeReader.FIRST_REVISION)
+            .setCompactRevision(EtcdRevisions.toEtcd(oldest))
             .build());
   }
 

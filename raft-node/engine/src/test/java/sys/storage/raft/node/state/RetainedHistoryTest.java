@@ -25,6 +25,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
 import sys.storage.raft.node.state.history.HistoryRetention;
@@ -84,7 +85,7 @@ class RetainedHistoryTest {
 
   private static byte[] compact(StateDriver driver, long revision) {
     var request =
-        CompactionRequest.newBuilder().setRevision(revision + EtcdRangeReader.FIRST_REVISION);
+        CompactionRequest.newBuilder().setRevision(EtcdRevisions.toEtcd(revision));
     byte[] command = EtcdCommand.encode(EtcdCommand.Kind.COMPACT, request.build());
     long index = driver.state.appliedIndex() + 1;
     return driver

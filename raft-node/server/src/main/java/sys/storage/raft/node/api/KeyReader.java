@@ -14,7 +14,7 @@ import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.read.RangePage;
 import sys.storage.raft.node.state.read.RangeQuery;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableKeys;
 import sys.storage.raft.node.state.read.StateReadResult;
 
 /** Reads keys for the user of one request, and counts the result as the request's memory. */
@@ -27,7 +27,7 @@ sealed interface KeyReader {
   long revisionOf(Key key) throws RefusedException;
 
   /** Reads this member's state. */
-  record Local(Context ctx, ReadableState state) implements KeyReader {
+  record Local(Context ctx, ReadableKeys state) implements KeyReader {
     @Override
     public StateReadResult.Found<Optional<KeyValue>> get(Key key) {
       RequestAuth.of(ctx).requireRead(ctx, key);

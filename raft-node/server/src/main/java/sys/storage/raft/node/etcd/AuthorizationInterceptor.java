@@ -18,7 +18,7 @@ import sys.storage.raft.etcd.api.LockGrpc;
 import sys.storage.raft.etcd.api.MaintenanceGrpc;
 import sys.storage.raft.etcd.api.WatchGrpc;
 import sys.storage.raft.node.state.command.EtcdFailure;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableRights;
 
 /**
  * Checks that the caller may use an RPC, before the call reaches its service. A service that this
@@ -45,10 +45,10 @@ final class AuthorizationInterceptor implements ServerInterceptor {
           MaintenanceGrpc.getStatusMethod(),
           MaintenanceGrpc.getAlarmMethod());
 
-  private final ReadableState state;
+  private final ReadableRights state;
   private final CallerAuthenticator authenticator;
 
-  AuthorizationInterceptor(ReadableState state, CallerAuthenticator authenticator) {
+  AuthorizationInterceptor(ReadableRights state, CallerAuthenticator authenticator) {
     this.state = state;
     this.authenticator = authenticator;
   }

@@ -12,16 +12,16 @@ import sys.storage.raft.node.state.auth.Accounts;
 import sys.storage.raft.node.state.auth.PasswordHashes;
 import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.EtcdFailure;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableRights;
 
 /** Gives the password fields of the current call the meaning that they have in etcd. */
 final class CallPasswords {
 
-  private final ReadableState state;
+  private final ReadableRights state;
   private final CallerAuthenticator authenticator;
   private final Passwords passwords;
 
-  CallPasswords(ReadableState state, CallerAuthenticator authenticator, Passwords passwords) {
+  CallPasswords(ReadableRights state, CallerAuthenticator authenticator, Passwords passwords) {
     this.state = state;
     this.authenticator = authenticator;
     this.passwords = passwords;

@@ -16,7 +16,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableRights;
 import sys.storage.raft.node.tls.CertificateUserNameExtractor;
 
 /** Identifies the user of a call by its token or, without a token, by the client certificate. */
@@ -59,14 +59,14 @@ final class CallerAuthenticator implements ServerInterceptor {
     }
   }
 
-  private final ReadableState state;
+  private final ReadableRights state;
   private final Tokens tokens;
   private final Optional<OptionalTlsNegotiator> tls;
 
   /**
    * @param tls provides the client certificates; empty if the port accepts only plain text
    */
-  CallerAuthenticator(ReadableState state, Optional<OptionalTlsNegotiator> tls) {
+  CallerAuthenticator(ReadableRights state, Optional<OptionalTlsNegotiator> tls) {
     this.state = state;
     this.tokens = new Tokens(() -> state.secret().keyPrefix());
     this.tls = tls;

@@ -6,9 +6,9 @@ import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.state.changes.ChangePosition;
 import sys.storage.raft.node.state.changes.ChangesResult;
 import sys.storage.raft.node.state.command.KeyRange;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.history.ChangeEvent;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableChanges;
 import sys.storage.raft.node.watch.RangeChanges;
 
 /**
@@ -23,9 +23,9 @@ final class ChangeCursor implements AutoCloseable {
   /**
    * @param after the header of a read. The cursor starts at the revision that follows that read
    */
-  ChangeCursor(ReadableState state, KeyRange range, ResponseHeader after, CallWaiter waiter) {
+  ChangeCursor(ReadableChanges state, KeyRange range, ResponseHeader after, CallWaiter waiter) {
     this.waiter = waiter;
-    long from = after.getRevision() - EtcdRangeReader.FIRST_REVISION + 1;
+    long from = EtcdRevisions.fromEtcd(after.getRevision()) + 1;
     this.changes = new RangeChanges(state, range, from, Optional.empty(), waiter::signal);
   }
 

@@ -9,7 +9,7 @@ import sys.storage.raft.core.CoreStatus;
 import sys.storage.raft.core.Role;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.member.NodeView;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.read.ReadableState;
 
 /** Exports those of etcd's metrics that mean the same here, for tools that monitor etcd. */
@@ -73,7 +73,7 @@ final class EtcdMetrics {
     gauge(
         "etcd.debugging.mvcc.current.revision",
         "Newest revision",
-        _ -> state.revision() + EtcdRangeReader.FIRST_REVISION);
+        _ -> EtcdRevisions.toEtcd(state.revision()));
   }
 
   private void flag(String name, String description, Predicate<CoreStatus> holds) {

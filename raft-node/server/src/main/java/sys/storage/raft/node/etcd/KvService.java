@@ -28,7 +28,7 @@ import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.etcd.EtcdCommandCost;
 import sys.storage.raft.node.state.etcd.EtcdRangeOrder;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.etcd.EtcdTxnReader;
 import sys.storage.raft.node.state.read.ReadableState;
 
@@ -147,7 +147,7 @@ final class KvService extends KVGrpc.KVImplBase {
     RangeRequest first = RangeRequest.newBuilder().setKey(key).setCountOnly(true).build();
     long revision = queries.readKeys(RANGE, first, ranges).join().header().getRevision();
     try {
-      if (!state.awaitRevision(revision - EtcdRangeReader.FIRST_REVISION, CATCH_UP_TIME)) {
+      if (!state.awaitRevision(EtcdRevisions.fromEtcd(revision), CATCH_UP_TIME)) {
         throw EtcdErrors.timedOut();
       }
     } catch (InterruptedException e) {

@@ -30,7 +30,7 @@ import sys.storage.raft.node.rpc.CallMemory;
 import sys.storage.raft.node.state.command.EtcdCommand.Kind;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.EtcdFailure.Reason;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableLeases;
 import sys.storage.raft.node.store.Route;
 import sys.storage.raft.node.store.Store;
 
@@ -53,7 +53,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private static final MethodDescriptor<LeaseLeasesRequest, EncodedResponse> LIST =
       EncodedResponse.forwarding(LeaseGrpc.getLeaseLeasesMethod());
 
-  private final ReadableState state;
+  private final ReadableLeases state;
   private final EtcdRequestRouter router;
   private final CallerAuthenticator authenticator;
   private final Store store;
@@ -66,7 +66,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
    * @param eventLoop the thread that reads the clients' requests
    */
   LeaseService(
-      ReadableState state,
+      ReadableLeases state,
       EtcdRequestRouter router,
       CommandSubmitter commands,
       Store store,

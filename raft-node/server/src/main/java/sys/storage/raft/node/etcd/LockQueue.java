@@ -5,7 +5,7 @@ import sys.storage.raft.etcd.api.RangeResponse;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.etcd.QueueKeys.Entry;
 import sys.storage.raft.node.state.history.ChangeEvent;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableChanges;
 
 /**
  * Lets clients wait for a lock or an election. A client waits for as long as it stays connected,
@@ -16,12 +16,12 @@ final class LockQueue implements AutoCloseable {
 
   private static final long RETRY_MILLIS = 100;
 
-  private final ReadableState state;
+  private final ReadableChanges state;
   private final QueueKeys keys;
   private final LocalMember self;
   private volatile boolean closed;
 
-  LockQueue(ReadableState state, QueueKeys keys, LocalMember self) {
+  LockQueue(ReadableChanges state, QueueKeys keys, LocalMember self) {
     this.state = state;
     this.keys = keys;
     this.self = self;

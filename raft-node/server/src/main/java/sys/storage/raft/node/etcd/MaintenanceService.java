@@ -30,7 +30,7 @@ import sys.storage.raft.node.admin.Alarm;
 import sys.storage.raft.node.admin.ClusterAlarms;
 import sys.storage.raft.node.member.MemberView;
 import sys.storage.raft.node.state.command.EtcdFailure;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 import sys.storage.raft.node.state.read.ReadableState;
 import sys.storage.raft.node.state.read.RevisionHash;
 import sys.storage.raft.node.store.Store;
@@ -146,7 +146,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> out) {
     MemberView member = self.present();
     RevisionHash newest = state.revisionHash();
-    long wanted = request.getRevision() - EtcdRangeReader.FIRST_REVISION;
+    long wanted = EtcdRevisions.fromEtcd(request.getRevision());
     if (request.getRevision() <= 0 || wanted == newest.revision()) {
       sendHash(member, newest, newest.revision(), out);
     } else if (FeatureLevel.HASHES_BY_REVISION.isActiveAt(member.featureLevel())) {
@@ -177,13 +177,13 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
       StreamObserver<HashKVResponse> out) {
     out.onNext(
         HashKVResponse.newBuilder()
-            .setHeader(ResponseHeaders.of(member, newestRevision + EtcdRangeReader.FIRST_REVISION))
+            .setHeader(ResponseHeaders.of(member, EtcdRevisions.toEtcd(newestRevision)))
             .setHash((int) hash.hash())
-            .setHashRevision(hash.revision() + EtcdRangeReader.FIRST_REVISION)
+            .setHashRevision(EtcdRevisions.toEtcd(hash.revision()))
             .setCompactRevision(
                 state.oldestRevision() == 0
                     ? -1
-                    : state.oldestRevision() + EtcdRangeReader.FIRST_REVISION)
+                    : EtcdRevisions.toEtcd(state.oldestRevision()))
             .build());
     out.onCompleted();
   }

@@ -6,7 +6,7 @@ import java.util.UUID;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raft.etcd.api.ResponseHeader;
 import sys.storage.raft.node.member.MemberView;
-import sys.storage.raft.node.state.etcd.EtcdRangeReader;
+import sys.storage.raft.node.state.etcd.EtcdRevisions;
 
 /**
  * Builds the {@code ResponseHeader} of etcd responses, which describes the member and its cluster.
@@ -30,7 +30,7 @@ public final class ResponseHeaders {
 
   /** Returns a header with the current revision. */
   static ResponseHeader of(MemberView member) {
-    return of(member, member.revision() + EtcdRangeReader.FIRST_REVISION);
+    return of(member, EtcdRevisions.toEtcd(member.revision()));
   }
 
   /**

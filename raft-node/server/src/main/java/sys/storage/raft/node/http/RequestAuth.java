@@ -26,7 +26,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableRights;
 
 /**
  * Authenticates and authorizes requests on the client port while authentication is enabled. A
@@ -38,11 +38,11 @@ public final class RequestAuth {
   private static final String ATTRIBUTE = RequestAuth.class.getName();
   private static final String LOGIN_ATTRIBUTE = RequestLogin.class.getName();
 
-  private final ReadableState state;
+  private final ReadableRights state;
   private final Passwords passwords;
   private final Tokens tokens;
 
-  public RequestAuth(ReadableState state, Passwords passwords) {
+  public RequestAuth(ReadableRights state, Passwords passwords) {
     this.state = state;
     this.tokens = new Tokens(() -> state.secret().keyPrefix());
     this.passwords = passwords;

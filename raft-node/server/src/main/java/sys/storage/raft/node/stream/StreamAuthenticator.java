@@ -8,7 +8,7 @@ import sys.storage.raft.node.state.command.Caller;
 import sys.storage.raft.node.state.command.CommandWithCaller;
 import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.Key;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableRights;
 
 /**
  * Authenticates the user of a {@code /stream} WebSocket. The stream's credentials are verified
@@ -17,7 +17,7 @@ import sys.storage.raft.node.state.read.ReadableState;
  */
 final class StreamAuthenticator {
 
-  private final ReadableState state;
+  private final ReadableRights state;
   private final Login login;
 
   /** The result of the last verification. It is replaced atomically. */
@@ -48,7 +48,7 @@ final class StreamAuthenticator {
    * @param state holds the user's permissions
    * @throws EtcdFailure if the login is invalid
    */
-  StreamAuthenticator(ReadableState state, Login login) throws EtcdFailure {
+  StreamAuthenticator(ReadableRights state, Login login) throws EtcdFailure {
     this.state = state;
     this.login = login;
     this.known = new Verification(state.rights(), login.caller(), Optional.empty());

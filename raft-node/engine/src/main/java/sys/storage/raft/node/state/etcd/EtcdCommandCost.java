@@ -21,7 +21,7 @@ import sys.storage.raft.node.state.command.EtcdFailure;
 import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.keyspace.Keyspace;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableKeys;
 
 /**
  * Estimates how much stored data an etcd command will read, before the command is proposed. A small
@@ -103,7 +103,7 @@ public final class EtcdCommandCost {
   }
 
   /** Returns the estimate if that is possible quickly and without blocking. */
-  public Optional<Long> bytesAtOnce(ReadableState state) {
+  public Optional<Long> bytesAtOnce(ReadableKeys state) {
     if (reads.isEmpty()) {
       return Optional.of(0L);
     }
@@ -111,7 +111,7 @@ public final class EtcdCommandCost {
   }
 
   /** Returns the estimate, which is at most the limit for one command. May block. */
-  public long bytes(ReadableState state) {
+  public long bytes(ReadableKeys state) {
     long bytes = 0;
     for (int i = 0; i < reads.size() && bytes < MOST; i++) {
       bytes += bytes(state, reads.get(i));
@@ -120,7 +120,7 @@ public final class EtcdCommandCost {
   }
 
   /** Looks at one slice only. A range that is longer counts as the largest possible. */
-  private static long bytes(ReadableState state, Read read) {
+  private static long bytes(ReadableKeys state, Read read) {
     try {
       KeyRange range = EtcdRangeReader.range(read.key(), read.end());
       Keyspace.Slice slice =

@@ -51,11 +51,11 @@ final class EtcdComparisons {
               Long.compare(item.map(KeyValue::version).orElse(0L), compare.getVersion());
           case CREATE ->
               Long.compare(
-                  item.map(it -> it.createRevision() + EtcdRangeReader.FIRST_REVISION).orElse(0L),
+                  item.map(it -> EtcdRevisions.toEtcd(it.createRevision())).orElse(0L),
                   compare.getCreateRevision());
           case MOD ->
               Long.compare(
-                  item.map(it -> it.modRevision() + EtcdRangeReader.FIRST_REVISION).orElse(0L),
+                  item.map(it -> EtcdRevisions.toEtcd(it.modRevision())).orElse(0L),
                   compare.getModRevision());
           case LEASE -> Long.compare(item.map(KeyValue::lease).orElse(0L), compare.getLease());
           case VALUE ->

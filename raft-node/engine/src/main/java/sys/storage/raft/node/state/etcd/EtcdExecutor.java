@@ -128,7 +128,7 @@ public final class EtcdExecutor {
   }
 
   private ResponseHeader header() {
-    return EtcdRangeReader.header(revision() + EtcdRangeReader.FIRST_REVISION);
+    return EtcdRangeReader.header(EtcdRevisions.toEtcd(revision()));
   }
 
   // Checks.
@@ -179,7 +179,7 @@ public final class EtcdExecutor {
   }
 
   private void checkRange(RangeRequest range, EtcdCommandDataBudget size) throws EtcdFailure {
-    long revision = range.getRevision() - EtcdRangeReader.FIRST_REVISION;
+    long revision = EtcdRevisions.fromEtcd(range.getRevision());
     if (range.getRevision() > 0 && revision > keyspace.revision()) {
       throw new EtcdFailure(Reason.FUTURE_REVISION);
     }
@@ -295,7 +295,7 @@ public final class EtcdExecutor {
   }
 
   private CompactionResponse compact(CompactionRequest request) throws EtcdFailure {
-    long revision = request.getRevision() - EtcdRangeReader.FIRST_REVISION;
+    long revision = EtcdRevisions.fromEtcd(request.getRevision());
     if (revision > keyspace.revision()) {
       throw new EtcdFailure(Reason.FUTURE_REVISION);
     }

@@ -57,11 +57,11 @@ public final class EtcdRangeOrder {
 
   static boolean passes(RangeRequest request, KeyValue item) {
     return isWithin(
-            item.modRevision() + EtcdRangeReader.FIRST_REVISION,
+            EtcdRevisions.toEtcd(item.modRevision()),
             request.getMinModRevision(),
             request.getMaxModRevision())
         && isWithin(
-            item.createRevision() + EtcdRangeReader.FIRST_REVISION,
+            EtcdRevisions.toEtcd(item.createRevision()),
             request.getMinCreateRevision(),
             request.getMaxCreateRevision());
   }

@@ -9,7 +9,7 @@ import sys.storage.raft.node.state.command.KeyRange;
 import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.read.PinnedRevision;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableKeys;
 
 /**
  * Reads a range for the etcd API in parts, all at one revision, without retaining any part.
@@ -35,7 +35,7 @@ public final class EtcdRangePartReader implements AutoCloseable {
    *
    * @param request must ask for ascending key order, and have no revision filter
    */
-  public EtcdRangePartReader(ReadableState state, RangeRequest request) throws EtcdFailure {
+  public EtcdRangePartReader(ReadableKeys state, RangeRequest request) throws EtcdFailure {
 
     this.request = request;
     this.range = EtcdRangeReader.range(request.getKey(), request.getRangeEnd());
@@ -73,7 +73,7 @@ public final class EtcdRangePartReader implements AutoCloseable {
 
   private RangeResponse last(RangeResponse.Builder part, long left) {
     ended = true;
-    return part.setHeader(EtcdRangeReader.header(newest + EtcdRangeReader.FIRST_REVISION))
+    return part.setHeader(EtcdRangeReader.header(EtcdRevisions.toEtcd(newest)))
         .setMore(left > 0 && !request.getCountOnly())
         .setCount(found + left)
         .build();

@@ -23,17 +23,11 @@ import sys.storage.raft.node.state.command.KeyValue;
 import sys.storage.raft.node.state.keyspace.Keyspace;
 import sys.storage.raft.node.state.read.LoadedRange;
 import sys.storage.raft.node.state.read.PinnedRevision;
-import sys.storage.raft.node.state.read.ReadableState;
+import sys.storage.raft.node.state.read.ReadableKeys;
 import sys.storage.raft.node.state.read.StateReadResult;
 
 /** Answers range requests of the etcd API. */
 public final class EtcdRangeReader {
-
-  /**
-   * The offset from internal revisions to etcd's. An empty store is at revision 0 internally, but
-   * at revision 1 in etcd.
-   */
-  public static final long FIRST_REVISION = 1;
 
   /** A response may use half of the temporary files. {@link Reason#RESPONSE_TOO_LARGE} names it. */
   static final EtcdRangeEncoder.Limits LIMITS = new EtcdRangeEncoder.Limits(500 << 20, 8 << 20);
@@ -71,7 +65,7 @@ public final class EtcdRangeReader {
   /** Returns the internal revision that a request asks for, or empty for the newest. */
   static OptionalLong revision(RangeRequest request) {
     return request.getRevision() > 0
-        ? OptionalLong.of(request.getRevision() - FIRST_REVISION)
+        ? OptionalLong.of(EtcdRevisions.fromEtcd(request.getRevision()))
         : OptionalLong.empty();
   }
 
@@ -81,7 +75,7 @@ public final class EtcdRangeReader {
    *
    * @throws MemoryExhaustedException if that wait takes too long
    */
-  public static Encoded read(ReadableState state, RangeRequest request, ResponseBuilder responses)
+  public static Encoded read(ReadableKeys state, RangeRequest request, ResponseBuilder responses)
       throws EtcdFailure {
     Optional<Encoded> small = readOneSlice(state, request, responses.account(), Integer.MAX_VALUE);
     if (small.isPresent()) {
@@ -96,13 +90,13 @@ public final class EtcdRangeReader {
               out ->
                   EtcdRangeEncoder.encode(
                       request, source, LIMITS, CodedOutputStream.newInstance(out, BUFFER_BYTES)));
-      return new Encoded(newest + FIRST_REVISION, body);
+      return new Encoded(EtcdRevisions.toEtcd(newest), body);
     }
   }
 
   /** Reads one small key without ever waiting, or returns empty. An event loop may call this. */
   public static Optional<Encoded> readAtOnce(
-      ReadableState state, RangeRequest request, MemoryAccount account) throws EtcdFailure {
+      ReadableKeys state, RangeRequest request, MemoryAccount account) throws EtcdFailure {
     return isOneLookup(request)
         ? state.readAtOnce(() -> readOneSlice(state, request, account, MemoryPool.SMALL_BYTES))
         : Optional.empty();
@@ -118,7 +112,7 @@ public final class EtcdRangeReader {
    * This is safe because the thread never waits while it holds the slice.
    */
   private static Optional<Encoded> readOneSlice(
-      ReadableState state, RangeRequest request, MemoryAccount account, int maxBytes)
+      ReadableKeys state, RangeRequest request, MemoryAccount account, int maxBytes)
       throws EtcdFailure {
     KeyRange range = range(request.getKey(), request.getRangeEnd());
     StateReadResult.Found<Keyspace.Slice> read =
@@ -134,7 +128,7 @@ public final class EtcdRangeReader {
       EtcdRangeEncoder.encode(request, whole.get(), LIMITS, out);
       long newest = revision(request).isPresent() ? state.revision() : read.revision();
       return Optional.of(
-          new Encoded(newest + FIRST_REVISION, account.hold(bytes.toByteArray(), 0)));
+          new Encoded(EtcdRevisions.toEtcd(newest), account.hold(bytes.toByteArray(), 0)));
     } catch (MemoryExhaustedException _) {
       return Optional.empty();
     } catch (IOException impossible) {
@@ -149,7 +143,7 @@ public final class EtcdRangeReader {
    * @return the first key after that part; empty if the whole range fits into the part
    */
   public static Optional<ByteString> keyBehind(
-      ReadableState state, ByteString key, ByteString end, int bytes) throws EtcdFailure {
+      ReadableKeys state, ByteString key, ByteString end, int bytes) throws EtcdFailure {
     KeyRange range = range(key, end);
     long left = bytes;
     Optional<Key> after = Optional.empty();
@@ -189,8 +183,8 @@ public final class EtcdRangeReader {
     return sys.storage.raft.etcd.api.KeyValue.newBuilder()
         .setKey(UnsafeByteOperations.unsafeWrap(item.key().bytes()))
         .setValue(UnsafeByteOperations.unsafeWrap(item.value().bytes()))
-        .setCreateRevision(item.createRevision() + FIRST_REVISION)
-        .setModRevision(item.modRevision() + FIRST_REVISION)
+        .setCreateRevision(EtcdRevisions.toEtcd(item.createRevision()))
+        .setModRevision(EtcdRevisions.toEtcd(item.modRevision()))
         .setVersion(item.version())
         .setLease(item.lease())
         .build();

@@ -57,7 +57,7 @@ public final class EtcdTxnReader implements AutoCloseable {
   private EtcdTxnReader(ReadableState state) throws EtcdFailure {
     this.state = state;
     this.newest = EtcdRangeReader.found(state.pin(OptionalLong.empty()));
-    this.header = EtcdRangeReader.header(newest.revision() + EtcdRangeReader.FIRST_REVISION);
+    this.header = EtcdRangeReader.header(EtcdRevisions.toEtcd(newest.revision()));
   }
 
   /**

@@ -2,7 +2,6 @@ package sys.storage.raft.node.state.keyspace;
 
 import java.util.OptionalLong;
 import sys.storage.raft.client.settings.FeatureLevel;
-import sys.storage.raft.node.state.StateCapture;
 import sys.storage.raft.node.state.history.History;
 import sys.storage.raft.node.state.history.HistoryLimits;
 import sys.storage.raft.node.state.history.HistoryPins;
@@ -45,7 +44,7 @@ public final class HistoryCompactor {
   private long oldestForAll;
   private HistoryPins pins = new HistoryPins(HistoryPins.Limits.DEFAULTS);
 
-  /** The first revision whose changes a {@link StateCapture} needs. */
+  /** The first revision whose changes a {@code StateCapture} needs. */
   private long captured = NOT_CAPTURED;
 
   /**

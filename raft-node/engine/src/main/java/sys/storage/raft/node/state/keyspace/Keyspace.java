@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import sys.storage.raft.client.settings.FeatureLevel;
-import sys.storage.raft.node.state.KeyValueState;
-import sys.storage.raft.node.state.StateCapture;
 import sys.storage.raft.node.state.auth.PermissionChecker;
 import sys.storage.raft.node.state.command.Key;
 import sys.storage.raft.node.state.command.KeyRange;
@@ -22,7 +20,7 @@ import sys.storage.raft.node.state.history.RetainedHistory;
 import sys.storage.raft.node.state.settings.ReplicatedSettings;
 
 /**
- * The keys, their versions, and the history. Not thread-safe: {@link KeyValueState} holds the lock.
+ * The keys, their versions, and the history. Not thread-safe: {@code KeyValueState} holds the lock.
  *
  * <p>The records hold each key's newest version. The history holds the version that each change
  * replaced. A key's version at an older revision is therefore found in the key's first change after
@@ -95,7 +93,7 @@ public final class Keyspace implements AutoCloseable {
    * Applies the settings of a feature level entry.
    *
    * @return this keyspace, or a new one if revisions were skipped. In that case, this keyspace must
-   *     no longer be used. A new object is returned so that an open {@link StateCapture} can detect
+   *     no longer be used. A new object is returned so that an open {@code StateCapture} can detect
    *     that the history it needs has been discarded
    */
   public Keyspace goingOnBy(ReplicatedSettings rules) {

@@ -108,7 +108,7 @@ final class KeyCountTest {
         long past = random.nextLong(state.oldestRevision(), state.revision() + 1);
         BitSet then = Objects.requireNonNull(model.get(past));
         Question question = Question.draw(random);
-        RangeRequest request = question.at(past + EtcdRangeReader.FIRST_REVISION);
+        RangeRequest request = question.at(EtcdRevisions.toEtcd(past));
         question.check(read(state, request), then);
         question.check(readInParts(state, request), then);
         question.check(readInTxn(state, request), then);
@@ -116,7 +116,7 @@ final class KeyCountTest {
         // A command cannot read the history that a member retains beyond the replicated limits.
         long recent = Math.max(past, state.revision() - historyRevisions);
         readRetained |= past < recent;
-        RequestOp earlier = range(question.at(recent + EtcdRangeReader.FIRST_REVISION));
+        RequestOp earlier = range(question.at(EtcdRevisions.toEtcd(recent)));
         TxnResponse written =
             write(state, List.of(change(random, live), earlier, range(question.at(0))));
         question.check(
@@ -187,7 +187,7 @@ final class KeyCountTest {
       var allocated = new ArrayList<Long>();
       for (int revision = 10; revision <= 100; revision += 10) {
         RangeRequest page =
-            new Question(revision, keys, 500, false).at(revision + EtcdRangeReader.FIRST_REVISION);
+            new Question(revision, keys, 500, false).at(EtcdRevisions.toEtcd(revision));
         long before = threads.getCurrentThreadAllocatedBytes();
         assertThat(read(driver.state, page).getCount()).isEqualTo(99L * revision);
         allocated.add(threads.getCurrentThreadAllocatedBytes() - before);

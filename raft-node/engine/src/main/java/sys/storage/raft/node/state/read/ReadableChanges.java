@@ -1,0 +1,45 @@
+package sys.storage.raft.node.state.read;
+
+import java.util.OptionalLong;
+import sys.storage.raft.node.state.changes.ChangePosition;
+import sys.storage.raft.node.state.changes.ChangeReader;
+import sys.storage.raft.node.state.changes.ChangeSubscriptions;
+import sys.storage.raft.node.state.changes.ChangesResult;
+import sys.storage.raft.node.state.command.KeyRange;
+import sys.storage.raft.node.state.history.HistoryPins;
+import sys.storage.raft.node.state.settings.SkippedRevisions;
+
+/**
+ * The changes of keys, as watches read them.
+ *
+ * <p>Any thread may call these methods, but an event loop may call only those that never block.
+ */
+public interface ReadableChanges {
+
+  /** The oldest revision from which a new watch can start. */
+  long firstWatched();
+
+  /**
+   * Keeps the changes from a revision on for a watch, which must close the pin.
+   *
+   * @param from empty for the next revision
+   * @return a released pin if the revision is already compacted
+   */
+  HistoryPins.Pin pinChanges(OptionalLong from);
+
+  /**
+   * Returns a batch of the changes in a range; see {@link ChangeReader#read}.
+   *
+   * @param pin lets the reader see compacted changes that were kept for it
+   */
+  ChangesResult changes(
+      KeyRange range, ChangePosition from, int maxBytes, boolean withBefore, HistoryPins.Pin pin);
+
+  /** See {@link ChangeSubscriptions#add}. The caller must close the result. */
+  ChangeSubscriptions.Subscription subscribe(Runnable wake);
+
+  /**
+   * Returns the last {@linkplain SkippedRevisions skipped revision}, if the history begins there.
+   */
+  OptionalLong lastSkipped();
+}
