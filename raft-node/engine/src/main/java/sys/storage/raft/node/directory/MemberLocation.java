@@ -27,7 +27,14 @@ public record MemberLocation(Optional<String> name, Optional<String> former) {
    * @param recorded the location in the directory's metadata
    */
   Optional<String> home(Optional<String> recorded) {
-    return recorded.or(() -> name.flatMap(here -> former.or(() -> name)));
+    if (recorded.isPresent()) {
+      return recorded;
+    }
+    if (name.isEmpty()) {
+      // A member that does not know its own location assumes none for its data.
+      return Optional.empty();
+    }
+    return former.isPresent() ? former : name;
   }
 
   /** Returns whether data that belongs to {@code home} was copied here from elsewhere. */

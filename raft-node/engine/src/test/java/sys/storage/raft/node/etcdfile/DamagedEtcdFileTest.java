@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sys.storage.raft.node.snapshot.ProgressListener;
 
-/** Whatever is wrong with a file, a sentence says what, where, and what to do. */
+/** The error for a damaged etcd snapshot says what is wrong, where, and what to do. */
 class DamagedEtcdFileTest {
 
   private static final int PAGE_BYTES = 4096;
@@ -24,6 +24,14 @@ class DamagedEtcdFileTest {
   private static final int HEADER_BYTES = 16;
   private static final int BRANCH = 1;
   private static final int RANDOM_FILES = 500;
+
+  // Offsets from the start of a bbolt page. The page's own number is at offset 0.
+  private static final int TYPE_AT = 8;
+  private static final int OVERFLOW_AT = 12;
+  private static final int META_ROOT_AT = HEADER_BYTES + 16;
+  private static final int FIRST_CHILD_AT = HEADER_BYTES + 8;
+  private static final int SECOND_CHILD_AT = FIRST_CHILD_AT + 16;
+  private static final int META_END = HEADER_BYTES + 64;
 
   private final Path directory;
   private final byte[] saved;
@@ -33,7 +41,7 @@ class DamagedEtcdFileTest {
     this.saved = Recorded.snapshot("3.6");
   }
 
-  /** Without the hash, by which all but this would go unseen. */
+  /** The snapshot without its final checksum, which would catch damage before any other check. */
   private ByteBuffer pages() {
     return ByteBuffer.wrap(Arrays.copyOf(saved, saved.length - HASH_BYTES))
         .order(ByteOrder.LITTLE_ENDIAN);
@@ -60,11 +68,11 @@ class DamagedEtcdFileTest {
     }
   }
 
-  /** Where the only branch begins: below it are the pages with the keys. */
+  /** The offset of the only branch page, whose children hold the keys. */
   private static int firstBranch(ByteBuffer pages) {
     return IntStream.range(2, pages.capacity() / PAGE_BYTES)
         .map(page -> page * PAGE_BYTES)
-        .filter(at -> pages.getShort(at + 8) == BRANCH)
+        .filter(at -> pages.getShort(at + TYPE_AT) == BRANCH)
         .findFirst()
         .orElseThrow();
   }
@@ -84,38 +92,38 @@ class DamagedEtcdFileTest {
         .hasMessageContaining("damaged at byte 40960: the file ends there");
   }
 
-  /** Each transaction writes one of the first two pages. */
+  /** These are the meta pages. bbolt writes them in turn, so that one survives a crash. */
   @Test
   void oneOfTheFirstTwoPagesMayBeDamaged() throws IOException {
     for (int page = 0; page < 2; page++) {
       ByteBuffer pages = pages();
-      pages.putLong(page * PAGE_BYTES + HEADER_BYTES + 16, 99);
+      pages.putLong(page * PAGE_BYTES + META_ROOT_AT, 99);
       Path file = Files.write(directory.resolve("file"), bytes(pages));
       assertThat(read(file)).isEqualTo(Recorded.keys("3.6").getCount());
     }
     ByteBuffer pages = pages();
-    pages.putLong(HEADER_BYTES + 16, 99).putLong(PAGE_BYTES + HEADER_BYTES + 16, 99);
+    pages.putLong(META_ROOT_AT, 99).putLong(PAGE_BYTES + META_ROOT_AT, 99);
     refusal(bytes(pages)).hasMessageContaining("neither of its first two pages");
   }
 
   @Test
-  void pagesThatReferToEachOtherInACircleAreNoTree() throws IOException {
+  void aCycleOrARepeatedPageIsRefused() throws IOException {
     ByteBuffer pages = pages();
     int branch = firstBranch(pages);
-    pages.putLong(branch + HEADER_BYTES + 8, branch / PAGE_BYTES);
+    pages.putLong(branch + FIRST_CHILD_AT, branch / PAGE_BYTES);
     refusal(bytes(pages)).hasMessageContaining("deeper than");
 
-    // The second page below is the first once more.
+    // The branch lists its first child twice.
     pages = pages();
-    pages.putLong(branch + 2 * HEADER_BYTES + 8, pages.getLong(branch + HEADER_BYTES + 8));
+    pages.putLong(branch + SECOND_CHILD_AT, pages.getLong(branch + FIRST_CHILD_AT));
     refusal(bytes(pages)).hasMessageContaining("not greater than the previous key");
   }
 
   @Test
-  void aPageThatIsNotTheOneReferredToIsNamed() throws IOException {
+  void theErrorNamesAWrongPageNumberOrType() throws IOException {
     ByteBuffer pages = pages();
     int branch = firstBranch(pages);
-    pages.putLong(branch + HEADER_BYTES + 8, 1_000_000);
+    pages.putLong(branch + FIRST_CHILD_AT, 1_000_000);
     refusal(bytes(pages)).hasMessageContaining("refers to page 1000000");
 
     pages = pages();
@@ -124,40 +132,45 @@ class DamagedEtcdFileTest {
         .hasMessageContaining("page %d says that it is page 3".formatted(branch / PAGE_BYTES));
 
     pages = pages();
-    pages.putShort(branch + 8, (short) 7);
+    pages.putShort(branch + TYPE_AT, (short) 7);
     refusal(bytes(pages)).hasMessageContaining("unknown type 7");
   }
 
   @Test
-  void whatClaimsToBeLongerThanTheFileIsNotRead() throws IOException {
+  void aPageThatClaimsToBeLongerThanTheFileIsRefused() throws IOException {
     ByteBuffer pages = pages();
     int branch = firstBranch(pages);
-    pages.putInt(branch + 12, Integer.MAX_VALUE);
+    pages.putInt(branch + OVERFLOW_AT, Integer.MAX_VALUE);
     refusal(bytes(pages)).hasMessageContaining("spans 2147483648 pages");
   }
 
   /**
-   * Without a checksum a wrong value may go unseen; nothing else may come of it than a sentence.
+   * Without the checksum, damage to a value or to unused space goes unnoticed. Any other damage
+   * must cause an error that names the file, and never a crash.
    */
   @Test
-  void randomDamageIsASentenceOrUnseen() throws IOException {
+  void randomDamageNeverCrashesTheReader() throws IOException {
+    int refused = 0;
     for (int seed = 0; seed < RANDOM_FILES; seed++) {
       var random = new Random(seed);
       byte[] file = bytes(pages());
       for (int i = 1 + random.nextInt(3); i > 0; i--) {
-        // The headers of pages are where most depends on each bit.
+        // Half of the damage hits the start of a page, which describes its structure.
         int page = random.nextInt(file.length / PAGE_BYTES) * PAGE_BYTES;
-        int at = random.nextBoolean() ? random.nextInt(PAGE_BYTES) : random.nextInt(80);
+        int at = random.nextBoolean() ? random.nextInt(PAGE_BYTES) : random.nextInt(META_END);
         file[page + at] = (byte) random.nextInt();
       }
       Path path = Files.write(directory.resolve("file"), file);
       try {
-        assertThat(read(path)).as("seed %d", seed).isNotNegative();
+        read(path);
       } catch (IOException refusal) {
+        refused++;
         assertThat(refusal).as("seed %d", seed).hasMessageContaining(path.toString());
       } catch (RuntimeException | OutOfMemoryError fault) {
         throw new AssertionError("seed " + seed, fault);
       }
     }
+    // If all files or none were refused, the damage would not have tested the page checks.
+    assertThat(refused).as("refused files").isStrictlyBetween(0, RANDOM_FILES);
   }
 }

@@ -53,7 +53,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   private final Queue<Object> later = new ArrayDeque<>();
 
   private Optional<Coming> coming = Optional.empty();
-  private Optional<GatewayHttpExchange> answered = Optional.empty();
+  private Optional<GatewayHttpExchange> unanswered = Optional.empty();
   private Optional<DuplexCall> duplex = Optional.empty();
   private Optional<ScheduledFuture<?>> looks = Optional.empty();
   private long idleSinceNanos = System.nanoTime();
@@ -115,7 +115,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
 
   private void look(ChannelHandlerContext context) {
     long idle = System.nanoTime() - idleSinceNanos;
-    boolean waits = coming.isEmpty() && answered.isEmpty();
+    boolean waits = coming.isEmpty() && unanswered.isEmpty();
     if (waits ? idle > IDLE_NANOS : coming.filter(Coming::isTooSlow).isPresent()) {
       var unused = context.close();
     }
@@ -124,7 +124,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   /** Closes the connection as soon as the current request is answered. */
   void close(ChannelHandlerContext context) {
     closes = true;
-    if (answered.isEmpty()) {
+    if (unanswered.isEmpty()) {
       var unused = context.close();
     }
   }
@@ -142,7 +142,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   }
 
   private boolean takesInput() {
-    return answered.isEmpty() || duplex.filter(DuplexCall::isReceiving).isPresent();
+    return unanswered.isEmpty() || duplex.filter(DuplexCall::isReceiving).isPresent();
   }
 
   private void take(ChannelHandlerContext context, Object message) {
@@ -219,8 +219,8 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
   }
 
   private GatewayHttpExchange beginExchange(ChannelHandlerContext context, HttpRequest head) {
-    var exchange = new GatewayHttpExchange(context, port, head, client, () -> answered(context));
-    answered = Optional.of(exchange);
+    var exchange = new GatewayHttpExchange(context, port, head, client, () -> endExchange(context));
+    unanswered = Optional.of(exchange);
     return exchange;
   }
 
@@ -248,9 +248,9 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void answered(ChannelHandlerContext context) {
+  private void endExchange(ChannelHandlerContext context) {
     endDuplex();
-    answered = Optional.empty();
+    unanswered = Optional.empty();
     idleSinceNanos = System.nanoTime();
 
     if (closes) {
@@ -268,7 +268,7 @@ final class HttpRequestAggregator extends ChannelInboundHandlerAdapter {
     dropPipelinedInput();
     coming.ifPresent(request -> request.body.close());
     coming = Optional.empty();
-    answered.ifPresent(GatewayHttpExchange::gone);
+    unanswered.ifPresent(GatewayHttpExchange::gone);
     endDuplex();
 
     context.fireChannelInactive();

@@ -24,7 +24,7 @@ import sys.storage.raft.node.TestNode;
 import sys.storage.raft.node.testing.BadInputCluster;
 import sys.storage.raft.node.testing.Http;
 
-/** Bytes that no HTTP library sends. */
+/** Sends malformed requests through a plain socket, because no HTTP library would send them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RawRequestTest {
 
@@ -70,7 +70,7 @@ class RawRequestTest {
 
   @ParameterizedTest
   @MethodSource("malformedRequests")
-  void whatIsNoProperRequestGetsAProblem(String request, int status) throws Exception {
+  void aMalformedRequestGetsAProblemResponseAndChangesNothing(String request, int status) throws Exception {
     cluster()
         .assertUnchangedBy(
             () -> {
@@ -84,9 +84,9 @@ class RawRequestTest {
             });
   }
 
-  /** Each is what a client makes of a base address or a key that it puts together by itself. */
+  /** A client makes these mistakes when it builds a URL by joining strings. */
   @Test
-  void aPathThatIsPutTogetherWrongIsToldWhatIsRight() throws Exception {
+  void theErrorForAMalformedPathSaysHowToCorrectIt() throws Exception {
     URI api = cluster().leader().api();
     assertThat(send(api, "GET /kv/a{b}" + REST + "\r\n"))
         .startsWith("HTTP/1.1 400")
@@ -99,9 +99,9 @@ class RawRequestTest {
         .contains("key is empty", "GET /kv?prefix=");
   }
 
-  /** A server takes more characters in a query than a client library. */
+  /** The server accepts characters in a query that the forwarding HTTP client would reject. */
   @Test
-  void charactersThatBelongEncodedAreForwardedEncoded() throws Exception {
+  void aQueryWithUnencodedCharactersWorksOnLeaderAndFollower() throws Exception {
     for (TestNode node : new TestNode[] {cluster().leader(), cluster().follower()}) {
       assertThat(send(node.api(), "GET /kv?prefix=a|{}^`" + REST + "\r\n"))
           .startsWith("HTTP/1.1 200")
@@ -129,7 +129,7 @@ class RawRequestTest {
             });
   }
 
-  /** Says it all, and hangs up its side. */
+  /** Sends the request, closes the sending half of the socket, and returns the whole response. */
   static String send(URI node, String request) throws IOException {
     try (var socket = new Socket(InetAddress.getLoopbackAddress(), node.getPort())) {
       socket.setSoTimeout(120_000);
