@@ -24,8 +24,8 @@ CLIENTS = {
 
 
 def accepted_differences() -> set[str]:
-    """A table in the manual is the only list of accepted differences, so that users can read each reason."""
-    manual = (ROOT / "docs/use/etcd-api.md").read_text()
+    """A table in the README is the only list of accepted differences, so that users can read each reason."""
+    manual = (ROOT / "test-harness/clients/README.md").read_text()
     table = manual.partition("| passes on etcd only | reason |\n")[2].partition("\n\n")[0]
     return {test for row in table.splitlines() for test in re.findall(r"`([^`]+)`", row.split("|")[1])}
 

@@ -23,6 +23,11 @@ import sys.storage.raft.client.stream.StreamRequest;
  * Retries a request until it gets a final response or its deadline passes. Follows redirects to the
  * leader, and tries the other endpoints when a member does not respond. Tracks whether any attempt
  * may have taken effect. Thread-safe.
+ *
+ * <p>After no response or a status of 500 or above, the next attempt follows a pause of 20 to 250
+ * ms. Any other error is final. After an error response or a redirect, a write keeps time for the
+ * response to its last attempt, and can therefore end before its deadline. A write's outcome is
+ * also unknown if one attempt got no response and the next was denied access.
  */
 final class Attempts {
 

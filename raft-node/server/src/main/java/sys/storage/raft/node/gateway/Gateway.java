@@ -36,6 +36,26 @@ import sys.storage.raft.node.rpc.TooManyRequests;
 /**
  * Serves etcd clients that use HTTP and JSON instead of gRPC. Their calls go through the same
  * services and checks as gRPC calls, in-process and without another connection.
+ *
+ * <p>Base64 in a request may use the URL-safe alphabet, omit the padding and contain escaped line
+ * breaks, although etcd refuses some of these mixtures. Unknown fields are ignored, and default
+ * values are omitted. An error has the gRPC status in {@code code}, a {@code message}, and the
+ * corresponding HTTP status. A call ends with 504 when its {@code Grpc-Timeout} has passed.
+ *
+ * <p>Each message of a stream is one line with the field {@code result}, and one chunk in HTTP/1.1.
+ * A watch or renewal without {@code Content-Length} is answered while its body stays open. A
+ * request in such a body, or on a WebSocket, may have 16 KiB. etcd lacks {@code
+ * /v3/kv/rangestream}.
+ *
+ * <p>A browser sends its token as the WebSocket protocols {@code Bearer, TOKEN}. Unlike etcd's
+ * gateway, this one ignores the cookie {@code token}, because any page could make the browser send
+ * it. It accepts a client certificate as an identity, but for the same reason not from a page of
+ * another origin.
+ *
+ * <p>Lua writes numbers with 14 digits. If a longer {@code start_revision} has that form, the watch
+ * starts at the lowest revision that the client can have meant, and may repeat up to 100 revisions.
+ * Any other rounded revision is rejected. Only a cluster that was restored or promoted below
+ * feature level 10 has such long revisions.
  */
 public final class Gateway implements AutoCloseable {
 

@@ -32,8 +32,8 @@ import sys.storage.raft.node.testing.Http;
 import sys.storage.raft.node.testing.TestCluster;
 
 /**
- * {@code docs/use/http-api.md} is true: its examples are run, its fields and its problems are looked
- * up.
+ * {@code docs/use/http-api.md} and the server's README are true: their examples are run, and their
+ * fields and problems are looked up.
  */
 class ApiDocumentTest {
 
@@ -96,7 +96,9 @@ class ApiDocumentTest {
   }
 
   private static String document() throws IOException {
-    return Files.readString(Path.of(System.getProperty("project.root"), "docs/use/http-api.md"));
+    Path root = Path.of(System.getProperty("project.root"));
+    return Files.readString(root.resolve("docs/use/http-api.md"))
+        + Files.readString(root.resolve("raft-node/server/README.md"));
   }
 
   @Test
