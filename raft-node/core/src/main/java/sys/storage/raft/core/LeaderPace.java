@@ -9,6 +9,14 @@ import java.util.ArrayDeque;
  * <p>The leader times one entry after another: until its own disk has the entry, and until a quorum
  * without the leader has it. Only the comparison counts. A change of leader does not help if the
  * others are as slow, or if they are no quorum.
+ *
+ * <p>A write is outpaced if that quorum needed less than an election timeout and the leader over
+ * four times as long. In a joint configuration, both majorities must be faster. Only writes of at
+ * least a tenth of a timeout count as slow. A stalled leader whose transfer fails steps down. A
+ * leader that was too slow campaigns two timeouts late for the next hundred.
+ *
+ * <p>Reads and lease renewals write nothing, so an idle leader serves them with a hung disk, and
+ * hands over after the first new entry.
  */
 final class LeaderPace {
 

@@ -25,6 +25,21 @@ import sys.storage.harness.linearizability.verdict.Verdict;
 /**
  * Checks histories against a model. Immutable and thread-safe.
  *
+ * <p>The history is split into partitions, usually one per key, which are checked in parallel until
+ * the first violation. Shortcuts of O(n log n) time come first: {@code Witness} uses the revisions
+ * that the store reported, {@code DistinctValues} and {@code DistinctElements} decide registers and
+ * queues whose values never repeat, and {@code StaleReads} and {@code DivergedReads} find reads
+ * that no order explains. {@code Search} decides the rest, pruned by the rules of {@code
+ * Reduction}. Its memory limit counts the bytes of its tables, so it gives up before the heap is
+ * exhausted.
+ *
+ * <p>An operation with an unknown outcome gets no return event, not even at the end of the history,
+ * where it would overlap all later operations and make the search exponential.
+ *
+ * <p>By default, {@code Minimizer} gets ten seconds to shrink a counterexample. For appends by
+ * fifty concurrent clients that is not always enough, and the result then does not claim to be
+ * minimal.
+ *
  * @param <S> type of the states
  * @param <I> type of the inputs
  * @param <O> type of the outputs

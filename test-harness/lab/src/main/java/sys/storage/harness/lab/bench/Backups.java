@@ -18,7 +18,12 @@ import sys.storage.raftcluster.api.BackupPhase;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupStatus;
 
-/** Compares the write latency during a backup with the write latency without one. */
+/**
+ * Compares the write latency during a backup with the write latency without one.
+ *
+ * <p>With {@code --cluster=current}, the RaftCluster, its RaftBackups and the claim {@code
+ * bench-backups} are left behind.
+ */
 final class Backups {
 
   private static final Duration WARM_UP = Duration.ofSeconds(20);

@@ -13,7 +13,12 @@ import sys.storage.harness.lab.cluster.Members;
 import sys.storage.harness.lab.laboratory.Laboratory;
 import sys.storage.harness.lab.terminal.Terminal;
 
-/** Measures how long writes pause when the leader is killed with SIGKILL. */
+/**
+ * Measures how long writes pause when the leader is killed with SIGKILL.
+ *
+ * <p>With {@code --cluster=current}, the pod is deleted instead. The member then gets SIGTERM, so
+ * the pause can be shorter than after a crash.
+ */
 final class Failover {
 
   private static final Duration ELECTED_WITHIN = Duration.ofSeconds(30);

@@ -21,7 +21,22 @@ import sys.storage.harness.lab.laboratory.BackgroundProcess;
 import sys.storage.harness.lab.laboratory.LaboratoryException;
 import sys.storage.harness.lab.terminal.Terminal;
 
-/** Compares with etcd on a large data set under a light load. Each store is filled once. */
+/**
+ * Compares with etcd on a large data set under a light load. Each store is filled once.
+ *
+ * <p>Five members need up to eight times the data size in memory, so {@code make bench} leaves this
+ * benchmark out. They have a large volume here. On one of 2.5 times the data they would save
+ * snapshots more often, load more slowly and write more.
+ *
+ * <p>Lists are read at a follower, as medians of 20 pages and five counts. Memory is the resident
+ * memory of the largest member; Linux can reclaim the pages of etcd's mapped file. A put's time
+ * includes its retries.
+ *
+ * <p>A restart lasts from the start of the process to a linearizable read, which a RaftCluster
+ * member passes to the leader while it replays its log. For the longest log, transactions run until
+ * a follower has reached 97 % of its limit for a snapshot. A log of single puts has more entries,
+ * and can take longer to replay.
+ */
 final class Large {
 
   private static final int KEYS_PER_MEGABYTE = (1 << 20) / LargeLoad.VALUE_BYTES;

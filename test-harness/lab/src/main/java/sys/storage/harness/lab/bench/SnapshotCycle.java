@@ -6,6 +6,14 @@ import java.util.function.ToDoubleFunction;
  * A member's snapshot cycle, from which the cycle under the steady load is derived. Bulk writes
  * bring the snapshot about. The steady load runs from then on.
  *
+ * <p>The figure is derived because a cycle takes about an hour under the steady load. The seconds
+ * after the snapshot give the rate of disk writes between snapshots. They also give the cycle's
+ * duration: the time to write the same amount of log, or for {@code raft_snapshot_due_ratio} to
+ * reach 1 if that is shorter. The figure is the writes during the snapshot, plus that rate for the
+ * rest of the cycle, divided by the duration. The log's growth counts once more, because each
+ * segment is first filled with zeros. The bulk writes also fill the history, so the snapshot is
+ * larger than under the steady load alone.
+ *
  * @param due the last reading before the snapshot
  * @param saved the first reading after the snapshot
  * @param later a reading some seconds after that
