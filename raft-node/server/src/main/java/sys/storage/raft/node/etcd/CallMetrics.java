@@ -28,9 +28,8 @@ import sys.storage.raft.node.telemetry.RequestMetrics;
  * Counts calls under etcd's metric names, so that dashboards and alerts for etcd work here too.
  * Thread-safe.
  *
- * <p>etcd's alert {@code etcdGRPCRequestsSlow} does not see Lock, Campaign and Authenticate, which
- * are slow on a healthy cluster. A call that its client cancels in the last tenth of its timeout
- * counts as {@code DeadlineExceeded}, except for a stream, Lock or Campaign.
+ * <p>A call that its client cancels in the last tenth of its timeout counts as {@code
+ * DeadlineExceeded}, except for a stream, Lock or Campaign.
  */
 final class CallMetrics extends ServerStreamTracer.Factory {
 

@@ -14,7 +14,7 @@ public record RealEtcd(Process process, String address) implements AutoCloseable
     return Path.of(Objects.requireNonNull(System.getProperty("etcd.bin"), "-Detcd.bin=FILE"));
   }
 
-  /** Where etcd 3.6 and 3.7 differ, this store follows 3.7: docs/use/etcd-api.md lists the cases. */
+  /** Where etcd 3.6 and 3.7 differ, this store follows 3.7: the server's README lists the cases. */
   public static boolean isRelease36() throws IOException {
     Process version = new ProcessBuilder(program().toString(), "--version").start();
     try (var lines = version.inputReader()) {
