@@ -11,6 +11,10 @@ import java.util.Optional;
  * Decides when the operator stops waiting for a pod that has no data of its own, and deletes it
  * without the kubelet's confirmation. The pod's process may keep running, so this rule never
  * applies to a voter.
+ *
+ * <p>An operator that may not read Nodes has only the grace period to go by, and needs about six
+ * and a half minutes. The replacement of a backup pod adds a suffix to its file names, because the
+ * old pod may still complete a backup, which then has no RaftBackup.
  */
 public final class StrandedPods {
   /** Kubernetes has already waited: 50 s for a silent node, or the grace period of the pod. */

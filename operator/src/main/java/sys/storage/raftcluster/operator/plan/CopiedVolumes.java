@@ -16,6 +16,10 @@ import sys.storage.raftcluster.operator.observe.PodProblem;
  * starts on such a volume detects that the volume is a copy. The node stays inactive, because the
  * original cluster may still be running. On a user's request, {@link QuorumLossRecovery} creates an
  * independent cluster from one copy, in the same way as after a lost majority.
+ *
+ * <p>The restored claims of read replicas have no owner, so Kubernetes does not start their pods.
+ * The operator leaves them, because it cannot prove that they are its own. A standby's copy in
+ * another Kubernetes cluster, under the same namespace name, cannot be told from the original.
  */
 public final class CopiedVolumes {
 

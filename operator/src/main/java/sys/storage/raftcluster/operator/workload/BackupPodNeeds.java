@@ -16,6 +16,9 @@ import sys.storage.raftcluster.api.RaftClusterSpec;
  * wherever the members have one, and never a higher one. It therefore passes the quotas that demand
  * limits, and the maximum of a LimitRange.
  *
+ * <p>If Kubernetes still forbids the pod, the operator tries again with exactly the members'
+ * resources.
+ *
  * @param callsMembers whether the pod gets the credentials for the members' admin API
  * @param memory the environment variables that divide the pod's memory
  */

@@ -17,7 +17,12 @@ import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterSpec;
 
-/** What backup, drill, archive and restore pods have in common. Most of it is the members'. */
+/**
+ * What backup, drill, archive and restore pods have in common. Most of it is the members'.
+ *
+ * <p>These pods always have {@code app.kubernetes.io/name: raft-node}, so a required anti-affinity
+ * of the members should select {@code storage.sys/cluster} instead.
+ */
 record BackupPodTemplate(RaftCluster cluster, DestinationSpec destination) {
 
   static final String STORE_DIRECTORY = "/backups";

@@ -30,6 +30,10 @@ import sys.storage.raft.node.snapshot.EtcdctlSnapshotFormat;
  * (4) and the entry as the log encodes it. A time record holds the creation time of the preceding
  * entry in milliseconds since 1970 (8).
  *
+ * <p>The name is {@code CLUSTER-ID-log/FIRST-LAST.hHISTORY.tTERM-TIME.tTERM-TIME.OWNER.log}. The
+ * two terms and log times identify the entry before FIRST, and the entry LAST. Two archivers may
+ * write at once after a Kubernetes node was cut off; images up to 0.2.0 are not safe against that.
+ *
  * @param name the file name, with its folder
  * @param history see {@link Manifest#history}. Two histories can share the first entry of a new
  *     term, so the link alone does not tell them apart

@@ -22,6 +22,14 @@ import sys.storage.raft.client.tls.UnusableFileException.Reason;
 /**
  * A member's certificate, key and CAs after all checks. A member checks its directory with this
  * class, and the operator checks a Secret with it. Immutable.
+ *
+ * <p>A key may be PKCS#8, PKCS#1 or SEC 1, and ECDSA may use P-256, P-384 or P-521. Text around PEM
+ * blocks is ignored, so one file may hold both the key and the certificates. A file may have 1 MiB.
+ * The chain, of at most eight certificates, must fit in a handshake message of 32 KiB, and so must
+ * the names of all CAs.
+ *
+ * <p>A client CA that descends from a members' CA goes undetected if the link is an intermediate
+ * that is in none of the files.
  */
 public final class MemberCredentials {
 

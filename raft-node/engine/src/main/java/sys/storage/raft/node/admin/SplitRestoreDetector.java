@@ -18,6 +18,8 @@ import sys.storage.raft.node.member.NodeView;
  * Detects that a snapshot was restored on several hosts, as is the habit with etcd. Each restore
  * creates a cluster, so clients that know all hosts would spread their writes over separate stores.
  * A restored member therefore asks its former peers for their cluster, until it has a peer again.
+ *
+ * <p>A member that is restored under a name that the snapshot lacks cannot detect the mistake.
  */
 public final class SplitRestoreDetector {
 

@@ -19,6 +19,9 @@ import sys.storage.raft.node.state.lineage.StandbyCodec;
  * periodically. In between, the size of each command is subtracted from the space that was last
  * measured. Commands that write no value are always admitted, because deletions free space.
  * Thread-safe.
+ *
+ * <p>The leader checks only its own volume. A follower whose volume fills up stops appending until
+ * it has space, and the others continue without it.
  */
 final class CapacityCheck {
 

@@ -15,6 +15,8 @@ import sys.storage.raft.node.state.StateMachine;
  * Serves snapshots straight from the state, for a member that cannot write to its volume. Only one
  * capture is open at a time, because each has a copy of the sessions and leases on the heap.
  * Readers of the same index share that capture, and a reader of a later index ends it. Thread-safe.
+ *
+ * <p>A reader also fails if the writes meanwhile exceed the history that is kept for readers.
  */
 final class MemorySnapshots {
 

@@ -7,6 +7,9 @@ import sys.storage.raft.node.snapshot.TransferThrottle;
  * Decides when a snapshot is worth its cost. A small store follows the snapshot interval. A larger
  * store waits until the log has reached a share of the data, so that its disk writes follow the
  * clients' writes. Limits on entries and execution time bound the replay. Not thread-safe.
+ *
+ * <p>Measure disk writes with the counters of the device. After a restart, {@code write_bytes} in
+ * {@code /proc/PID/io} can overstate them many times, until the current log segment is full.
  */
 final class SnapshotPolicy {
   private static final long GIB = 1 << 30;

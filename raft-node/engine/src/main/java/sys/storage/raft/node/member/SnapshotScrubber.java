@@ -12,6 +12,9 @@ import sys.storage.raft.node.disk.DiskTrouble;
 /**
  * Verifies the newest snapshot in the background. Damage must be found while the member runs,
  * because only a running member can write the snapshot again.
+ *
+ * <p>The check reads through the page cache, so it misses damage under a cached page. The Raft log
+ * is verified only when it is read.
  */
 public final class SnapshotScrubber {
 

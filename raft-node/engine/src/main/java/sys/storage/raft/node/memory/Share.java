@@ -5,11 +5,15 @@ import java.util.function.ToLongFunction;
 
 /**
  * The parts into which a {@link MemoryAccount} divides a member's memory. The heap that no share
- * covers is for Raft, the execution of commands and the program itself. docs/operate/production.md adds all
- * parts up.
+ * covers is for Raft, the execution of commands and the program itself.
  *
  * <p>A request that holds memory of one share may wait only for a share that is listed later. This
  * order prevents a deadlock between requests.
+ *
+ * <p>The rest of the heap, 11 parts in 32, also holds the client sessions, which no account counts.
+ * They take up to 50 MB, but only if 250,000 client IDs write within a day. Health checks need no
+ * share. The JVM keeps about 3 % of the heap for garbage collection, so the shares are that much
+ * smaller.
  */
 public enum Share {
   CONNECTIONS("connections, calls and watches", ofHeap(10)),

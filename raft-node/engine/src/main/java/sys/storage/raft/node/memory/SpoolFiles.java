@@ -7,7 +7,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens and closes the temporary files of all {@link Spool}s. Thread-safe. */
+/**
+ * Opens and closes the temporary files of all {@link Spool}s. Thread-safe.
+ *
+ * <p>The files are on the data volume if its free space exceeds their share plus twice the memory
+ * for data. Otherwise they are in the temporary directory, encrypted with keys that exist only in
+ * memory. The kubelet does not count them toward {@code ephemeral-storage}.
+ *
+ * <p>When the files are used up, large reads wait, and a request whose body cannot be stored is
+ * refused. A write whose reply cannot be stored is reported as timed out, because it has been
+ * executed.
+ */
 final class SpoolFiles {
 
   private static final Logger log = LoggerFactory.getLogger(SpoolFiles.class);

@@ -33,6 +33,12 @@ import sys.storage.raft.node.state.standby.StandbyStorage;
 /**
  * A standby's files in the data directory. They are not part of snapshots, so the credentials never
  * reach a backup or another cluster.
+ *
+ * <p>Diverged writes are in {@code diverged-AFTER-LAST.jsonl}. The first line has {@code
+ * afterRevision}, {@code lastRevision} and {@code compactedRevision}. Each further line has {@code
+ * revision}, {@code type}, {@code key} and, for a put, {@code value}; binary data is in {@code
+ * keyBase64} and {@code valueBase64}. etcd clients see these revisions higher by 1. After a
+ * recovery from a lost majority, the file may start with a few writes that both clusters have.
  */
 public final class StandbyFiles implements StandbyStorage {
 

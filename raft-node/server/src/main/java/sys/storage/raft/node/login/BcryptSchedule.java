@@ -19,6 +19,9 @@ import java.util.function.LongSupplier;
  *
  * <p>An address that keeps failing for an account is throttled for that account. Throttled tasks
  * come last, and together run only once per {@link #PAUSE}. Not thread-safe.
+ *
+ * <p>All unknown users count as one account. A new client cannot be told from a guesser that has
+ * the same address and account and opens a connection for each guess, so it is throttled too.
  */
 final class BcryptSchedule<T> {
 

@@ -7,6 +7,10 @@ import sys.storage.raft.node.memory.MemoryExhaustedException;
 /**
  * The refusal of a request by one of the member's limits. Inside a member, the status includes the
  * reason. A client gets the reason separately, because etcd's libraries compare the whole message.
+ *
+ * <p>The limit is named in the gRPC trailer {@code raft-reason}, or in the JSON field {@code
+ * reason}. A refused stream of watches or renewals gets {@code UNAVAILABLE}, so that its client
+ * opens it again. If a stream has watches already, only the additional watch is cancelled.
  */
 public final class TooManyRequests {
 

@@ -19,7 +19,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, in upper or lower case. */
+/**
+ * Reads {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, in upper or lower case.
+ *
+ * <p>A proxy is an {@code http} URL with a host, a port, and optionally a user and a password.
+ * {@code NO_PROXY} lists hosts, domains such as {@code .svc}, and networks such as {@code
+ * 10.96.0.0/12}. Calls to STS follow the same variables.
+ */
 record ProxyVariables(Map<String, String> environment) {
   private static final Pattern PROXY =
       Pattern.compile(

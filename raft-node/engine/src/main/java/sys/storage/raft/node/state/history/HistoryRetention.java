@@ -6,6 +6,9 @@ import java.time.Duration;
  * How much history one member retains beyond the {@link HistoryLimits}. Only reads and watches see
  * the retained history, so members may retain different amounts (rule 21 in docs/internals/protocol.md).
  *
+ * <p>A change takes its key, the replaced value and about 70 bytes. Retained history is part of
+ * snapshots and backups, but counts neither toward {@code dbSize} nor toward a full memory.
+ *
  * @param time how long a revision stays readable after the next one was written
  * @param historyBytes the size of the whole history at which the retention ends earlier
  * @param stateBytes the size of the whole state at which the retained history gives way to data
