@@ -2,17 +2,18 @@ package sys.storage.raftcluster.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How far a backup is. */
+/** How far a backup is. The manual's list of phases is generated from these comments. */
 public enum BackupPhase {
-  /** Something is missing that it needs; its condition says what. */
+  /** The backup waits for something, which its condition names. */
   @JsonProperty("Pending")
   PENDING,
+  /** A pod is taking the backup, or is trying to. */
   @JsonProperty("Running")
   RUNNING,
-  /** All of it is in its place. */
+  /** The whole backup is at its destination. */
   @JsonProperty("Succeeded")
   SUCCEEDED,
-  /** Given up after several tries; the condition has the reason. */
+  /** The operator has given up, and the condition says why. */
   @JsonProperty("Failed")
   FAILED
 }

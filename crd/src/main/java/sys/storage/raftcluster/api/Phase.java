@@ -2,24 +2,24 @@ package sys.storage.raftcluster.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The state of a cluster in one word. */
+/** The state of a cluster in one word. The manual's list of phases is generated from these comments. */
 public enum Phase {
-  /** Not born yet. */
+  /** The cluster is being created, and has not had a leader yet. */
   @JsonProperty("Pending")
   PENDING,
-  /** Every wanted member votes and is healthy. */
+  /** Every desired member votes and is healthy. */
   @JsonProperty("Ready")
   READY,
-  /** A membership change is under way. */
+  /** A membership change is under way, and the cluster serves clients. */
   @JsonProperty("Reconfiguring")
   RECONFIGURING,
-  /** The cluster serves, but a member is missing or unhealthy. */
+  /** A majority responds, but there is a problem, which the condition of the same name explains. The cluster serves clients if it has a leader. */
   @JsonProperty("Degraded")
   DEGRADED,
-  /** No leader answers: writes are not possible. */
+  /** No majority of the voters responds, so writes fail. */
   @JsonProperty("QuorumLost")
   QUORUM_LOST,
-  /** No replicas are wanted: no pod runs, volumes and membership are kept. */
+  /** The cluster is scaled to zero, or is waking up. It keeps its volumes and its membership. */
   @JsonProperty("Hibernated")
   HIBERNATED
 }

@@ -2,6 +2,8 @@ package sys.storage.raftcluster.operator.act;
 
 import static java.util.stream.Collectors.joining;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.Reason;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -91,12 +93,12 @@ public final class ActionExecutor {
           write(() -> kubernetes.forceDeletePod(cluster, pod, uid));
       case Action.DeletePod(String pod, String uid, var keptClaim, String _) ->
           write(() -> kubernetes.deletePod(cluster, pod, uid, keptClaim));
-      case Action.Annotate(String annotation, var value, String _, String _) ->
+      case Action.Annotate(String annotation, var value, var _, String _) ->
           write(() -> kubernetes.annotate(cluster, annotation, value));
       case Action.GrowClaim(String claim, String version, long bytes) ->
           write(
               () -> kubernetes.growClaim(cluster, claim, version, bytes),
-              StatusReader.GROWTH_REFUSED);
+              HealthReason.STORAGE_GROWTH_REFUSED);
       case Action.OwnClaim(String claim, String version) ->
           write(() -> kubernetes.ownClaim(cluster, claim, version));
       case Action.LabelPod(String pod, String version) ->
@@ -246,7 +248,7 @@ public final class ActionExecutor {
     }
     return troubles.isEmpty()
         ? new Outcome.TryAgain("the restore pod is still running")
-        : new Outcome.Failed("RestorationFails", troubles.getFirst());
+        : new Outcome.Failed(HealthReason.RESTORATION_FAILS, troubles.getFirst());
   }
 
   private AdminApi api(ObservedWorkload read, Action.Addressee node) {
@@ -290,7 +292,7 @@ public final class ActionExecutor {
                   "the members have seen a higher operator epoch: this operator is raising its"
                       + " own epoch above it")
               : new Outcome.Failed(
-                  "StaleOperator",
+                  HealthReason.STALE_OPERATOR,
                   "another operator with a higher epoch is managing this cluster: stop one of the"
                       + " two. "
                       + problem.detail());
@@ -302,7 +304,7 @@ public final class ActionExecutor {
           Problem.WRONG_CLUSTER,
           Problem.INTERNAL,
           Problem.DISK_FULL ->
-          new Outcome.Failed("NodeRefuses", problem.detail());
+          new Outcome.Failed(HealthReason.NODE_REFUSES, problem.detail());
       default -> new Outcome.TryAgain(problem.detail());
     };
   }
@@ -322,7 +324,7 @@ public final class ActionExecutor {
   }
 
   private static Outcome write(Runnable write) {
-    return write(write, "KubernetesRefuses");
+    return write(write, HealthReason.KUBERNETES_REFUSES);
   }
 
   /**
@@ -330,7 +332,7 @@ public final class ActionExecutor {
    *
    * @param refusal the reason to report when the API server refuses the write
    */
-  private static Outcome write(Runnable write, String refusal) {
+  private static Outcome write(Runnable write, Reason refusal) {
     try {
       write.run();
       return new Outcome.Done(true);

@@ -339,13 +339,13 @@ public final class ApiServerWrites implements KubernetesWrites {
             .withUid(metadata.getUid())
             .endInvolvedObject()
             .withType(notice.severity().text())
-            .withReason(notice.reason())
+            .withReason(notice.reason().text())
             .withMessage(Utf8.prefix(text, MESSAGE_BYTES))
             .withFirstTimestamp(now.truncatedTo(ChronoUnit.SECONDS).toString())
             .withLastTimestamp(now.truncatedTo(ChronoUnit.SECONDS).toString())
             .withEventTime(new MicroTime(now.truncatedTo(ChronoUnit.MICROS).toString()))
             .withCount(1)
-            .withAction(notice.reason())
+            .withAction(notice.reason().text())
             .withReportingComponent(FIELD_MANAGER)
             .withReportingInstance(FIELD_MANAGER)
             .withNewSource()
@@ -357,7 +357,7 @@ public final class ApiServerWrites implements KubernetesWrites {
     } catch (KubernetesClientException e) {
       LOG.warn(
           "event {} of {} could not be written: {}",
-          notice.reason(),
+          notice.reason().text(),
           metadata.getName(),
           e.getMessage());
     }

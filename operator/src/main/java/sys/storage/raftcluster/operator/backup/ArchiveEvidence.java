@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -50,19 +51,19 @@ final class ArchiveEvidence {
     if (progress.filter(it -> isRecent(age.plusMillis(it.delayMillis()))).isPresent()
         || (steady && isRecent(age) && members.stream().anyMatch(ArchiveEvidence::cannotReport))) {
       return Finding.yes(
-          "Archiving",
+          BackupReason.ARCHIVING,
           "the log is being archived continuously to "
               + cluster.getSpec().backup().destination().locationOf(""));
     }
     // The last error of a container that has run steadily since is not the cause.
     if (!steady && pod.trouble().isPresent()) {
-      return Finding.no("ArchiveFails", pod.trouble().get());
+      return Finding.no(BackupReason.ARCHIVE_FAILS, pod.trouble().get());
     }
     if (!steady && progress.isEmpty()) {
-      return Finding.no("Starting", "the pod that archives the log is starting");
+      return Finding.no(BackupReason.STARTING, "the pod that archives the log is starting");
     }
     return Finding.no(
-        "ArchiveLags",
+        BackupReason.ARCHIVE_LAGS,
         "%s; see kubectl logs -n %s %s"
             .formatted(
                 progress

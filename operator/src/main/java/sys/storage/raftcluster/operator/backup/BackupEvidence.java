@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -31,7 +32,7 @@ final class BackupEvidence {
         .flatMap(it -> obstacle(it, history, now).stream())
         .findFirst()
         .or(() -> good.map(it -> byAge(cluster, it, schedule, now)))
-        .orElseGet(() -> Finding.no("NoBackup", "there is no backup yet"));
+        .orElseGet(() -> Finding.no(BackupReason.NO_BACKUP, "there is no backup yet"));
   }
 
   private static Optional<Finding> obstacle(RaftBackup backup, BackupHistory history, Instant now) {
@@ -46,21 +47,17 @@ final class BackupEvidence {
                                 backup.getMetadata().getName() + ": " + complete.getMessage())));
   }
 
-  private static Optional<String> reason(
+  private static Optional<BackupReason> reason(
       RaftBackup backup, String own, BackupHistory history, Instant now) {
     return switch (backup.progress().phase()) {
-      case SUCCEEDED -> Optional.of("BackupUnconfirmed").filter(_ -> history.isOurs(backup));
+      case SUCCEEDED -> Optional.of(BackupReason.BACKUP_UNCONFIRMED).filter(_ -> history.isOurs(backup));
       case FAILED ->
-          Optional.of("BackupFailed").filter(_ -> !own.equals(BackupRecord.NOT_TAKEN_AGAIN));
+          Optional.of(BackupReason.BACKUP_FAILED).filter(_ -> !own.equals(BackupReason.NOT_TAKEN_AGAIN.text()));
       case PENDING -> Optional.empty();
       case RUNNING ->
-          switch (own) {
-            case RaftBackupReconciler.RUNNING -> Optional.empty();
-            case RaftBackupReconciler.TRYING_AGAIN ->
-                Optional.of("BackupStuck")
-                    .filter(_ -> BackupHistory.timeOf(backup).plus(STUCK_AFTER).isBefore(now));
-            default -> Optional.of(own);
-          };
+          own.equals(BackupReason.TRYING_AGAIN.text())
+ ? Optional.of(BackupReason.BACKUP_STUCK).filter(_ -> BackupHistory.timeOf(backup).plus(STUCK_AFTER).isBefore(now))
+ : BackupReason.parse(own).filter(reason -> reason != BackupReason.RUNNING);
     };
   }
 
@@ -79,11 +76,11 @@ final class BackupEvidence {
             due ->
                 cluster.getSpec().replicas() == 0
                     ? Finding.no(
-                        "Hibernated", "no backups are taken while spec.replicas is 0; " + text)
+                        BackupReason.HIBERNATED, "no backups are taken while spec.replicas is 0; " + text)
                     : Finding.no(
-                        "BackupOverdue",
+                        BackupReason.BACKUP_OVERDUE,
                         "no backup has succeeded since one was due at %s; %s".formatted(due, text)))
-        .orElseGet(() -> Finding.yes("BackedUp", text));
+        .orElseGet(() -> Finding.yes(BackupReason.BACKED_UP, text));
   }
 
   private static boolean isOverdue(Instant due, Instant now) {

@@ -20,8 +20,6 @@ record BackupRecord(String name, RaftBackupStatus status) {
 
   static final String ANNOTATION = "storage.sys/result";
 
-  /** The reason of a restored RaftBackup that has no record. */
-  static final String NOT_TAKEN_AGAIN = "NotTakenAgain";
 
   private static final String RESTORED_BY_VELERO = "velero.io/restore-name";
   private static final KubernetesSerialization JSON = new KubernetesSerialization();

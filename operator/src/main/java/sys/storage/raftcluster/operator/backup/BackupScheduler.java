@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -62,7 +63,7 @@ record BackupScheduler(
       writes.report(
           cluster,
           ClusterCondition.BACKED_UP,
-          Finding.no("ScheduleRefused", String.valueOf(e.getMessage())));
+          Finding.no(BackupReason.SCHEDULE_REFUSED, String.valueOf(e.getMessage())));
       return Optional.empty();
     }
     figures.set(
@@ -171,7 +172,7 @@ record BackupScheduler(
       if (e.getCode() != CONFLICT) {
         return Optional.of(
             Finding.no(
-                "KubernetesRefuses",
+                BackupReason.KUBERNETES_REFUSES,
                 "RaftBackup %s cannot be created: %s".formatted(wanted, ApiErrors.quote(e))));
       }
       return Optional.ofNullable(client.resource(backup).get())
@@ -179,7 +180,7 @@ record BackupScheduler(
           .map(
               _ ->
                   Finding.no(
-                      PodOutcome.Blocked.NAME_TAKEN,
+                      BackupReason.NAME_TAKEN,
                       "RaftBackup %s already exists and is that of another cluster"
                           .formatted(wanted)));
     }

@@ -1,17 +1,18 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /** What a condition says. */
-record Finding(boolean holds, String reason, String text) {
+record Finding(boolean holds, BackupReason reason, String text) {
 
-  static Finding yes(String reason, String text) {
+  static Finding yes(BackupReason reason, String text) {
     return new Finding(true, reason, text);
   }
 
-  static Finding no(String reason, String text) {
+  static Finding no(BackupReason reason, String text) {
     return new Finding(false, reason, text);
   }
 
@@ -20,13 +21,13 @@ record Finding(boolean holds, String reason, String text) {
     return new ConditionBuilder()
         .withType(type)
         .withStatus(holds ? "True" : "False")
-        .withReason(reason)
+        .withReason(reason.text())
         .withMessage(text)
         .build();
   }
 
   /** An event with the same text, which is a warning unless the condition holds. */
-  ClusterEvent asEvent(String eventReason) {
+  ClusterEvent asEvent(BackupReason eventReason) {
     return new ClusterEvent(
         holds ? ClusterEvent.Severity.NORMAL : ClusterEvent.Severity.WARNING, eventReason, text);
   }

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
@@ -38,7 +39,7 @@ record LastDrill(Instant at, String backup, String folder, Finding result) {
     try {
       Instant at = Instant.parse(words[0]);
       if (words.length == WORDS) {
-        return Optional.of(new LastDrill(at, words[1], words[2], result(words[3], words[4])));
+        return result(words[3], words[4]).map(it -> new LastDrill(at, words[1], words[2], it));
       }
       // An earlier release wrote only the first two words, and left the result on the RaftBackup.
       return history.good().stream()
@@ -46,22 +47,19 @@ record LastDrill(Instant at, String backup, String folder, Finding result) {
           .flatMap(
               it -> BackupWrites.find(it.progress().conditions(), RestoreDrills.VERIFIED).stream())
           .filter(it -> it.getMessage().contains(words[0]))
-          .map(
-              it ->
-                  new LastDrill(
-                      at, words[1], history.folder(), result(it.getReason(), it.getMessage())))
+          .flatMap(it -> result(it.getReason(), it.getMessage()).stream()).map(it -> new LastDrill(at, words[1], history.folder(), it))
           .findFirst();
     } catch (DateTimeException e) {
       return Optional.empty(); // The value was edited and is invalid.
     }
   }
 
-  private static Finding result(String reason, String text) {
-    return new Finding(reason.equals(RestoreDrills.VERIFIED), reason, text);
+  private static Optional<Finding> result(String reason, String text) {
+    return BackupReason.parse(reason).map(it -> new Finding(it == BackupReason.VERIFIED, it, text));
   }
 
   @Override
   public String toString() {
-    return String.join(" ", at.toString(), backup, folder, result.reason(), result.text());
+    return String.join(" ", at.toString(), backup, folder, result.reason().text(), result.text());
   }
 }

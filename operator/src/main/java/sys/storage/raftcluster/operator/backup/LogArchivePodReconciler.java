@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -72,12 +73,12 @@ final class LogArchivePodReconciler {
               answers(cluster)
                   .map(
                       it -> ArchiveEvidence.of(cluster, wanted.digest(), pod, it, clock.instant()));
-          case PodOutcome.Blocked(String reason, String why) ->
+          case PodOutcome.Blocked(BackupReason reason, String why) ->
               Optional.of(Finding.no(reason, why));
           case PodOutcome.Done _, PodOutcome.GivenUp _ -> {
             pods.remove(cluster, wanted.name());
             yield Optional.of(
-                Finding.no("ArchiveFails", "the pod that archives the log has ended"));
+                Finding.no(BackupReason.ARCHIVE_FAILS, "the pod that archives the log has ended"));
           }
         };
     finding.ifPresent(

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -64,7 +65,7 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
     Pod pod = found.get();
     if (Ownership.isForeign(owner, pod)) {
       return new PodOutcome.Blocked(
-          PodOutcome.Blocked.NAME_TAKEN,
+          BackupReason.NAME_TAKEN,
           "Pod %s already exists and does not belong to this %s, so the operator leaves it alone"
               .formatted(wanted.name(), owner.getKind()));
     }
@@ -171,7 +172,7 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
   private PodOutcome leaving(Pod pod) {
     return isStuck(pod)
         ? new PodOutcome.Blocked(
-            PodOutcome.Blocked.STUCK,
+            BackupReason.POD_STUCK,
             "pod %s was deleted but still exists: check its finalizers"
                 .formatted(pod.getMetadata().getName()))
         : STARTING;
@@ -187,7 +188,7 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
     } catch (KubernetesClientException e) {
       ApiErrors.requireAnswer(e);
       return new PodOutcome.Blocked(
-          PodOutcome.Blocked.STUCK,
+          BackupReason.POD_STUCK,
           "pod %s must be replaced because %s, but Kubernetes refuses: %s"
               .formatted(name, why, ApiErrors.quote(e)));
     }
@@ -215,7 +216,7 @@ record PodLifecycle(KubernetesClient client, InstantSource clock) {
         .<PodOutcome>map(
             it ->
                 new PodOutcome.Blocked(
-                    PodOutcome.Blocked.REFUSED,
+                    BackupReason.PODS_NOT_CREATED,
                     "Kubernetes cannot create pod %s: %s"
                         .formatted(wanted.name(), ApiErrors.quote(it))))
         .orElse(STARTING);

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -25,10 +26,7 @@ sealed interface PodOutcome {
    *
    * @param reason the reason for a condition
    */
-  record Blocked(String reason, String why) implements PodOutcome {
-    static final String NAME_TAKEN = "NameTaken";
-    static final String REFUSED = "PodsNotCreated";
-    static final String STUCK = "PodStuck";
+  record Blocked(BackupReason reason, String why) implements PodOutcome {
   }
 
   /**

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -52,8 +53,6 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
   /** The only condition that this controller sets: whether the backup is complete. */
   static final String COMPLETE = "Complete";
 
-  static final String RUNNING = "Running";
-  static final String TRYING_AGAIN = "TryingAgain";
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftBackupReconciler.class);
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
@@ -146,7 +145,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
         return at(
             before,
             BackupPhase.FAILED,
-            BackupRecord.NOT_TAKEN_AGAIN,
+            BackupReason.NOT_TAKEN_AGAIN,
             "this RaftBackup was restored without its result, and is not taken again. Its file may"
                 + " still exist: restore it with restoreFrom.destination and restoreFrom.name");
       }
@@ -159,10 +158,10 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
             .withName(name)
             .get();
     if (cluster == null) {
-      return waiting(backup, "NoCluster", "there is no RaftCluster " + name);
+      return waiting(backup, BackupReason.NO_CLUSTER, "there is no RaftCluster " + name);
     }
     if (cluster.getSpec().replicas() == 0) {
-      return waiting(backup, "Hibernated", "spec.replicas of RaftCluster %s is 0".formatted(name));
+      return waiting(backup, BackupReason.HIBERNATED, "spec.replicas of RaftCluster %s is 0".formatted(name));
     }
     DestinationSpec destination =
         Stream.of(
@@ -175,7 +174,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     if (!destination.asked()) {
       return waiting(
           backup,
-          "NoDestination",
+          BackupReason.NO_DESTINATION,
           "no destination: set spec.destination, or spec.backup.destination of RaftCluster %s"
               .formatted(name));
     }
@@ -184,14 +183,14 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
             BackupPhase.RUNNING,
             destination,
             before.startedAt().isEmpty() ? now().toString() : before.startedAt(),
-            conditions(before, "False", RUNNING, "the backup is in progress"));
+            conditions(before, "False", BackupReason.RUNNING, "the backup is in progress"));
     // Record the destination before creating the pod. A later pass that finds the pod may have no
     // other way to learn the destination.
     return before.destination().asked() ? run(backup, cluster, running) : running;
   }
 
   /** Stops the pod, unless it has finished. The deadlines begin again when the wait is over. */
-  private RaftBackupStatus waiting(RaftBackup backup, String reason, String text) {
+  private RaftBackupStatus waiting(RaftBackup backup, BackupReason reason, String text) {
     RaftBackupStatus before = backup.progress();
     Optional<Pod> pod =
         pods.own(backup, BackupPods.nameFor(backup)).filter(it -> Ownership.isOf(backup, it));
@@ -218,7 +217,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     return switch (outcome) {
       case PodOutcome.Done done -> whole(backup, running, done);
       case PodOutcome.GivenUp it -> failed(running, it.why());
-      case PodOutcome.Blocked(String reason, String why) ->
+      case PodOutcome.Blocked(BackupReason reason, String why) ->
           PodLimits.BACKUP
               .passed(age, /* running= */ false, 0)
               .map(limit -> failed(running, limit + ": " + why))
@@ -227,7 +226,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
           PodLimits.BACKUP
               .passed(age, /* running= */ true, 0)
               .map(limit -> failed(running, new PodOutcome.GivenUp(limit, trouble).why()))
-              .or(() -> trouble.map(why -> at(running, BackupPhase.RUNNING, TRYING_AGAIN, why)))
+              .or(() -> trouble.map(why -> at(running, BackupPhase.RUNNING, BackupReason.TRYING_AGAIN, why)))
               .orElse(running);
     };
   }
@@ -248,11 +247,11 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
   }
 
   private RaftBackupStatus failed(RaftBackupStatus before, String why) {
-    return at(before, BackupPhase.FAILED, "Failed", why);
+    return at(before, BackupPhase.FAILED, BackupReason.FAILED, why);
   }
 
   private RaftBackupStatus at(
-      RaftBackupStatus before, BackupPhase phase, String reason, String text) {
+      RaftBackupStatus before, BackupPhase phase, BackupReason reason, String text) {
     return before.at(
         phase, before.destination(), before.startedAt(), conditions(before, "False", reason, text));
   }
@@ -276,7 +275,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     if (!problems.isEmpty()) {
       String warning = "retention is incomplete: " + String.join("; ", problems);
       events.accept(
-          backup, new ClusterEvent(ClusterEvent.Severity.WARNING, "RetentionIncomplete", warning));
+          backup, new ClusterEvent(ClusterEvent.Severity.WARNING, BackupReason.RETENTION_INCOMPLETE, warning));
       text += "; " + warning;
     }
     LOG.info(
@@ -294,7 +293,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
         before.startedAt(),
         end.toString(),
         !result.confirmed(),
-        conditions(before, "True", result.confirmed() ? "Whole" : "Unconfirmed", text));
+        conditions(before, "True", result.confirmed() ? BackupReason.WHOLE : BackupReason.UNCONFIRMED, text));
   }
 
   /**
@@ -328,7 +327,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
   }
 
   private List<Condition> conditions(
-      RaftBackupStatus before, String status, String reason, String text) {
+      RaftBackupStatus before, String status, BackupReason reason, String text) {
     String since =
         before.conditions().stream()
             .filter(old -> old.getStatus().equals(status))
@@ -339,7 +338,7 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
         new ConditionBuilder()
             .withType(COMPLETE)
             .withStatus(status)
-            .withReason(reason)
+            .withReason(reason.text())
             .withMessage(text)
             .withLastTransitionTime(since)
             .build());

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -31,8 +32,6 @@ final class RestoreDrills {
   /** The condition of a RaftBackup that a drill has tested. */
   static final String VERIFIED = "Verified";
 
-  private static final String NOT_TRIED = "NotTried";
-  private static final String FAILED = "DrillFailed";
 
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration AFTER_FAILURE = Duration.ofHours(1);
@@ -84,12 +83,12 @@ final class RestoreDrills {
       schedule =
           wanted.drill().isEmpty() ? Optional.empty() : Optional.of(Schedule.ofDrill(wanted));
     } catch (IllegalArgumentException e) {
-      report(cluster, Finding.no("DrillRefused", String.valueOf(e.getMessage())));
+      report(cluster, Finding.no(BackupReason.DRILL_REFUSED, String.valueOf(e.getMessage())));
       return rest(cluster);
     }
     List<RaftBackup> good = history.good();
     if (good.isEmpty()) {
-      report(cluster, Finding.no("NoBackup", "there is no backup yet"));
+      report(cluster, Finding.no(BackupReason.NO_BACKUP, "there is no backup yet"));
       return rest(cluster);
     }
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
@@ -134,7 +133,7 @@ final class RestoreDrills {
       return now; // A newer backup exists and may be good.
     }
     Instant at = last.get().at();
-    return result.reason().equals(FAILED)
+    return result.reason().equals(BackupReason.DRILL_FAILED)
         ? at.plus(AFTER_FAILURE)
         : schedule.flatMap(it -> it.next(at)).orElse(at.plus(DAY));
   }
@@ -147,10 +146,10 @@ final class RestoreDrills {
   private static Finding standing(
       Optional<LastDrill> last, Instant due, String state, Instant now) {
     if (last.isEmpty()) {
-      return Finding.no(NOT_TRIED, state);
+      return Finding.no(BackupReason.NOT_TRIED, state);
     }
     return last.get().result().holds() && due.plus(OVERDUE_AFTER).isBefore(now)
-        ? Finding.no("DrillOverdue", "a drill was due at %s: %s".formatted(due, state))
+        ? Finding.no(BackupReason.DRILL_OVERDUE, "a drill was due at %s: %s".formatted(due, state))
         : last.get().result();
   }
 
@@ -192,7 +191,7 @@ final class RestoreDrills {
     Consumer<Finding> end =
         it -> end(cluster, backup, last, new LastDrill(now, name, history.folder(), it));
     switch (outcome.get()) {
-      case PodOutcome.Blocked(String reason, String why) ->
+      case PodOutcome.Blocked(BackupReason reason, String why) ->
           report(cluster, Finding.no(reason, why));
       case PodOutcome.Done(String words, Instant _) ->
           end.accept(
@@ -236,7 +235,7 @@ final class RestoreDrills {
   private void end(
       RaftCluster cluster, RaftBackup backup, Optional<LastDrill> before, LastDrill drill) {
     Finding result = drill.result();
-    if (!result.reason().equals(FAILED)) {
+    if (!result.reason().equals(BackupReason.DRILL_FAILED)) {
       writes.condition(
           backup,
           backup.progress().conditions(),
@@ -247,7 +246,7 @@ final class RestoreDrills {
     if (before.filter(it -> it.result().reason().equals(result.reason())).isEmpty()) {
       events.accept(
           cluster,
-          result.asEvent(result.holds() ? RaftClusterStatus.BACKUP_VERIFIED : result.reason()));
+          result.asEvent(result.holds() ? BackupReason.BACKUP_VERIFIED : result.reason()));
     }
     writes.annotate(cluster, LastDrill.ANNOTATION, drill.toString());
     measure(cluster, drill);
@@ -261,16 +260,16 @@ final class RestoreDrills {
             it ->
                 it.good()
                     ? Finding.yes(
-                        VERIFIED,
+                        BackupReason.VERIFIED,
                         "%s passed a test restore at %s: %s".formatted(backup, now, it.text()))
                     : Finding.no(
-                        "BackupDamaged",
+                        BackupReason.BACKUP_DAMAGED,
                         "%s failed a test restore at %s: %s".formatted(backup, now, it.text())));
   }
 
   private static Finding failed(String backup, String why, Instant now) {
     return Finding.no(
-        FAILED,
+        BackupReason.DRILL_FAILED,
         "could not determine whether %s can be restored; the operator retries one hour after %s: %s"
             .formatted(backup, now, why));
   }

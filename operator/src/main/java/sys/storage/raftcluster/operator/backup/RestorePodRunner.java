@@ -59,7 +59,7 @@ public final class RestorePodRunner {
             .toRestore(source.get().name(), node, clusterId, operatorEpoch);
     return switch (pods.run(wanted, PodLimits.RESTORE)) {
       case PodOutcome.Working(var trouble, var _) -> trouble;
-      case PodOutcome.Blocked(String _, String why) -> Optional.of(why);
+      case PodOutcome.Blocked(var _, String why) -> Optional.of(why);
       case PodOutcome.GivenUp it -> {
         pods.remove(cluster, wanted.name());
         yield Optional.of(it.why());

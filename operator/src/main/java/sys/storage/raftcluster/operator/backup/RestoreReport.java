@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -28,7 +29,6 @@ record RestoreReport(
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
-  private static final String UNCONFIRMED = "RestoreUnconfirmed";
 
   /**
    * Reads the result of the restore pod once the cluster exists. Idempotent.
@@ -79,8 +79,8 @@ record RestoreReport(
             + field(result, "time").map(it -> ", the state of " + it).orElse("");
     return field(result, "warning")
         .or(() -> doubt(wanted, result))
-        .map(warning -> Finding.no(UNCONFIRMED, text + "; " + warning))
-        .orElseGet(() -> Finding.yes("Restored", text));
+        .map(warning -> Finding.no(BackupReason.RESTORE_UNCONFIRMED, text + "; " + warning))
+        .orElseGet(() -> Finding.yes(BackupReason.RESTORED, text));
   }
 
   /** An image of an earlier release stops at the end of the archive, and does not say so. */
@@ -96,6 +96,6 @@ record RestoreReport(
   }
 
   private static Finding unknown(String why) {
-    return Finding.no(UNCONFIRMED, "the state that the restore reached is unknown: " + why);
+    return Finding.no(BackupReason.RESTORE_UNCONFIRMED, "the state that the restore reached is unknown: " + why);
   }
 }

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.backup;
 
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -177,7 +178,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
       // Read again, because the part may have written its condition before it failed.
       Optional.ofNullable(client.resource(cluster).get())
           .ifPresent(
-              it -> writes.report(it, part, Finding.no("OperatorFails", ApiErrors.quote(failure))));
+              it -> writes.report(it, part, Finding.no(BackupReason.OPERATOR_FAILS, ApiErrors.quote(failure))));
     } catch (KubernetesClientException e) {
       failure.addSuppressed(e);
     }

@@ -196,7 +196,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
       case Outcome.Done _ -> memory.primaries().succeeded(uid, call.key());
       case Outcome.TryAgain(String why) ->
           memory.primaries().failed(uid, call.key(), why, false, clock.instant());
-      case Outcome.Failed(String _, String why) ->
+      case Outcome.Failed(var _, String why) ->
           memory.primaries().failed(uid, call.key(), why, true, clock.instant());
       case Outcome.Pending _ -> {}
     }
@@ -213,7 +213,7 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
         switch (outcome) {
           case Outcome.Done _ ->
               Optional.ofNullable(difference).map(it -> new RepairPause(false, it));
-          case Outcome.Failed(String _, String why) -> Optional.of(new RepairPause(true, why));
+          case Outcome.Failed(var _, String why) -> Optional.of(new RepairPause(true, why));
           case Outcome.Pending _, Outcome.TryAgain _ -> Optional.empty();
         };
     result.ifPresent(

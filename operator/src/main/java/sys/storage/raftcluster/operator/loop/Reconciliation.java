@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.loop;
 
+import sys.storage.raftcluster.operator.reason.Reason;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
 import java.time.Duration;
@@ -189,8 +190,8 @@ public final class Reconciliation {
     RaftCluster now = after.equals(before) ? cluster : kubernetes.writeStatus(cluster, after);
     ClusterEvents.of(it, after).forEach(notice -> kubernetes.publish(now, notice));
     if (!after.equals(before)
-        && it.outcome() instanceof Outcome.Failed(String reason, String why)) {
-      LOG.warn("{}: {}: {}", name(cluster), reason, why);
+        && it.outcome() instanceof Outcome.Failed(Reason reason, String why)) {
+      LOG.warn("{}: {}: {}", name(cluster), reason.text(), why);
     }
     return now;
   }
@@ -209,13 +210,13 @@ public final class Reconciliation {
           LOG.debug(
               "{}: {}: {}",
               name(it.cluster()),
-              ActionDescriptions.reason(action),
+              ActionDescriptions.reason(action).text(),
               ActionDescriptions.text(action));
       case Action action ->
           LOG.info(
               "{}: {}: {}",
               name(it.cluster()),
-              ActionDescriptions.reason(action),
+              ActionDescriptions.reason(action).text(),
               ActionDescriptions.text(action));
     }
   }

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.metrics;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
@@ -47,8 +48,8 @@ public final class OperatorMetrics {
             .map(Condition::getReason)
             .findFirst()
             .orElse("");
-    clusters.set(cluster, Figure.MAJORITY_ON_ONE_NODE, reason.equals(FaultTolerance.ONE_NODE));
-    clusters.set(cluster, Figure.MAJORITY_IN_ONE_ZONE, reason.equals(FaultTolerance.ONE_ZONE));
+    clusters.set(cluster, Figure.MAJORITY_ON_ONE_NODE, reason.equals(HealthReason.MAJORITY_ON_ONE_NODE.text()));
+    clusters.set(cluster, Figure.MAJORITY_IN_ONE_ZONE, reason.equals(HealthReason.MAJORITY_IN_ONE_ZONE.text()));
   }
 
   public void record(PassResult passed, long nanos) {
@@ -58,7 +59,7 @@ public final class OperatorMetrics {
     }
     Counter.builder("raftcluster_operator_actions")
         .description("Number of actions by kind and of holds by reason, with their outcome")
-        .tag("action", ActionDescriptions.reason(passed.action()))
+        .tag("action", ActionDescriptions.reason(passed.action()).text())
         .tag("outcome", name(passed.outcome()))
         .register(registry)
         .increment();

@@ -1,5 +1,7 @@
 package sys.storage.raftcluster.operator.observe;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
+
 /**
  * A problem that prevents a pod from running.
  *
@@ -10,23 +12,23 @@ public record PodProblem(Kind kind, String text) {
 
   /** The kinds of problems, with the reasons that appear in conditions and events. */
   public enum Kind {
-    IMAGE_PULL_FAILED("ImagePullFailed"),
-    UNSCHEDULABLE("Unschedulable"),
-    NODE_FAILS("NodeFails"),
-    OUT_OF_MEMORY("OOMKilled"),
-    STUCK("PodStuck"),
-    NOT_STARTED("PodNotStarted"),
-    EVICTED("Evicted"),
-    CONTAINER_CONFIG("ContainerConfigError"),
-    MADE_ELSEWHERE("PodMadeElsewhere");
+    IMAGE_PULL_FAILED(HealthReason.IMAGE_PULL_FAILED),
+    UNSCHEDULABLE(HealthReason.UNSCHEDULABLE),
+    NODE_FAILS(HealthReason.NODE_FAILS),
+    OUT_OF_MEMORY(HealthReason.OOM_KILLED),
+    STUCK(HealthReason.POD_STUCK),
+    NOT_STARTED(HealthReason.POD_NOT_STARTED),
+    EVICTED(HealthReason.EVICTED),
+    CONTAINER_CONFIG(HealthReason.CONTAINER_CONFIG_ERROR),
+    MADE_ELSEWHERE(HealthReason.POD_MADE_ELSEWHERE);
 
-    private final String reason;
+    private final HealthReason reason;
 
-    Kind(String reason) {
+    Kind(HealthReason reason) {
       this.reason = reason;
     }
 
-    public String reason() {
+    public HealthReason reason() {
       return reason;
     }
   }

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.observe;
 
 import static java.util.stream.Collectors.toSet;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -19,8 +20,6 @@ public final class StatusReader {
 
   private static final Logger LOG = LoggerFactory.getLogger(StatusReader.class);
 
-  /** Reason of the condition that says that a claim cannot grow. */
-  public static final String GROWTH_REFUSED = "StorageGrowthRefused";
 
   /** Type of the condition that says whether a change is being made. */
   public static final String PROGRESSING = "Progressing";
@@ -65,7 +64,7 @@ public final class StatusReader {
 
   private static boolean growthRefused(RaftClusterStatus status) {
     return status.conditions().stream()
-        .anyMatch(condition -> GROWTH_REFUSED.equals(condition.getReason()));
+        .anyMatch(HealthReason.STORAGE_GROWTH_REFUSED::matches);
   }
 
   /**

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.plan;
 
+import sys.storage.raftcluster.operator.reason.Reason;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.UUID;
@@ -111,7 +112,7 @@ public sealed interface Action {
    * @param reason the reason of the Kubernetes event that reports the change
    * @param text the purpose of the change, as a sentence
    */
-  record Annotate(String annotation, Optional<String> value, String reason, String text)
+  record Annotate(String annotation, Optional<String> value, Reason reason, String text)
       implements Action {}
 
   /**

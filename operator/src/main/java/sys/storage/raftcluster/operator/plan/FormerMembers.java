@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.plan;
 
+import sys.storage.raftcluster.operator.reason.ProgressReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -133,7 +134,7 @@ final class FormerMembers {
             new Action.Annotate(
                 Annotations.FORMER_DISKS,
                 text,
-                "FormerDisksListed",
+                ProgressReason.FORMER_DISKS_LISTED,
                 text.isPresent()
                     ? "record which disks may hold data of the former cluster"
                     : "no disk of the former cluster remains"));
@@ -146,7 +147,7 @@ final class FormerMembers {
             new Action.Annotate(
                 Annotations.SERVING_MEMBER,
                 member,
-                "ClientsRouted",
+                ProgressReason.CLIENTS_ROUTED,
                 member
                     .map("route clients only to %s, because former members may return"::formatted)
                     .orElse("route clients to all ready members again")));

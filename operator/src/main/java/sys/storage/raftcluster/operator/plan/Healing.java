@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.plan;
 
+import sys.storage.raftcluster.operator.reason.ProgressReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -134,7 +135,7 @@ public final class Healing {
             new Action.Annotate(
                 Annotations.HEALING,
                 Optional.of(attempt.text()),
-                "HealingBegins",
+                ProgressReason.HEALING_BEGINS,
                 "replace %s: %s".formatted(name, cause)));
   }
 
@@ -169,7 +170,7 @@ public final class Healing {
                 new Action.Annotate(
                     Annotations.HEALING,
                     Optional.empty(),
-                    "HealingEnds",
+                    ProgressReason.HEALING_ENDS,
                     "all voters are healthy, and none is to be moved"));
   }
 

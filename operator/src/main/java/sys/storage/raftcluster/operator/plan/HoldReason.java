@@ -1,43 +1,49 @@
 package sys.storage.raftcluster.operator.plan;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.StandbyReason;
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import java.util.Collection;
 
 /**
- * Why the operator is waiting instead of acting. The reason's {@link #text} appears in conditions,
+ * Why the operator is waiting instead of acting. The {@link #reported} reason appears in conditions,
  * in events and in the log.
  */
 public enum HoldReason {
-  PAUSED("Paused"),
-  WAITING_FOR_PODS("WaitingForPods"),
-  FORMER_OBJECTS("FormerObjects"),
-  NAME_TAKEN("NameTaken"),
-  FORMER_DATA("FormerData"),
-  FOREIGN_DATA("ForeignData"),
-  COPIED_DATA("CopiedData"),
-  NO_LEADER("NoLeader"),
-  WAITING_FOR_COMMIT("WaitingForCommit"),
-  RATE_LIMITED("RateLimited"),
-  SCALE_IN_REFUSED("ScaleInRefused"),
-  NO_TRANSFER_TARGET("NoTransferTarget"),
-  STALE_CLAIM_RETAINED("StaleClaimRetained"),
-  HIBERNATED("Hibernated"),
-  HIBERNATION_REFUSED("HibernationRefused"),
-  RECOVERY_REFUSED("RecoveryRefused"),
-  REPLACEMENT_REFUSED("ReplacementRefused"),
-  REPLACEMENT_DEFERRED("ReplacementDeferred"),
-  RESTART_DEFERRED("RestartDeferred"),
-  CERTIFICATE_REFUSED("CertificateRefused"),
-  WAITING_FOR_CERTIFICATES("WaitingForCertificates"),
-  ACCESS_UNUSABLE("AccessUnusable"),
-  UPGRADE_NEEDED("UpgradeNeeded"),
-  STANDBY_CALL_FAILS("StandbyCallFails"),
-  WAITING_FOR_PRIMARY("WaitingForPrimary"),
-  PROMOTING("Promoting");
+  PAUSED(ProgressReason.PAUSED),
+  WAITING_FOR_PODS(ProgressReason.WAITING_FOR_PODS),
+  FORMER_OBJECTS(ProgressReason.FORMER_OBJECTS),
+  NAME_TAKEN(HealthReason.NAME_TAKEN),
+  FORMER_DATA(HealthReason.FORMER_DATA),
+  FOREIGN_DATA(HealthReason.FOREIGN_DATA),
+  COPIED_DATA(HealthReason.COPIED_DATA),
+  NO_LEADER(HealthReason.NO_LEADER),
+  WAITING_FOR_COMMIT(ProgressReason.WAITING_FOR_COMMIT),
+  RATE_LIMITED(ProgressReason.RATE_LIMITED),
+  SCALE_IN_REFUSED(HealthReason.SCALE_IN_REFUSED),
+  NO_TRANSFER_TARGET(ProgressReason.NO_TRANSFER_TARGET),
+  STALE_CLAIM_RETAINED(HealthReason.STALE_CLAIM_RETAINED),
+  HIBERNATED(HealthReason.HIBERNATED),
+  HIBERNATION_REFUSED(HealthReason.HIBERNATION_REFUSED),
+  RECOVERY_REFUSED(HealthReason.RECOVERY_REFUSED),
+  REPLACEMENT_REFUSED(HealthReason.REPLACEMENT_REFUSED),
+  REPLACEMENT_DEFERRED(ProgressReason.REPLACEMENT_DEFERRED),
+  RESTART_DEFERRED(ProgressReason.RESTART_DEFERRED),
+  CERTIFICATE_REFUSED(TlsReason.CERTIFICATE_REFUSED),
+  WAITING_FOR_CERTIFICATES(TlsReason.WAITING_FOR_CERTIFICATES),
+  ACCESS_UNUSABLE(StandbyReason.ACCESS_UNUSABLE),
+  UPGRADE_NEEDED(StandbyReason.UPGRADE_NEEDED),
+  STANDBY_CALL_FAILS(StandbyReason.STANDBY_CALL_FAILS),
+  WAITING_FOR_PRIMARY(StandbyReason.WAITING_FOR_PRIMARY),
+  PROMOTING(StandbyReason.PROMOTING);
 
-  private final String text;
+  @SuppressWarnings("ImmutableEnumChecker") // Every Reason is an enum constant.
+  private final Reason reported;
 
-  HoldReason(String text) {
-    this.text = text;
+  HoldReason(Reason reported) {
+    this.reported = reported;
   }
 
   /**
@@ -52,9 +58,9 @@ public enum HoldReason {
         .formatted(String.join(", ", objects));
   }
 
-  /** The reason in Kubernetes' CamelCase form. */
-  public String text() {
-    return text;
+  /** The reason that users see. */
+  public Reason reported() {
+    return reported;
   }
 
   /** Whether the operator is idle on purpose, because the user paused or hibernated the cluster. */

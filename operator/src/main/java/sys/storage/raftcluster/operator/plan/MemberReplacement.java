@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.plan;
 
+import sys.storage.raftcluster.operator.reason.ProgressReason;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -62,7 +63,7 @@ final class MemberReplacement {
                 new Action.Annotate(
                     Annotations.REPLACEMENT,
                     Optional.empty(),
-                    "OrderWithdrawn",
+                    ProgressReason.ORDER_WITHDRAWN,
                     "the applied manifest no longer requests a replacement"));
   }
 
@@ -137,7 +138,7 @@ final class MemberReplacement {
     return new Action.Annotate(
         note.annotation(),
         Optional.of(note.prefix() + ReplacementRequest.text(member, claim)),
-        "ReplacementBegins",
+        ProgressReason.REPLACEMENT_BEGINS,
         "replace the disk of %s (incarnation %s) with an empty one"
             .formatted(member.name(), member.incarnation()));
   }
@@ -162,7 +163,7 @@ final class MemberReplacement {
           new Action.Annotate(
               note.annotation(),
               note.end(),
-              "MemberReplaced",
+              ProgressReason.MEMBER_REPLACED,
               "%s with incarnation %s is no longer a member".formatted(name, disk.incarnation())));
     }
     int ordinal = situation.desired().names().ordinal(name).orElseThrow();

@@ -1,5 +1,7 @@
 package sys.storage.raftcluster.operator.plan;
 
+import sys.storage.raftcluster.operator.reason.Reason;
+
 /** The result of an {@link Action}. It is only reported to users; the planner never reads it. */
 public sealed interface Outcome {
 
@@ -19,8 +21,7 @@ public sealed interface Outcome {
   /**
    * The action failed, and a retry alone will not help.
    *
-   * @param reason the reason in Kubernetes' CamelCase form
    * @param why an explanation that a user can act on
    */
-  record Failed(String reason, String why) implements Outcome {}
+  record Failed(Reason reason, String why) implements Outcome {}
 }

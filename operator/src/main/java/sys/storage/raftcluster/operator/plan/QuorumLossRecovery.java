@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.plan;
 
 import static java.util.stream.Collectors.joining;
 
+import sys.storage.raftcluster.operator.reason.ProgressReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -105,7 +106,7 @@ public final class QuorumLossRecovery {
       return new Action.Annotate(
           Annotations.FORCE_NEW_CLUSTER,
           Optional.of(request.boundTo(binding)),
-          "RecoveryBegins",
+          ProgressReason.RECOVERY_BEGINS,
           "create a new cluster from %s; %s"
               .formatted(
                   end(survivor),
@@ -365,7 +366,7 @@ public final class QuorumLossRecovery {
             new Action.Annotate(
                 Annotations.FORCE_NEW_CLUSTER,
                 Optional.empty(),
-                "Recovered",
+                ProgressReason.RECOVERED,
                 recovered(situation, request)));
   }
 

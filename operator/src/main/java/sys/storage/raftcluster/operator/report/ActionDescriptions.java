@@ -2,6 +2,11 @@ package sys.storage.raftcluster.operator.report;
 
 import static java.util.stream.Collectors.joining;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.StandbyReason;
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import java.util.Collection;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.operator.plan.Action;
@@ -16,40 +21,40 @@ public final class ActionDescriptions {
   private ActionDescriptions() {}
 
   /** Returns the action as a Kubernetes reason: one word in CamelCase. */
-  public static String reason(Action action) {
+  public static Reason reason(Action action) {
     return switch (action) {
-      case Action.Settled _ -> "Settled";
-      case Action.Hold(var reason, String _, var _) -> reason.text();
-      case Action.RecordClusterId _ -> "ClusterIdRecorded";
-      case Action.Apply _ -> "Applied";
-      case Action.KeepCertificates _ -> "CertificatesKept";
-      case Action.Scale _ -> "Scaled";
-      case Action.LimitDisruption _ -> "DisruptionLimited";
-      case Action.DeleteClaim _ -> "ClaimDeleted";
-      case Action.ReleaseVolume _ -> "VolumeReleased";
-      case Action.ForceDeletePod _ -> "PodForceDeleted";
-      case Action.DeletePod _ -> "PodRestarted";
-      case Action.Annotate(String _, var _, String reason, String _) -> reason;
-      case Action.GrowClaim _ -> "ClaimGrown";
-      case Action.OwnClaim _ -> "ClaimOwned";
-      case Action.LabelPod _ -> "PodLabelled";
-      case Action.Bootstrap _ -> "Bootstrapped";
-      case Action.Restore _ -> "Restoring";
-      case Action.ForceNewCluster _ -> "NewClusterForced";
-      case Action.Fence _ -> "MemberFenced";
-      case Action.AddLearner _ -> "AddLearner";
-      case Action.AddReadReplica _ -> "AddReadReplica";
-      case Action.RemoveLearner _ -> "RemoveLearner";
-      case Action.CatchUp _ -> "CatchUp";
-      case Action.TransferLeader _ -> "LeaderTransfer";
-      case Action.EnterJoint _ -> "EnterJoint";
-      case Action.CommitNew _ -> "CommitNew";
-      case Action.LeaveJoint _ -> "LeaveJoint";
-      case Action.SetPrimaryAccess _ -> "SetPrimaryAccess";
-      case Action.Follow _ -> "Follow";
-      case Action.Promote _ -> "Promote";
-      case Action.UnsafePeers _ -> "UnsafePeers";
-      case Action.UnsafeConfiguration _ -> "UnsafeConfiguration";
+      case Action.Settled _ -> ProgressReason.SETTLED;
+      case Action.Hold(var reason, String _, var _) -> reason.reported();
+      case Action.RecordClusterId _ -> ProgressReason.CLUSTER_ID_RECORDED;
+      case Action.Apply _ -> ProgressReason.APPLIED;
+      case Action.KeepCertificates _ -> TlsReason.CERTIFICATES_KEPT;
+      case Action.Scale _ -> ProgressReason.SCALED;
+      case Action.LimitDisruption _ -> ProgressReason.DISRUPTION_LIMITED;
+      case Action.DeleteClaim _ -> ProgressReason.CLAIM_DELETED;
+      case Action.ReleaseVolume _ -> ProgressReason.VOLUME_RELEASED;
+      case Action.ForceDeletePod _ -> ProgressReason.POD_FORCE_DELETED;
+      case Action.DeletePod _ -> ProgressReason.POD_RESTARTED;
+      case Action.Annotate(String _, var _, Reason reason, String _) -> reason;
+      case Action.GrowClaim _ -> ProgressReason.CLAIM_GROWN;
+      case Action.OwnClaim _ -> ProgressReason.CLAIM_OWNED;
+      case Action.LabelPod _ -> ProgressReason.POD_LABELLED;
+      case Action.Bootstrap _ -> ProgressReason.BOOTSTRAPPED;
+      case Action.Restore _ -> ProgressReason.RESTORING;
+      case Action.ForceNewCluster _ -> HealthReason.NEW_CLUSTER_FORCED;
+      case Action.Fence _ -> ProgressReason.MEMBER_FENCED;
+      case Action.AddLearner _ -> ProgressReason.ADD_LEARNER;
+      case Action.AddReadReplica _ -> ProgressReason.ADD_READ_REPLICA;
+      case Action.RemoveLearner _ -> ProgressReason.REMOVE_LEARNER;
+      case Action.CatchUp _ -> ProgressReason.CATCH_UP;
+      case Action.TransferLeader _ -> ProgressReason.LEADER_TRANSFER;
+      case Action.EnterJoint _ -> ProgressReason.ENTER_JOINT;
+      case Action.CommitNew _ -> ProgressReason.COMMIT_NEW;
+      case Action.LeaveJoint _ -> ProgressReason.LEAVE_JOINT;
+      case Action.SetPrimaryAccess _ -> StandbyReason.SET_PRIMARY_ACCESS;
+      case Action.Follow _ -> StandbyReason.FOLLOW;
+      case Action.Promote _ -> StandbyReason.PROMOTE;
+      case Action.UnsafePeers _ -> ProgressReason.UNSAFE_PEERS;
+      case Action.UnsafeConfiguration _ -> ProgressReason.UNSAFE_CONFIGURATION;
     };
   }
 
@@ -75,7 +80,7 @@ public final class ActionDescriptions {
           "delete pod %s without waiting for its Kubernetes node: %s".formatted(pod, why);
       case Action.DeletePod(String pod, String _, var _, String why) ->
           "restart pod %s: %s".formatted(pod, why);
-      case Action.Annotate(String _, var _, String _, String text) -> text;
+      case Action.Annotate(String _, var _, var _, String text) -> text;
       case Action.GrowClaim(String claim, String _, long bytes) ->
           "grow claim %s to %d bytes".formatted(claim, bytes);
       case Action.OwnClaim(String claim, String _) ->

@@ -1,11 +1,14 @@
 package sys.storage.raftcluster.operator.report;
 
+import sys.storage.raftcluster.operator.reason.Reason;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.Optional;
+
 /**
  * A Kubernetes event.
  *
- * @param reason a Kubernetes reason in CamelCase, for example {@code EnterJoint}
  */
-public record ClusterEvent(Severity severity, String reason, String text) {
+public record ClusterEvent(Severity severity, Reason reason, String text) {
 
   /** The event types, spelled as in Kubernetes. */
   public enum Severity {
@@ -23,11 +26,16 @@ public record ClusterEvent(Severity severity, String reason, String text) {
     }
   }
 
-  static ClusterEvent normal(String reason, String text) {
+  static ClusterEvent normal(Reason reason, String text) {
     return new ClusterEvent(Severity.NORMAL, reason, text);
   }
 
-  static ClusterEvent warning(String reason, String text) {
+  static ClusterEvent warning(Reason reason, String text) {
     return new ClusterEvent(Severity.WARNING, reason, text);
+  }
+
+  /** A warning that repeats the reason and the message of a condition. */
+  static Optional<ClusterEvent> warningOf(Condition condition) {
+    return Reason.parse(condition.getReason()).map(it -> warning(it, condition.getMessage()));
   }
 }

@@ -1,5 +1,9 @@
 package sys.storage.raftcluster.operator.report;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.StandbyReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +57,7 @@ public final class ClusterEvents {
         // A cluster that is restored from a standby's backup has that role only for a moment.
         .filter(
             notice ->
-                it.desired().standby() || !notice.reason().equals(StandbyEvents.BECAME_STANDBY))
+                it.desired().standby() || !notice.reason().equals(StandbyReason.BECAME_STANDBY))
         .forEach(notices::add);
     return notices;
   }
@@ -68,8 +72,7 @@ public final class ClusterEvents {
             && step != ReconfigStep.NONE
             && step != ReconfigStep.ADD_LEARNER
             && step != it.before().currentReconfigStep()
-        ? Optional.of(
-            new ClusterEvent(severity(step), step.text(), ActionDescriptions.text(it.action())))
+        ? Reason.parse(step.text()).map(reason -> new ClusterEvent(severity(step), reason, ActionDescriptions.text(it.action())))
         : Optional.empty();
   }
 
@@ -87,7 +90,7 @@ public final class ClusterEvents {
         ? Optional.empty()
         : safetyMode(after)
             .filter(condition -> condition.getStatus().equals("False"))
-            .map(condition -> ClusterEvent.warning(condition.getReason(), condition.getMessage()));
+            .flatMap(ClusterEvent::warningOf);
   }
 
   private static Optional<Condition> safetyMode(RaftClusterStatus status) {
@@ -100,7 +103,7 @@ public final class ClusterEvents {
       RaftClusterStatus before, RaftClusterStatus after) {
     return after.violations().stream()
         .filter(violation -> !before.violations().contains(violation))
-        .map(violation -> ClusterEvent.warning("Violation", violation));
+        .map(violation -> ClusterEvent.warning(HealthReason.VIOLATION, violation));
   }
 
   private static Optional<ClusterEvent> deed(ReportInputs it) {
@@ -139,7 +142,7 @@ public final class ClusterEvents {
               .map(
                   configuration ->
                       ClusterEvent.normal(
-                          "MembersChanged",
+                          ProgressReason.MEMBERS_CHANGED,
                           "the cluster now has %d voters"
                               .formatted(configuration.voters().size())));
       case Action.Settled _,
@@ -171,7 +174,7 @@ public final class ClusterEvents {
                             old.getReason().equals(now.getReason())
                                 && old.getMessage().equals(now.getMessage()))
                     .isEmpty())
-        .map(now -> ClusterEvent.warning(now.getReason(), now.getMessage()));
+        .flatMap(ClusterEvent::warningOf);
   }
 
   private static Optional<Condition> degraded(RaftClusterStatus status) {

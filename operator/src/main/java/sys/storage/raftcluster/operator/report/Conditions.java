@@ -2,6 +2,9 @@ package sys.storage.raftcluster.operator.report;
 
 import static java.util.stream.Collectors.joining;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
+import sys.storage.raftcluster.operator.reason.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.temporal.ChronoUnit;
@@ -41,7 +44,7 @@ final class Conditions {
           RaftClusterStatus.RESTORED);
 
   /** What a condition says. */
-  record Verdict(boolean holds, String reason, String text) {}
+  record Verdict(boolean holds, Reason reason, String text) {}
 
   private Conditions() {}
 
@@ -80,34 +83,34 @@ final class Conditions {
     return switch (phase) {
       case PENDING ->
           CopiedVolumes.description(it.desired(), it.seen())
-              .map(text -> new Verdict(false, HoldReason.COPIED_DATA.text(), text))
-              .orElseGet(() -> new Verdict(false, "NotBorn", "no member has started yet"));
+              .map(text -> new Verdict(false, HealthReason.COPIED_DATA, text))
+              .orElseGet(() -> new Verdict(false, HealthReason.NOT_BORN, "no member has started yet"));
       case QUORUM_LOST ->
           new Verdict(
               false,
-              "QuorumLost",
+              HealthReason.QUORUM_LOST,
               "a majority of the members does not answer, so nothing can be written"
                   + (silentPodsRun(it) ? " until it does" : ": bring their pods back")
                   + lastResort(it));
       case HIBERNATED ->
           new Verdict(
               false,
-              "Hibernated",
+              HealthReason.HIBERNATED,
               it.desired().replicas() == 0
                   ? "spec.replicas is 0: no member is running"
                   : "the members are starting again");
       case RECONFIGURING ->
-          new Verdict(false, "Reconfiguring", "a membership change is in progress");
+          new Verdict(false, HealthReason.RECONFIGURING, "a membership change is in progress");
       case DEGRADED ->
           it.situation()
               .map(situation -> unhealthy(it, situation))
-              .orElseGet(() -> new Verdict(false, "NoLeader", noLeader(it)));
+              .orElseGet(() -> new Verdict(false, HealthReason.NO_LEADER, noLeader(it)));
       case READY -> {
         String census = it.situation().map(HealthDiagnosis::census).orElse("");
         boolean served = servingPods(it) == it.desired().replicas();
         yield new Verdict(
             served,
-            served ? "AllMembersReady" : "PodsNotReady",
+            served ? HealthReason.ALL_MEMBERS_READY : HealthReason.PODS_NOT_READY,
             served
                 ? census
                 : "%s; %d of %d pods are ready"
@@ -122,7 +125,7 @@ final class Conditions {
     return HealthDiagnosis.troubles(it)
         .filter(_ -> situation.live().containsAll(situation.configuration().voters()))
         .map(trouble -> new Verdict(false, trouble.reason(), census + "; " + trouble.text()))
-        .orElseGet(() -> new Verdict(false, "MembersUnhealthy", census));
+        .orElseGet(() -> new Verdict(false, HealthReason.MEMBERS_UNHEALTHY, census));
   }
 
   private static long servingPods(ReportInputs it) {
@@ -136,7 +139,7 @@ final class Conditions {
     if (it.deferred()) {
       return new Verdict(
           true,
-          "ChangeDeferred",
+          ProgressReason.CHANGE_DEFERRED,
           "a membership change is in progress; scaling to %d replicas starts after it completes"
               .formatted(it.desired().replicas()));
     }
@@ -148,13 +151,13 @@ final class Conditions {
       case Action.Settled _ ->
           new Verdict(
               false,
-              "Settled",
+              ProgressReason.SETTLED,
               HealthDiagnosis.troubles(it).isEmpty()
                   ? "the cluster matches the spec"
                   : "the membership matches the spec, but there is a problem: see the Degraded"
                       + " condition");
       case Action.Hold(var reason, String text, var _) ->
-          new Verdict(!reason.needsPerson() && !reason.isRest(), reason.text(), text);
+          new Verdict(!reason.needsPerson() && !reason.isRest(), reason.reported(), text);
       case Action action ->
           new Verdict(
               true, ActionDescriptions.reason(action), ActionDescriptions.text(action) + again(it));
@@ -167,15 +170,15 @@ final class Conditions {
    * reported leaves the condition as it was.
    */
   private static Optional<Verdict> refused(ReportInputs it) {
-    if (it.outcome() instanceof Outcome.Failed(String reason, String why)
-        && reason.equals(StatusReader.GROWTH_REFUSED)) {
+    if (it.outcome() instanceof Outcome.Failed(Reason reason, String why)
+        && reason.equals(HealthReason.STORAGE_GROWTH_REFUSED)) {
       return Optional.of(new Verdict(false, reason, why));
     }
     return it.before().conditions().stream()
         .filter(_ -> HealthDiagnosis.isRefusedAgain(it))
         .filter(old -> old.getType().equals(StatusReader.PROGRESSING))
         .findFirst()
-        .map(old -> new Verdict(old.getStatus().equals("True"), old.getReason(), old.getMessage()));
+        .flatMap(old -> Reason.parse(old.getReason()).map(reason -> new Verdict(old.getStatus().equals("True"), reason, old.getMessage())));
   }
 
   private static String again(ReportInputs it) {
@@ -188,12 +191,12 @@ final class Conditions {
       return new Verdict(true, trouble.get().reason(), trouble.get().text());
     }
     return switch (phase) {
-      case DEGRADED -> new Verdict(true, "NoLeader", noLeader(it));
-      case QUORUM_LOST -> new Verdict(true, "QuorumLost", quorumLost(it));
+      case DEGRADED -> new Verdict(true, HealthReason.NO_LEADER, noLeader(it));
+      case QUORUM_LOST -> new Verdict(true, HealthReason.QUORUM_LOST, quorumLost(it));
       case PENDING, READY, RECONFIGURING, HIBERNATED ->
           HealthDiagnosis.tolerated(it)
-              .map(text -> new Verdict(false, "Tolerated", text))
-              .orElseGet(() -> new Verdict(false, "AsExpected", asExpected(it)));
+              .map(text -> new Verdict(false, HealthReason.TOLERATED, text))
+              .orElseGet(() -> new Verdict(false, HealthReason.AS_EXPECTED, asExpected(it)));
     };
   }
 
@@ -280,24 +283,24 @@ final class Conditions {
 
   private static Verdict safetyMode(SafetyMode mode) {
     return switch (mode) {
-      case SAFE -> new Verdict(true, "Safe", "membership changes use learners and joint consensus");
+      case SAFE -> new Verdict(true, HealthReason.SAFE, "membership changes use learners and joint consensus");
       case UNSAFE_EARLY_VOTE ->
           new Verdict(
               false,
-              "UnsafeEarlyVote",
+              HealthReason.UNSAFE_EARLY_VOTE,
               "the voter list is kept outside the log, and new members vote before they have the"
                   + " log: acknowledged writes can be lost; never store important data in this"
                   + " cluster");
       case UNSAFE_NO_JOINT ->
           new Verdict(
               false,
-              "UnsafeNoJoint",
+              HealthReason.UNSAFE_NO_JOINT,
               "voters change in one step, without a joint configuration: acknowledged writes can"
                   + " be lost; never store important data in this cluster");
       case UNSAFE_IDENTITY_REUSE ->
           new Verdict(
               false,
-              "UnsafeIdentityReuse",
+              HealthReason.UNSAFE_IDENTITY_REUSE,
               "a member that lost its disk keeps its identity with an empty disk: acknowledged"
                   + " writes can be lost; never store important data in this cluster");
     };
@@ -312,12 +315,12 @@ final class Conditions {
         it, type, verdict.holds() ? "True" : "False", verdict.reason(), verdict.text());
   }
 
-  static Condition unknown(ReportInputs it, String type, String reason, String text) {
+  static Condition unknown(ReportInputs it, String type, Reason reason, String text) {
     return condition(it, type, "Unknown", reason, text);
   }
 
   private static Condition condition(
-      ReportInputs it, String type, String status, String reason, String text) {
+      ReportInputs it, String type, String status, Reason reason, String text) {
     String since =
         it.before().conditions().stream()
             .filter(old -> old.getType().equals(type) && old.getStatus().equals(status))
@@ -327,7 +330,7 @@ final class Conditions {
     return new ConditionBuilder()
         .withType(type)
         .withStatus(status)
-        .withReason(reason)
+        .withReason(reason.text())
         .withMessage(text)
         .withLastTransitionTime(since)
         .withObservedGeneration(it.cluster().getMetadata().getGeneration())

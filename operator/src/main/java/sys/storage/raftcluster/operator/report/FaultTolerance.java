@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.report;
 
 import static java.util.stream.Collectors.joining;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +18,6 @@ import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 public final class FaultTolerance {
 
   private static final String TYPE = RaftClusterStatus.FAULT_TOLERANT;
-  public static final String ONE_NODE = "MajorityOnOneNode";
-  public static final String ONE_ZONE = "MajorityInOneZone";
 
   private FaultTolerance() {}
 
@@ -31,7 +30,7 @@ public final class FaultTolerance {
       return Conditions.unknown(
           it,
           TYPE,
-          "NodesUnreadable",
+          HealthReason.NODES_UNREADABLE,
           ("the operator cannot read Nodes and PersistentVolumes (%s), so it neither checks the"
                   + " placement nor heals: see Permissions in docs/start/install.md")
               .formatted(unreadable.get()));
@@ -41,12 +40,12 @@ public final class FaultTolerance {
         .orElseGet(
             () ->
                 Conditions.unknown(
-                    it, TYPE, "NoLeader", "only a leader knows which voters are active"));
+                    it, TYPE, HealthReason.NO_LEADER, "only a leader knows which voters are active"));
   }
 
   /** Whether the condition says that one node or zone holds too many voters. */
   static boolean isCrowded(Condition condition) {
-    return ONE_NODE.equals(condition.getReason()) || ONE_ZONE.equals(condition.getReason());
+    return HealthReason.MAJORITY_ON_ONE_NODE.matches(condition) || HealthReason.MAJORITY_IN_ONE_ZONE.matches(condition);
   }
 
   /** Warns when the voters become crowded. */
@@ -54,7 +53,7 @@ public final class FaultTolerance {
     return Conditions.find(after, TYPE)
         .filter(FaultTolerance::isCrowded)
         .filter(_ -> Conditions.find(before, TYPE).filter(FaultTolerance::isCrowded).isEmpty())
-        .map(condition -> ClusterEvent.warning(condition.getReason(), condition.getMessage()));
+        .flatMap(ClusterEvent::warningOf);
   }
 
   private static Verdict verdict(ReportInputs it, Situation situation) {
@@ -70,11 +69,11 @@ public final class FaultTolerance {
       return active.fullestZone().voters().isEmpty()
           ? new Verdict(
               true,
-              "SurvivesNodeLoss",
+              HealthReason.SURVIVES_NODE_LOSS,
               "the quorum survives the loss of any one Kubernetes node; the nodes name no zones")
           : new Verdict(
               true,
-              "SurvivesZoneLoss",
+              HealthReason.SURVIVES_ZONE_LOSS,
               "the quorum survives the loss of any one Kubernetes node, and of any one zone");
     }
     if (QuorumArithmetic.maxUnavailable(voters.size()) == 0) {
@@ -83,10 +82,10 @@ public final class FaultTolerance {
     Spread all = Spread.of(it.seen(), voters, voters);
     if (all.excess(all.fullestNode()) > 0) {
       return new Verdict(
-          false, ONE_NODE, crowded(it, situation, "Kubernetes node", all.fullestNode()));
+          false, HealthReason.MAJORITY_ON_ONE_NODE, crowded(it, situation, "Kubernetes node", all.fullestNode()));
     }
     if (all.excess(all.fullestZone()) > 0) {
-      return new Verdict(false, ONE_ZONE, crowded(it, situation, "zone", all.fullestZone()));
+      return new Verdict(false, HealthReason.MAJORITY_IN_ONE_ZONE, crowded(it, situation, "zone", all.fullestZone()));
     }
     String missing =
         voters.stream()
@@ -95,7 +94,7 @@ public final class FaultTolerance {
             .collect(joining(", "));
     return new Verdict(
         false,
-        "VotersUnavailable",
+        HealthReason.VOTERS_UNAVAILABLE,
         "the loss of a Kubernetes node or zone can end the quorum: bring back or replace "
             + missing);
   }
@@ -104,7 +103,7 @@ public final class FaultTolerance {
     int wanted = it.desired().replicas();
     return new Verdict(
         false,
-        "TooFewVoters",
+        HealthReason.TOO_FEW_VOTERS,
         "the cluster cannot spare a voter: "
             + (wanted < 3
                 ? "set spec.replicas to at least 3"

@@ -2,6 +2,8 @@ package sys.storage.raftcluster.operator.report;
 
 import static java.util.stream.Collectors.joining;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.Reason;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,12 +34,10 @@ final class HealthDiagnosis {
   /**
    * A problem of the cluster.
    *
-   * @param reason a Kubernetes reason in CamelCase
    * @param text a sentence that a person can act on
    */
-  record Trouble(String reason, String text) {}
+  record Trouble(Reason reason, String text) {}
 
-  private static final String REPAIR_REFUSED = "RepairRefused";
 
   private HealthDiagnosis() {}
 
@@ -78,8 +78,8 @@ final class HealthDiagnosis {
    * members, by {@link StandbyReport#trouble}.
    */
   private static Optional<Trouble> failed(ReportInputs it) {
-    return it.outcome() instanceof Outcome.Failed(String reason, String why)
-            && !reason.equals(StatusReader.GROWTH_REFUSED)
+    return it.outcome() instanceof Outcome.Failed(Reason reason, String why)
+            && !reason.equals(HealthReason.STORAGE_GROWTH_REFUSED)
             && !(it.action() instanceof Action.StandbyCall)
             && refusedNow(it).isEmpty()
         ? Optional.of(new Trouble(reason, why))
@@ -91,8 +91,8 @@ final class HealthDiagnosis {
    * kept until the claims have grown or no longer need to grow.
    */
   static Optional<Trouble> growthRefused(ReportInputs it) {
-    if (it.outcome() instanceof Outcome.Failed(String reason, String why)
-        && reason.equals(StatusReader.GROWTH_REFUSED)) {
+    if (it.outcome() instanceof Outcome.Failed(Reason reason, String why)
+        && reason.equals(HealthReason.STORAGE_GROWTH_REFUSED)) {
       return Optional.of(new Trouble(reason, why));
     }
     boolean small = !ClaimMaintenance.tooSmall(it.desired(), it.seen()).isEmpty();
@@ -102,9 +102,9 @@ final class HealthDiagnosis {
                 small
                     && !(it.outcome() instanceof Outcome.Done
                         && it.action() instanceof Action.GrowClaim))
-        .filter(condition -> StatusReader.GROWTH_REFUSED.equals(condition.getReason()))
+        .filter(HealthReason.STORAGE_GROWTH_REFUSED::matches)
         .findFirst()
-        .map(condition -> new Trouble(condition.getReason(), condition.getMessage()));
+        .map(condition -> new Trouble(HealthReason.STORAGE_GROWTH_REFUSED, condition.getMessage()));
   }
 
   /**
@@ -114,14 +114,14 @@ final class HealthDiagnosis {
   private static Optional<Trouble> held(ReportInputs it) {
     return it.action() instanceof Action.Hold(var reason, String text, var _)
             && reason.needsPerson()
-        ? Optional.of(new Trouble(reason.text(), withPodProblem(it, text)))
+        ? Optional.of(new Trouble(reason.reported(), withPodProblem(it, text)))
         : Optional.empty();
   }
 
   private static Optional<Trouble> namesTaken(ReportInputs it) {
     return Optional.of(new TreeSet<>(it.seen().workload().taken().values()))
         .filter(taken -> !taken.isEmpty())
-        .map(taken -> new Trouble(HoldReason.NAME_TAKEN.text(), HoldReason.nameTaken(taken)));
+        .map(taken -> new Trouble(HealthReason.NAME_TAKEN, HoldReason.nameTaken(taken)));
   }
 
   /**
@@ -143,7 +143,7 @@ final class HealthDiagnosis {
         .map(
             first ->
                 new Trouble(
-                    REPAIR_REFUSED,
+                    HealthReason.REPAIR_REFUSED,
                     ("the %s differs from its desired state, and the API server refuses to change"
                             + " it: %s")
                         .formatted(first, refused.get(first))));
@@ -157,7 +157,7 @@ final class HealthDiagnosis {
 
   /** The object that could not be written in this pass, and why. */
   private static Optional<Map.Entry<String, String>> refusedNow(ReportInputs it) {
-    return it.outcome() instanceof Outcome.Failed(String _, String why)
+    return it.outcome() instanceof Outcome.Failed(var _, String why)
         ? switch (it.action()) {
           case Action.Apply(ManagedObject managedObject, int _, var _) ->
               Optional.of(Map.entry(ActionDescriptions.kind(managedObject), why));
@@ -181,7 +181,7 @@ final class HealthDiagnosis {
   /** Whether the status says that an object cannot be written. */
   static boolean wasRefused(ReportInputs it) {
     return it.before().conditions().stream()
-        .anyMatch(condition -> REPAIR_REFUSED.equals(condition.getReason()));
+        .anyMatch(HealthReason.REPAIR_REFUSED::matches);
   }
 
   /**
@@ -218,7 +218,7 @@ final class HealthDiagnosis {
   private static Optional<Trouble> forced(ReportInputs it) {
     return it.situation()
         .flatMap(QuorumLossRecovery::loss)
-        .map(text -> new Trouble("NewClusterForced", withPodProblem(it, text)));
+        .map(text -> new Trouble(HealthReason.NEW_CLUSTER_FORCED, withPodProblem(it, text)));
   }
 
   private static String withPodProblem(ReportInputs it, String text) {
@@ -230,7 +230,7 @@ final class HealthDiagnosis {
         .map(
             member ->
                 new Trouble(
-                    member.since().isEmpty() ? "VolumeLost" : "MemberStranded",
+                    member.since().isEmpty() ? HealthReason.VOLUME_LOST : HealthReason.MEMBER_STRANDED,
                     "%s: %s"
                         .formatted(
                             member.cause(),
@@ -260,14 +260,14 @@ final class HealthDiagnosis {
   private static Optional<Trouble> full(ReportInputs it) {
     return it.situation()
         .flatMap(situation -> situation.leader().full())
-        .map(why -> new Trouble("Full", "the cluster accepts no new data: " + why));
+        .map(why -> new Trouble(HealthReason.FULL, "the cluster accepts no new data: " + why));
   }
 
   private static Optional<Trouble> notCreated(ReportInputs it) {
     return it.seen()
         .workload()
         .notCreated()
-        .map(why -> new Trouble("PodsNotCreated", "Kubernetes cannot create a pod: " + why));
+        .map(why -> new Trouble(HealthReason.PODS_NOT_CREATED, "Kubernetes cannot create a pod: " + why));
   }
 
   private static Optional<Trouble> silentVoters(ReportInputs it) {
@@ -282,7 +282,7 @@ final class HealthDiagnosis {
         .map(
             silent ->
                 new Trouble(
-                    "MembersUnhealthy",
+                    HealthReason.MEMBERS_UNHEALTHY,
                     "the leader gets no response from %s"
                         .formatted(silent.stream().map(MemberId::name).collect(joining(", ")))));
   }

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.report;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -11,7 +12,6 @@ import sys.storage.raftcluster.api.RaftClusterStatus;
 /** Builds the status after a pass failed with an exception. Only Degraded is updated. */
 public final class ReconcileErrorStatus {
 
-  private static final String REASON = "OperatorFails";
 
   private ReconcileErrorStatus() {}
 
@@ -44,7 +44,7 @@ public final class ReconcileErrorStatus {
     return new ConditionBuilder(old)
         .withStatus("True")
         .withLastTransitionTime(since)
-        .withReason(REASON)
+        .withReason(HealthReason.OPERATOR_FAILS.text())
         .withMessage(message)
         .build();
   }

@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.report;
 
+import sys.storage.raftcluster.operator.reason.StandbyReason;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sys.storage.raft.client.admin.StandbyStatus;
@@ -9,7 +10,6 @@ import sys.storage.raftcluster.operator.observe.StatusReader;
 /** The events of a cluster that has changed its role or discarded writes. */
 final class StandbyEvents {
 
-  static final String BECAME_STANDBY = "BecameStandby";
 
   private StandbyEvents() {}
 
@@ -25,22 +25,22 @@ final class StandbyEvents {
       case StandbyStatus.STANDBY ->
           Optional.of(
               ClusterEvent.normal(
-                  BECAME_STANDBY, "the cluster is now a standby, and refuses writes"));
+                  StandbyReason.BECAME_STANDBY, "the cluster is now a standby, and refuses writes"));
       case StandbyStatus.PRIMARY ->
           Conditions.find(after, SwitchoverConditions.PROMOTED)
               .map(
                   promoted ->
-                      promoted.getReason().equals(SwitchoverConditions.LOSSLESS)
+                      StandbyReason.LOSSLESS.matches(promoted)
                           ? ClusterEvent.normal(
-                              SwitchoverConditions.PROMOTED, promoted.getMessage())
+                              StandbyReason.PROMOTED, promoted.getMessage())
                           : ClusterEvent.warning(
-                              SwitchoverConditions.PROMOTED, promoted.getMessage()));
+                              StandbyReason.PROMOTED, promoted.getMessage()));
       case StandbyStatus.FENCED ->
           Optional.of(
               ClusterEvent.warning(
-                  StandbyReport.FENCED,
+                  StandbyReason.FENCED,
                   Conditions.find(after, StatusReader.REPLICATING)
-                      .filter(condition -> condition.getReason().equals(StandbyReport.FENCED))
+                      .filter(StandbyReason.FENCED::matches)
                       .map(condition -> condition.getMessage())
                       .orElse("a standby has taken over, so this cluster refuses writes")));
       default -> Optional.empty();
@@ -53,6 +53,6 @@ final class StandbyEvents {
         Conditions.find(before, SwitchoverConditions.DIVERGED).map(SwitchoverConditions::revisions);
     return Conditions.find(after, SwitchoverConditions.DIVERGED)
         .filter(now -> !known.equals(Optional.of(SwitchoverConditions.revisions(now))))
-        .map(now -> ClusterEvent.warning(SwitchoverConditions.DIVERGED, now.getMessage()));
+        .map(now -> ClusterEvent.warning(StandbyReason.DIVERGED, now.getMessage()));
   }
 }

@@ -2,6 +2,9 @@ package sys.storage.raftcluster.operator.report;
 
 import static sys.storage.raftcluster.operator.observe.StatusReader.REPLICATING;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.StandbyReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -24,9 +27,6 @@ import sys.storage.raftcluster.operator.report.Conditions.Verdict;
  */
 record StandbyReport(StandbyState state, Optional<Condition> condition) {
 
-  static final String FENCED = "Fenced";
-  private static final String REFUSED = "Refused";
-  private static final String STARTING = "Starting";
   private static final Duration REFRESH = Duration.ofSeconds(10);
 
   static StandbyReport of(ReportInputs it) {
@@ -58,17 +58,18 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
    */
   static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {
     return obstacle(it)
-        .map(hold -> new HealthDiagnosis.Trouble(hold.reason().text(), hold.text()))
+        .map(hold -> new HealthDiagnosis.Trouble(hold.reason().reported(), hold.text()))
         .or(
             () ->
                 of(it)
                     .condition()
-                    .filter(
-                        found ->
-                            found.getReason().equals(FENCED) || found.getReason().equals(REFUSED))
-                    .map(
-                        found ->
-                            new HealthDiagnosis.Trouble(found.getReason(), found.getMessage())));
+                    .flatMap(StandbyReport::fencedOrRefused));
+  }
+
+  private static Optional<HealthDiagnosis.Trouble> fencedOrRefused(Condition replicating) {
+    return Reason.parse(replicating.getReason())
+        .filter(reason -> reason == StandbyReason.FENCED || reason == StandbyReason.REFUSED)
+        .map(reason -> new HealthDiagnosis.Trouble(reason, replicating.getMessage()));
   }
 
   /** Returns the earlier failure of this pass's action, if the action is a retry. */
@@ -154,26 +155,26 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
             .flatMap(StandbyStatus::copying)
             .map(StandbyReport::copying);
     return copying
-        .or(() -> obstacle(it).map(hold -> new Verdict(false, hold.reason().text(), hold.text())))
+        .or(() -> obstacle(it).map(hold -> new Verdict(false, hold.reason().reported(), hold.text())))
         .or(() -> Optional.of(notYet(it)));
   }
 
   private static Verdict copying(Copying copying) {
     return switch (copying.state()) {
-      case Copying.FOLLOWING -> new Verdict(true, "Following", copying.message());
-      case Copying.LOADING -> new Verdict(false, "Loading", copying.message());
-      case Copying.REFUSED -> new Verdict(false, REFUSED, copying.message());
-      default -> new Verdict(false, "Disconnected", copying.message());
+      case Copying.FOLLOWING -> new Verdict(true, StandbyReason.FOLLOWING, copying.message());
+      case Copying.LOADING -> new Verdict(false, StandbyReason.LOADING, copying.message());
+      case Copying.REFUSED -> new Verdict(false, StandbyReason.REFUSED, copying.message());
+      default -> new Verdict(false, StandbyReason.DISCONNECTED, copying.message());
     };
   }
 
   private static Verdict notYet(ReportInputs it) {
     if (it.seen().recorded().born() && StandbyTransition.leader(it.seen()).isEmpty()) {
-      return new Verdict(false, "NoLeader", "the cluster copies nothing while it has no leader");
+      return new Verdict(false, HealthReason.NO_LEADER, "the cluster copies nothing while it has no leader");
     }
     return new Verdict(
         false,
-        STARTING,
+        StandbyReason.STARTING,
         "the cluster does not follow the primary in spec.replicaOf yet: see the Progressing"
             + " condition");
   }
@@ -181,7 +182,7 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
   private static Verdict fenced(ReportInputs it) {
     return new Verdict(
         false,
-        FENCED,
+        StandbyReason.FENCED,
         ("a standby has taken over, so this cluster refuses writes and copies nothing. To make it"
                 + " a standby of the new primary, run: kubectl patch raftcluster %s -n %s"
                 + " --type=merge -p"

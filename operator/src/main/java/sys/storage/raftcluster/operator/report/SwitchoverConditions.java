@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.report;
 
+import sys.storage.raftcluster.operator.reason.StandbyReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,6 @@ final class SwitchoverConditions {
 
   static final String PROMOTED = "Promoted";
   static final String DIVERGED = "Diverged";
-  static final String LOSSLESS = "Lossless";
 
   private SwitchoverConditions() {}
 
@@ -53,7 +53,7 @@ final class SwitchoverConditions {
             copying ->
                 new Verdict(
                     false,
-                    "Promoting",
+                    StandbyReason.PROMOTING,
                     ("the cluster refuses writes, and waits for its primary to hand over: %s. If this"
                             + " lasts, set spec.replicaOf again, correct the cause or add promotion:"
                             + " forced, and then remove spec.replicaOf again")
@@ -63,7 +63,7 @@ final class SwitchoverConditions {
   private static Verdict promoting(String role) {
     return new Verdict(
         false,
-        "Promoting",
+        StandbyReason.PROMOTING,
         role.equals(StandbyStatus.PROMOTING)
             ? "the cluster is taking over from its primary, and refuses writes until it is done"
             : "spec.replicaOf was removed, but the promotion has not started yet: see the"
@@ -73,7 +73,7 @@ final class SwitchoverConditions {
   private static Verdict promoted(long epoch, StandbyStatus.Promotion promotion) {
     return new Verdict(
         true,
-        promotion.lossless() ? LOSSLESS : "Forced",
+        promotion.lossless() ? StandbyReason.LOSSLESS : StandbyReason.FORCED,
         ("the cluster is the primary of epoch %d, and has every write of the former primary up to"
                 + " revision %d; %s; %s")
             .formatted(
@@ -104,7 +104,7 @@ final class SwitchoverConditions {
             () ->
                 Conditions.find(it.before(), DIVERGED)
                     .filter(_ -> !allAnswer)
-                    .map(old -> new Verdict(true, old.getReason(), old.getMessage())))
+                    .map(old -> new Verdict(true, StandbyReason.WRITES_DISCARDED, old.getMessage())))
         .map(verdict -> Conditions.condition(it, DIVERGED, verdict));
   }
 
@@ -115,7 +115,7 @@ final class SwitchoverConditions {
             diverged ->
                 new Verdict(
                     true,
-                    "WritesDiscarded",
+                    StandbyReason.WRITES_DISCARDED,
                     ("the writes after revision %d up to revision %d were discarded because the"
                             + " primary does not have them; %s")
                         .formatted(

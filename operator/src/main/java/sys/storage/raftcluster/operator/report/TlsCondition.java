@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.report;
 
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -15,9 +16,6 @@ import sys.storage.raftcluster.operator.tls.TlsStage;
 /** Reports whether members and clients use TLS, and when the members' certificate expires. */
 final class TlsCondition {
 
-  static final String REQUIRED = "TlsRequired";
-  static final String TURNING_ON = "TurningOn";
-  static final String TURNING_OFF = "TurningOff";
 
   private TlsCondition() {}
 
@@ -55,15 +53,15 @@ final class TlsCondition {
     if (!tls.asked()) {
       return new Conditions.Verdict(
           required,
-          TURNING_OFF,
+          TlsReason.TURNING_OFF,
           "spec.tls was removed: the members switch back to plain text, one at a time");
     }
     if (required) {
-      return new Conditions.Verdict(true, REQUIRED, "members and clients use TLS" + end(tls));
+      return new Conditions.Verdict(true, TlsReason.TLS_REQUIRED, "members and clients use TLS" + end(tls));
     }
     return new Conditions.Verdict(
         false,
-        TURNING_ON,
+        TlsReason.TURNING_ON,
         tls.stage() == TlsStage.REQUIRED
             ? "plain text is still accepted by %s; Kubernetes needs up to two minutes to update the files in a pod"
                 .formatted(String.join(", ", plain))

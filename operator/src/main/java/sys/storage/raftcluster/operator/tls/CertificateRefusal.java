@@ -1,9 +1,10 @@
 package sys.storage.raftcluster.operator.tls;
 
+import sys.storage.raftcluster.operator.reason.Reason;
+
 /**
  * Why the members do not get the requested certificate.
  *
- * @param reason a Kubernetes reason in CamelCase
  * @param text names the cause and the next step
  */
-public record CertificateRefusal(String reason, String text) {}
+public record CertificateRefusal(Reason reason, String text) {}

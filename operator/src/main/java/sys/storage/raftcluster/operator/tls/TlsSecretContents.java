@@ -1,5 +1,6 @@
 package sys.storage.raftcluster.operator.tls;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -19,7 +20,6 @@ import sys.storage.raftcluster.operator.workload.SecretTexts;
 /** The actual and the desired contents of one cluster's TLS Secrets. */
 public final class TlsSecretContents {
 
-  private static final String NAME_TAKEN = "NameTaken";
   private static final String STAGE = "storage.sys/tls-stage";
   private static final String SINCE = "storage.sys/authorities-changed-at";
 
@@ -58,7 +58,7 @@ public final class TlsSecretContents {
         };
     this.refusal =
         !found.taken().isEmpty() && asked.asked()
-            ? Optional.of(new CertificateRefusal(NAME_TAKEN, taken(found.taken())))
+            ? Optional.of(new CertificateRefusal(HealthReason.NAME_TAKEN, taken(found.taken())))
             : offer instanceof UserCertificateVerdict.Refused(CertificateRefusal why)
                 ? Optional.of(why)
                 : Optional.empty();

@@ -1,5 +1,7 @@
 package sys.storage.raftcluster.operator.tls;
 
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.HashMap;
@@ -18,13 +20,6 @@ import sys.storage.raftcluster.operator.workload.SecretTexts;
  */
 final class UserCertificateValidator {
 
-  static final String NOT_FOUND = "CertificateNotFound";
-  static final String INCOMPLETE = "CertificateIncomplete";
-  static final String EXPIRED = "CertificateExpired";
-  static final String NOT_YET_VALID = "CertificateNotYetValid";
-  static final String FOREIGN = "CertificateOfForeignAuthority";
-  static final String USAGE = "CertificateUsageMissing";
-  static final String NAMES = "CertificateNamesMissing";
 
   private final String name;
   private final Instant now;
@@ -48,7 +43,7 @@ final class UserCertificateValidator {
         .orElseGet(
             () ->
                 given.refused(
-                    NOT_FOUND,
+                    TlsReason.CERTIFICATE_NOT_FOUND,
                     "does not exist: create it with tls.crt, tls.key and ca.crt, or correct"
                         + " spec.tls.secretName"));
   }
@@ -59,7 +54,7 @@ final class UserCertificateValidator {
             .filter(file -> SecretTexts.read(secret, file).filter(it -> !it.isBlank()).isEmpty())
             .toList();
     if (!missing.isEmpty()) {
-      return refused(INCOMPLETE, "lacks %s: add it".formatted(String.join(" and ", missing)));
+      return refused(TlsReason.CERTIFICATE_INCOMPLETE, "lacks %s: add it".formatted(String.join(" and ", missing)));
     }
     var texts = new HashMap<String, String>();
     Stream.concat(MemberCredentials.REQUIRED_FILES.stream(), Stream.of(TlsFiles.CLIENT_AUTHORITY))
@@ -81,23 +76,23 @@ final class UserCertificateValidator {
     return missing.isEmpty()
         ? new UserCertificateVerdict.Good(files)
         : refused(
-            NAMES,
+            TlsReason.CERTIFICATE_NAMES_MISSING,
             ("contains a certificate that is not valid for %s: issue it for these names, or for a"
                     + " wildcard")
                 .formatted(String.join(", ", missing)));
   }
 
-  private static String reason(UnusableFileException problem) {
+  private static Reason reason(UnusableFileException problem) {
     return switch (problem.reason()) {
-      case UNREADABLE, INVALID, KEY_MISMATCH -> INCOMPLETE;
-      case EXPIRED -> EXPIRED;
-      case NOT_YET_VALID -> NOT_YET_VALID;
-      case WRONG_USAGE -> USAGE;
-      case UNTRUSTED -> FOREIGN;
+      case UNREADABLE, INVALID, KEY_MISMATCH -> TlsReason.CERTIFICATE_INCOMPLETE;
+      case EXPIRED -> TlsReason.CERTIFICATE_EXPIRED;
+      case NOT_YET_VALID -> TlsReason.CERTIFICATE_NOT_YET_VALID;
+      case WRONG_USAGE -> TlsReason.CERTIFICATE_USAGE_MISSING;
+      case UNTRUSTED -> TlsReason.CERTIFICATE_OF_FOREIGN_AUTHORITY;
     };
   }
 
-  private UserCertificateVerdict refused(String reason, String text) {
+  private UserCertificateVerdict refused(Reason reason, String text) {
     return new UserCertificateVerdict.Refused(
         new CertificateRefusal(reason, "Secret %s %s".formatted(name, text)));
   }

@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.act;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -68,7 +69,7 @@ class ActionExecutorTest {
     assertThat(outcome(new Action.GrowClaim("data-demo-0", "1", 1), forbidden))
         .isEqualTo(
             new Outcome.Failed(
-                "StorageGrowthRefused", "only dynamically provisioned pvc can be resized"));
+                HealthReason.STORAGE_GROWTH_REFUSED, "only dynamically provisioned pvc can be resized"));
   }
 
   @Test

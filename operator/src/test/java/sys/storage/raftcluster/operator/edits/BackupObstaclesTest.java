@@ -17,7 +17,6 @@ import sys.storage.harness.kubernetes.json.Json;
 import sys.storage.harness.kubernetes.json.Meta;
 import sys.storage.raft.client.Member;
 import sys.storage.raftcluster.operator.backup.RestorePodRunner;
-import sys.storage.raftcluster.operator.report.ClusterEvent;
 
 /** One obstacle at a time, for a cluster whose backup conditions are all true. */
 class BackupObstaclesTest {
@@ -250,7 +249,7 @@ class BackupObstaclesTest {
     world.steps(1);
     assertThat(world.store.find(BACKUPS, NEXT)).isEmpty();
     assertThat(complete("demo-20200101-0200")).startsWith("True").endsWith("x is locked");
-    assertThat(world.events).extracting(ClusterEvent::reason).contains("RetentionIncomplete");
+    assertThat(world.events).extracting(event -> event.reason().text()).contains("RetentionIncomplete");
   }
 
   @ParameterizedTest
@@ -274,7 +273,7 @@ class BackupObstaclesTest {
     runner.work(world.typedCluster(), member, world.clusterId(), 2);
     world.steps(2);
     assertThat(world.condition("Restored")).startsWith(expected);
-    assertThat(world.events).filteredOn(it -> it.reason().startsWith("Restore")).hasSize(1);
+    assertThat(world.events).filteredOn(it -> it.reason().text().startsWith("Restore")).hasSize(1);
     assertThat(world.store.find(PODS, "demo-restore")).isEmpty();
   }
 }

@@ -81,7 +81,7 @@ class RecoveryMatrixTest {
     order(world);
     run.untilSettled(LIMIT);
     assertThat(world.writes.notices())
-        .filteredOn(notice -> notice.reason().equals("NewClusterForced"))
+        .filteredOn(notice -> notice.reason().text().equals("NewClusterForced"))
         .isNotEmpty()
         .allMatch(notice -> notice.severity() == ClusterEvent.Severity.WARNING)
         .anyMatch(notice -> notice.text().contains("index 100 of term 3"));
@@ -100,6 +100,6 @@ class RecoveryMatrixTest {
     assertThat(world.effects()).isEmpty();
     assertThat(world.status().clusterId()).isEqualTo(former);
     assertThat(world.writes.notices())
-        .anyMatch(notice -> notice.reason().equals("RecoveryRefused"));
+        .anyMatch(notice -> notice.reason().text().equals("RecoveryRefused"));
   }
 }

@@ -82,7 +82,7 @@ class ReplacementMatrixTest {
     }
     assertThat(world.disks()).isEqualTo(before);
     assertThat(world.writes.notices())
-        .anyMatch(notice -> notice.reason().equals("ReplacementRefused"));
+        .anyMatch(notice -> notice.reason().text().equals("ReplacementRefused"));
     world.recoverAll();
     run.untilSettled(LIMIT);
     assertThat(world.disks()).contains(before.get(0), before.get(2)).doesNotContain(before.get(1));

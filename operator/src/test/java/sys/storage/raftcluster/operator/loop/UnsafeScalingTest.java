@@ -142,7 +142,7 @@ class UnsafeScalingTest {
   private static List<String> warnings(Run run) {
     return run.world.writes.notices().stream()
         .filter(notice -> notice.severity() == ClusterEvent.Severity.WARNING)
-        .map(ClusterEvent::reason)
+        .map(event -> event.reason().text())
         .filter(reason -> !reason.equals("MembersUnhealthy"))
         .toList();
   }

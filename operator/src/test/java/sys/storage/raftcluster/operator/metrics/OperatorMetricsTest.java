@@ -2,6 +2,7 @@ package sys.storage.raftcluster.operator.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ class OperatorMetricsTest {
     metrics.record(
         new PassResult(
             new Action.Apply(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE),
-            new Outcome.Failed("KubernetesRefuses", "forbidden"),
+            new Outcome.Failed(HealthReason.KUBERNETES_REFUSES, "forbidden"),
             Duration.ZERO),
         1_000);
     assertThat(metrics.scrape()).contains("outcome=\"failed\"");

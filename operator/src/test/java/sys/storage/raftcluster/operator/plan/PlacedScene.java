@@ -104,7 +104,7 @@ final class PlacedScene {
 
   /** Returns the first action that does not merely record a healing attempt. */
   Action plan() {
-    if (next() instanceof Action.Annotate note && note.reason().equals("HealingBegins")) {
+    if (next() instanceof Action.Annotate note && note.reason().text().equals("HealingBegins")) {
       recorded = note.value();
     }
     return next();

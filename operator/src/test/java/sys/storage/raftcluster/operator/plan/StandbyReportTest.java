@@ -41,7 +41,7 @@ class StandbyReportTest {
             now);
     RaftClusterStatus status = StatusReport.of(it);
     ClusterEvents.of(it, status)
-        .forEach(notice -> events.add(notice.severity().text() + " " + notice.reason()));
+        .forEach(notice -> events.add(notice.severity().text() + " " + notice.reason().text()));
     resource.report(status);
     return status;
   }

@@ -3,6 +3,7 @@ package sys.storage.raftcluster.operator.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.raftcluster.operator.tls.Pki.NOW;
 
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.security.cert.X509Certificate;
@@ -132,7 +133,7 @@ class TlsSecretContentsTest {
     assertThat(settle(GIVEN, NOW).chain()).isEqualTo(first.chain());
     assertThat(new TlsSecretContents(GIVEN, objects, NOW).refusal())
         .map(CertificateRefusal::reason)
-        .hasValue(UserCertificateValidator.NAMES);
+        .hasValue(TlsReason.CERTIFICATE_NAMES_MISSING);
 
     MemberKeyMaterial second = authority.sign("demo", Pki.NAMES, NOW);
     give(second);
@@ -146,7 +147,7 @@ class TlsSecretContentsTest {
     assertThat(certificates.wanted(TlsSecret.MEMBERS, TlsStage.BOTH)).isEmpty();
     assertThat(certificates.refusal())
         .map(CertificateRefusal::reason)
-        .hasValue(UserCertificateValidator.NOT_FOUND);
+        .hasValue(TlsReason.CERTIFICATE_NOT_FOUND);
   }
 
   @Test

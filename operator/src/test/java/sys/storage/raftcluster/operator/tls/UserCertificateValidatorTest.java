@@ -3,6 +3,8 @@ package sys.storage.raftcluster.operator.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.raftcluster.operator.tls.Pki.NOW;
 
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.HashMap;
@@ -68,43 +70,43 @@ class UserCertificateValidatorTest {
         Pki.files(NOW, "demo-0.demo-peers.default.svc", "demo-client.default.svc");
     return Stream.of(
         Arguments.of(
-            UserCertificateValidator.INCOMPLETE,
+            TlsReason.CERTIFICATE_INCOMPLETE,
             with(GOOD, "client-ca.crt", "nonsense"),
             "client-ca.crt contains"),
         Arguments.of(
-            UserCertificateValidator.INCOMPLETE,
+            TlsReason.CERTIFICATE_INCOMPLETE,
             with(GOOD, "client-ca.crt", Pem.of(GOOD.authorities())),
             "could act as members"),
         Arguments.of(
-            UserCertificateValidator.INCOMPLETE, with(GOOD, "tls.key", ""), "lacks tls.key"),
-        Arguments.of(UserCertificateValidator.INCOMPLETE, with(GOOD, "ca.crt", ""), "lacks ca.crt"),
-        Arguments.of(UserCertificateValidator.INCOMPLETE, with(GOOD, "tls.crt", "nonsense"), "PEM"),
-        Arguments.of(UserCertificateValidator.INCOMPLETE, with(GOOD, "tls.key", "nonsense"), "PEM"),
+            TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "tls.key", ""), "lacks tls.key"),
+        Arguments.of(TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "ca.crt", ""), "lacks ca.crt"),
+        Arguments.of(TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "tls.crt", "nonsense"), "PEM"),
+        Arguments.of(TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "tls.key", "nonsense"), "PEM"),
         Arguments.of(
-            UserCertificateValidator.INCOMPLETE,
+            TlsReason.CERTIFICATE_INCOMPLETE,
             with(GOOD, "tls.key", other.texts().getOrDefault("tls.key", "")),
             "update tls.crt and tls.key together"),
         Arguments.of(
-            UserCertificateValidator.EXPIRED,
+            TlsReason.CERTIFICATE_EXPIRED,
             old.texts(),
             "tls.crt expired at 2026-02-28T10:00:00Z: renew it"),
         Arguments.of(
-            UserCertificateValidator.NOT_YET_VALID,
+            TlsReason.CERTIFICATE_NOT_YET_VALID,
             early.texts(),
             "not valid before 2026-03-02T09:00:00Z"),
         Arguments.of(
-            UserCertificateValidator.FOREIGN,
+            TlsReason.CERTIFICATE_OF_FOREIGN_AUTHORITY,
             with(GOOD, "ca.crt", other.texts().getOrDefault("ca.crt", "")),
             "put its CA into ca.crt"),
         Arguments.of(
-            UserCertificateValidator.NAMES,
+            TlsReason.CERTIFICATE_NAMES_MISSING,
             narrow.texts(),
             "not valid for demo-1.demo-peers.default.svc, demo-2.demo-peers.default.svc: issue"));
   }
 
   @ParameterizedTest
   @MethodSource("faults")
-  void aFaultIsNamedWithTheNextStep(String reason, Map<String, String> texts, String part) {
+  void aFaultIsNamedWithTheNextStep(Reason reason, Map<String, String> texts, String part) {
     assertThat(inspect(Optional.of(Pki.secret(texts))))
         .isInstanceOfSatisfying(
             UserCertificateVerdict.Refused.class,
@@ -123,7 +125,7 @@ class UserCertificateValidatorTest {
         .isInstanceOfSatisfying(
             UserCertificateVerdict.Refused.class,
             refused ->
-                assertThat(refused.why().reason()).isEqualTo(UserCertificateValidator.NOT_FOUND));
+                assertThat(refused.why().reason()).isEqualTo(TlsReason.CERTIFICATE_NOT_FOUND));
   }
 
   private static Map<String, String> with(MemberKeyMaterial files, String name, String text) {

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -146,7 +147,7 @@ final class MetricsPageTest {
     metrics.record(
         new PassResult(
             new Action.Apply(ManagedObject.STATEFUL_SET, 3, DisruptionBudget.NONE),
-            new Outcome.Failed("KubernetesRefuses", "forbidden"),
+            new Outcome.Failed(HealthReason.KUBERNETES_REFUSES, "forbidden"),
             Duration.ZERO),
         1);
     ClusterGauges clusters = metrics.clusters();

@@ -1,0 +1,125 @@
+package sys.storage.raftcluster.operator.reason;
+
+import java.util.List;
+
+/** Reasons that concern a standby cluster and its promotion. */
+public enum StandbyReason implements Reason {
+  FOLLOWING(
+      "Following",
+      "`True`: the standby copies the log of the primary in `spec.replicaOf`."
+          + " `status.standby` shows the delay.",
+      ReportedIn.REPLICATING),
+  STARTING(
+      "Starting",
+      "The cluster is being created, or the operator is passing a new `spec.replicaOf` or a"
+          + " changed Secret to the members. `Progressing` shows the step.",
+      ReportedIn.REPLICATING),
+  LOADING(
+      "Loading",
+      "The standby is loading a snapshot of the primary.",
+      ReportedIn.REPLICATING),
+  DISCONNECTED(
+      "Disconnected",
+      "The standby cannot copy at the moment, and keeps trying. The message gives the"
+          + " cause.",
+      ReportedIn.REPLICATING),
+  REFUSED(
+      "Refused",
+      "The cluster at the endpoints cannot be the primary of this one, for example because"
+          + " this cluster holds unrelated data. No data is overwritten. Correct the endpoints, or"
+          + " remove `spec.replicaOf` to make the cluster writable again.",
+      ReportedIn.REPLICATING,
+      ReportedIn.DEGRADED),
+  ACCESS_UNUSABLE(
+      "AccessUnusable",
+      "The Secret in `spec.replicaOf.secretName` is missing or incomplete, or an endpoint"
+          + " is invalid. The message says which. Members keep any access that they already have.",
+      ReportedIn.REPLICATING,
+      ReportedIn.DEGRADED),
+  UPGRADE_NEEDED(
+      "UpgradeNeeded",
+      "A member runs a release without standby clusters. Set `spec.image` to a newer"
+          + " release. A running cluster accepts writes until the upgrade is complete.",
+      ReportedIn.REPLICATING,
+      ReportedIn.DEGRADED),
+  STANDBY_CALL_FAILS(
+      "StandbyCallFails",
+      "A member rejects the access or the change of role, or repeatedly fails to answer the"
+          + " call. The message quotes the error. The operator retries, and continues its other"
+          + " work.",
+      ReportedIn.REPLICATING,
+      ReportedIn.DEGRADED),
+  FENCED(
+      "Fenced",
+      "A standby has taken over from this cluster. The cluster refuses writes and copies"
+          + " nothing. The operator never promotes it. Set `spec.replicaOf` to the new primary,"
+          + " with the command in the message.",
+      ReportedIn.REPLICATING,
+      ReportedIn.DEGRADED,
+      ReportedIn.EVENTS),
+  SET_PRIMARY_ACCESS(
+      "SetPrimaryAccess",
+      "The operator stores or deletes a member's access to the primary.",
+      ReportedIn.PROGRESSING),
+  FOLLOW(
+      "Follow",
+      "The operator makes the cluster a [standby](../operate/replicas.md).",
+      ReportedIn.PROGRESSING),
+  PROMOTE(
+      "Promote",
+      "The operator starts the promotion of a standby.",
+      ReportedIn.PROGRESSING),
+  WAITING_FOR_PRIMARY(
+      "WaitingForPrimary",
+      "A standby has not caught up with its primary yet.",
+      ReportedIn.PROGRESSING),
+  PROMOTING(
+      "Promoting",
+      "`spec.replicaOf` was removed, and the cluster refuses writes until it has taken"
+          + " over.",
+      ReportedIn.PROMOTED,
+      ReportedIn.PROGRESSING),
+  LOSSLESS(
+      "Lossless",
+      "The former primary handed over, and no write was lost. The message gives the epoch"
+          + " and the revision.",
+      ReportedIn.PROMOTED),
+  FORCED(
+      "Forced",
+      "The cluster took over without a complete handover. It has every write up to the"
+          + " revision in the message, and lacks any later writes of the former primary. The"
+          + " message also says whether the former primary is fenced yet. Until it is, keep"
+          + " clients away from it.",
+      ReportedIn.PROMOTED),
+  WRITES_DISCARDED(
+      "WritesDiscarded",
+      "`True`: this cluster was a primary, and had writes that the new primary lacks. It"
+          + " saved them to a file before it discarded them. The message gives their revisions,"
+          + " and the command that fetches the file. Repeat the writes that you still need on the"
+          + " new primary.",
+      ReportedIn.DIVERGED),
+  BECAME_STANDBY(
+      "BecameStandby",
+      "The cluster is now a standby, and refuses writes.",
+      ReportedIn.EVENTS),
+  PROMOTED(
+      "Promoted",
+      "The standby is now a primary. The event is a warning after a forced promotion.",
+      ReportedIn.EVENTS),
+  DIVERGED(
+      "Diverged",
+      "A warning that the cluster [discarded writes](#diverged) to follow its primary.",
+      ReportedIn.EVENTS);
+
+  @SuppressWarnings("ImmutableEnumChecker") // Its list is unmodifiable.
+  private final Description description;
+
+  StandbyReason(String text, String meaning, ReportedIn... places) {
+    description = new Description(text, meaning, List.of(places));
+  }
+
+  @Override
+  public Description description() {
+    return description;
+  }
+}
