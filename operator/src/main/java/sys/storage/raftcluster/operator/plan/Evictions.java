@@ -17,6 +17,10 @@ import sys.storage.raftcluster.operator.workload.DisruptionBudget;
  * Keeps the disruption budget in line with what Raft knows. Kubernetes counts ready pods, and the
  * pod of a dead Kubernetes node stays ready for almost a minute. The leader notices the silence
  * within an election timeout.
+ *
+ * <p>Only voters count, so a learner or a read replica can always be evicted. Without a quorum no
+ * voter can, because the next majority may need it. The budget keeps its last value while the
+ * operator is down or the cluster is paused.
  */
 final class Evictions {
   private Evictions() {}

@@ -26,6 +26,11 @@ import sys.storage.raftcluster.operator.observe.Readiness;
  * any deleted claim.
  *
  * <p>Each pass decides anew, so a member that returns before its claim is deleted keeps its disk.
+ *
+ * <p>The scheduler chooses the new member's node. This class predicts that choice from readiness,
+ * cordons, taints and required node affinity, but not from free capacity, pod affinity or spread
+ * constraints. A replacement may therefore not help, and is then not repeated. If the operator may
+ * not read Nodes, nothing heals.
  */
 public final class Healing {
 

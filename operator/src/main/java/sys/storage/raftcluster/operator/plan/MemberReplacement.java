@@ -25,6 +25,10 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
  * adds the disk's incarnation and claim UID to the annotation, so that the request never affects a
  * later disk of the same name. The annotation is removed when no configuration contains the old
  * member. There is only one annotation, so only one replacement runs at a time.
+ *
+ * <p>A pod on a Kubernetes node that is not ready is force-deleted. If only the kubelet hangs, the
+ * old process runs on, and votes until the joint change removes it. Should it win an election
+ * meanwhile, the operator reports {@code NoLeader} until someone stops the machine.
  */
 final class MemberReplacement {
 

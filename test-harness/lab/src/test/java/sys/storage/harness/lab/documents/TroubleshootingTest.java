@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/repair/alerts.md} quotes what the programs really say. */
+/** {@code docs/repair/messages.md} quotes what the programs really say. */
 final class TroubleshootingTest {
 
   private static final Path ROOT = Path.of(System.getProperty("project.root"));
@@ -32,7 +32,7 @@ final class TroubleshootingTest {
     for (String quote : quotes) {
       for (String part : PLACE.split(quote, -1)) {
         assertThat(sources.contains(part))
-            .as("\"%s\" of `%s` in docs/repair/alerts.md is said by no program", part, quote)
+            .as("\"%s\" of `%s` in docs/repair/messages.md is said by no program", part, quote)
             .isTrue();
       }
     }
@@ -40,7 +40,7 @@ final class TroubleshootingTest {
 
   /** In the first column of the tables stands what a user sees. */
   private static List<String> quotes() throws IOException {
-    return Files.readAllLines(ROOT.resolve("docs/repair/alerts.md")).stream()
+    return Files.readAllLines(ROOT.resolve("docs/repair/messages.md")).stream()
         .filter(line -> line.startsWith("| "))
         .map(line -> line.substring(2, line.indexOf(" |", 2)))
         .flatMap(cell -> QUOTE.matcher(cell).results())
