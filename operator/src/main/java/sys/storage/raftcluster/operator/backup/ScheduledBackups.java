@@ -93,7 +93,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   }
 
   static boolean isCreated(RaftCluster cluster) {
-    return cluster.getStatus() != null && StatusReader.of(cluster.getStatus()).born();
+    return cluster.getStatus() != null && StatusReader.of(cluster.getStatus()).bootstrapped();
   }
 
   @Override
@@ -132,7 +132,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
         work(cluster, part, history).ifPresent(times::add);
       } catch (RuntimeException e) {
         failures.add(e);
-        confess(cluster, part, e);
+        reportFailure(cluster, part, e);
       }
     }
     if (!failures.isEmpty()) {
@@ -160,7 +160,7 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
   }
 
   /** A condition that could not be derived must not stay true. */
-  private void confess(RaftCluster cluster, ClusterCondition part, RuntimeException failure) {
+  private void reportFailure(RaftCluster cluster, ClusterCondition part, RuntimeException failure) {
     boolean wanted =
         switch (part) {
           case BACKED_UP -> cluster.getSpec().backup().destination().asked();

@@ -161,12 +161,12 @@ public final class RaftClusterReconciler implements Reconciler<RaftCluster>, Cle
         case CONFLICT -> AT_ONCE; // Changed since it was read: read again, decide again.
         case NOT_FOUND -> SOON; // Deleted since it was read, most likely.
         default -> {
-          reconciliation.confess(cluster, e);
+          reconciliation.reportFailure(cluster, e);
           throw e;
         }
       };
     } catch (RuntimeException e) {
-      reconciliation.confess(cluster, e);
+      reconciliation.reportFailure(cluster, e);
       throw e;
     }
   }

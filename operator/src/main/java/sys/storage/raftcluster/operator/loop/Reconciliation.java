@@ -129,7 +129,7 @@ public final class Reconciliation {
    * status is left as it is, including the observed generation, so that readers can tell that it
    * may be outdated.
    */
-  public void confess(RaftCluster cluster, RuntimeException failure) {
+  public void reportFailure(RaftCluster cluster, RuntimeException failure) {
     RaftClusterStatus before = statusOf(cluster);
     RaftClusterStatus after = ReconcileErrorStatus.of(before, failure, clock.instant());
     if (after.equals(before)) {
@@ -170,7 +170,7 @@ public final class Reconciliation {
    * every step, and the record survives if the operator dies during the step.
    */
   private RaftCluster announce(ReportInputs intention) {
-    boolean nothingToDo =
+    boolean reportFirst =
         switch (intention.action()) {
           case Action.Settled _, Action.Hold _, Action.RecordClusterId _ -> true;
           case Action action ->
@@ -180,7 +180,7 @@ public final class Reconciliation {
                       .filter(step -> step != intention.seen().recorded().shownStep())
                       .isPresent();
         };
-    return nothingToDo ? report(intention) : intention.cluster();
+    return reportFirst ? report(intention) : intention.cluster();
   }
 
   private RaftCluster report(ReportInputs it) {

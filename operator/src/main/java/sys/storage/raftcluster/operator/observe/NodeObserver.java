@@ -99,7 +99,7 @@ public final class NodeObserver {
   private static LookupResult<NodeStatus> usable(
       RecordedStatus recorded, ObservedPod pod, LookupResult<NodeStatus> answer) {
     boolean matters =
-        recorded.born()
+        recorded.bootstrapped()
             && answer
                 .asOptional()
                 .filter(node -> node.state().equals(NodeStatus.ACTIVE))
@@ -154,7 +154,7 @@ public final class NodeObserver {
                 node ->
                     // Accept any cluster ID until this cluster has been created, because retained
                     // claims may hold an earlier cluster.
-                    !recorded.born()
+                    !recorded.bootstrapped()
                         || recorded.clusterId().isEmpty()
                         || node.clusterId().equals(recorded.clusterId()))
             .max(Comparator.comparingLong(NodeStatus::term));

@@ -11,7 +11,7 @@ import sys.storage.raftcluster.api.ReconfigStep;
  * read from Raft's committed configuration, not from the status.
  *
  * @param clusterId generated before the cluster is created
- * @param born whether the Raft cluster has been created, that is, whether the operator has ever
+ * @param bootstrapped whether the Raft cluster has been created, that is, whether the operator has ever
  *     seen one of its configurations
  * @param lastStart when the last membership change started
  * @param shownStep the step that the status shows. It ensures that the steps that leave no trace in
@@ -23,7 +23,7 @@ import sys.storage.raftcluster.api.ReconfigStep;
  */
 public record RecordedStatus(
     Optional<UUID> clusterId,
-    boolean born,
+    boolean bootstrapped,
     Optional<Instant> lastStart,
     ReconfigStep shownStep,
     boolean growthRefused,

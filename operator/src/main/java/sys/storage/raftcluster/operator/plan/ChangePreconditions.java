@@ -68,7 +68,7 @@ final class ChangePreconditions {
     }
     return Optional.of(
         situation
-            .heir(next)
+            .transferTarget(next)
             .<Action>map(
                 target ->
                     new Action.TransferLeader(

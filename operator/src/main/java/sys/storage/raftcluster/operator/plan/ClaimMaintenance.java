@@ -73,7 +73,7 @@ public final class ClaimMaintenance {
     return claim.terminating()
         ? Optional.ofNullable(seen.pods().get(claim.ordinal()))
             .filter(pod -> claim.held() && !pod.terminating())
-            .map(pod -> MemberPodLifecycle.giveUp(pod, "its claim is being recreated: " + why))
+            .map(pod -> MemberPodLifecycle.deletePod(pod, "its claim is being recreated: " + why))
         : Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
   }
 
@@ -86,7 +86,7 @@ public final class ClaimMaintenance {
         .filter(pod -> seen.topology().unscheduledSince().containsKey(pod.name()))
         .filter(pod -> pod.address().isEmpty() && !seen.claims().containsKey(pod.ordinal()))
         .findFirst()
-        .map(pod -> MemberPodLifecycle.giveUp(pod, "its claim is gone"));
+        .map(pod -> MemberPodLifecycle.deletePod(pod, "its claim is gone"));
   }
 
   private static Optional<Action> own(DesiredState desired, Observation seen) {

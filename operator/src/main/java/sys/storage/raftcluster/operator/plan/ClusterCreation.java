@@ -21,7 +21,7 @@ final class ClusterCreation {
 
   /** The next step of the bootstrap; empty once the cluster exists. */
   static Optional<Action> plan(DesiredState desired, Observation seen) {
-    if (seen.recorded().born() || belongsToACluster(seen)) {
+    if (seen.recorded().bootstrapped() || belongsToACluster(seen)) {
       return Optional.empty();
     }
     int replicas = seen.workload().replicas().orElse(desired.replicas());
@@ -100,7 +100,7 @@ final class ClusterCreation {
       case LookupResult.Value<NodeStatus> _ when pod.terminating() ->
           waiting(name, "its claim was deleted");
       case LookupResult.Value<NodeStatus> _ ->
-          MemberPodLifecycle.giveUp(
+          MemberPodLifecycle.deletePod(
               pod, "its claim was deleted, so its volume would be deleted with the pod");
     };
   }

@@ -59,7 +59,7 @@ final class FormerMembers {
                     .findFirst()
                     .map(
                         pod ->
-                            MemberPodLifecycle.giveUp(
+                            MemberPodLifecycle.deletePod(
                                 pod, "its data belongs to the former cluster")));
   }
 

@@ -113,7 +113,7 @@ public final class Healing {
       return new Decision.Wait("healing waits until all other voters are healthy and a majority");
     }
     if (claim.terminating()) {
-      return MemberReplacement.giveUp(situation, claim, cause)
+      return MemberReplacement.deleteClaimThenPod(situation, claim, cause)
           .<Decision>map(Decision.Proceed::new)
           .orElseGet(
               () ->
@@ -135,7 +135,7 @@ public final class Healing {
       return new Decision.Wait("healing waits until spec.reconfig allows the next change");
     }
     return recorded.equals(Optional.of(attempt))
-        ? giveUp(situation, claim, cause)
+        ? deleteClaim(situation, claim, cause)
         : new Decision.Proceed(
             new Action.Annotate(
                 Annotations.HEALING,
@@ -145,7 +145,7 @@ public final class Healing {
   }
 
   /** The successor needs the claim's name, so {@code retainStorage} can keep only the volume. */
-  private static Decision giveUp(Situation situation, ObservedClaim claim, String cause) {
+  private static Decision deleteClaim(Situation situation, ObservedClaim claim, String cause) {
     if (!situation.desired().retainStorage() || claim.lost()) {
       return new Decision.Proceed(new Action.DeleteClaim(claim.name(), claim.uid(), cause));
     }
@@ -230,7 +230,7 @@ public final class Healing {
 
   private static boolean isHealthy(Situation situation, MemberId voter) {
     Observation seen = situation.seen();
-    return situation.sound().contains(voter)
+    return situation.caughtUp().contains(voter)
         && seen.active().anyMatch(node -> node.member().id().equals(voter))
         && seen.topology().nodeOf(voter.name()).filter(KubernetesNode::ready).isPresent()
         && seen.podOf(voter)

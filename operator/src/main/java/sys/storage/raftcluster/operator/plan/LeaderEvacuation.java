@@ -17,11 +17,11 @@ final class LeaderEvacuation {
     return situation.staysInPlace(situation.leader().member().id())
         ? Optional.empty()
         : situation
-            .heir(
+            .transferTarget(
                 situation.configuration().voters().stream()
                     .filter(voter -> canTakeOver(situation, voter))
                     .toList())
-            .map(heir -> new Action.TransferLeader(situation.addressee(), heir, false, false));
+            .map(target -> new Action.TransferLeader(situation.addressee(), target, false, false));
   }
 
   /** The operator could change nothing under a leader that it cannot reach. */

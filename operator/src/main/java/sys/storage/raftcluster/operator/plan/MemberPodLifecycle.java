@@ -48,7 +48,7 @@ final class MemberPodLifecycle {
                         .anyMatch(
                             member ->
                                 configuration.isVoter(member) && member.name().equals(pod.name())))
-            .orElseGet(() -> seen.recorded().born() || seen.latest().isPresent());
+            .orElseGet(() -> seen.recorded().bootstrapped() || seen.latest().isPresent());
   }
 
   /**
@@ -85,7 +85,7 @@ final class MemberPodLifecycle {
   }
 
   /** Deletes the pod, and allows its disk to be deleted with it. */
-  static Action giveUp(ObservedPod pod, String why) {
+  static Action deletePod(ObservedPod pod, String why) {
     return new Action.DeletePod(pod.name(), pod.uid(), Optional.empty(), why);
   }
 }

@@ -177,7 +177,7 @@ final class MemberReplacement {
             ? stop(situation, member, ordinal)
             : Optional.of(claim)
                 .filter(found -> disk.claimUid().filter(found.uid()::equals).isPresent())
-                .flatMap(found -> giveUp(situation, found, "its member is being replaced"));
+                .flatMap(found -> deleteClaimThenPod(situation, found, "its member is being replaced"));
     return deletion.map(action -> objection(situation, member).orElse(action));
   }
 
@@ -189,13 +189,13 @@ final class MemberReplacement {
         .filter(node -> node.member().id().equals(member))
         .flatMap(_ -> Optional.ofNullable(situation.seen().pods().get(ordinal)))
         .filter(pod -> !pod.terminating())
-        .map(pod -> MemberPodLifecycle.giveUp(pod, "its claim is gone"));
+        .map(pod -> MemberPodLifecycle.deletePod(pod, "its claim is gone"));
   }
 
   /**
    * Deletes the claim and then its pod. In the opposite order, the next pod would reuse the disk.
    */
-  static Optional<Action> giveUp(Situation situation, ObservedClaim claim, String why) {
+  static Optional<Action> deleteClaimThenPod(Situation situation, ObservedClaim claim, String why) {
     if (!claim.terminating()) {
       return Optional.of(new Action.DeleteClaim(claim.name(), claim.uid(), why));
     }
@@ -206,7 +206,7 @@ final class MemberReplacement {
     }
     return Optional.ofNullable(pod)
         .filter(_ -> claim.held())
-        .map(holder -> MemberPodLifecycle.giveUp(holder, why));
+        .map(holder -> MemberPodLifecycle.deletePod(holder, why));
   }
 
   /**
@@ -261,7 +261,7 @@ final class MemberReplacement {
   }
 
   private static Optional<Action> neededForMajority(Situation situation, MemberId member) {
-    var others = new TreeSet<>(situation.sound());
+    var others = new TreeSet<>(situation.caughtUp());
     others.remove(member);
     SortedSet<MemberId> going = votersOn(situation, claim -> claim.lost() || claim.terminating());
     if (!going.contains(member)) {
@@ -295,9 +295,9 @@ final class MemberReplacement {
     }
     return Optional.of(
         situation
-            .heir(situation.configuration().voters())
+            .transferTarget(situation.configuration().voters())
             .<Action>map(
-                heir -> new Action.TransferLeader(situation.addressee(), heir, false, false))
+                target -> new Action.TransferLeader(situation.addressee(), target, false, false))
             .orElseGet(
                 () ->
                     Action.Hold.asBefore(
@@ -311,7 +311,7 @@ final class MemberReplacement {
     return onLostClaims(situation).stream()
         .min(
             // Replace an unhealthy member first, because it may never recover otherwise.
-            Comparator.comparing((MemberId voter) -> situation.sound().contains(voter))
+            Comparator.comparing((MemberId voter) -> situation.caughtUp().contains(voter))
                 .thenComparing(voter -> situation.leader().member().id().equals(voter)))
         .map(
             voter ->

@@ -142,7 +142,7 @@ final class MembershipChange {
           claim.name(), claim.uid(), "it holds the data of a member that was removed");
     }
     if (pod != null && !pod.terminating()) {
-      return MemberPodLifecycle.giveUp(pod, "its claim is being replaced");
+      return MemberPodLifecycle.deletePod(pod, "its claim is being replaced");
     }
     return Action.Hold.asBefore(
         HoldReason.WAITING_FOR_PODS,
@@ -205,7 +205,7 @@ final class MembershipChange {
 
   private static Action towards(Situation situation, SortedSet<MemberId> next) {
     boolean skipsJoint =
-        situation.desired().safetyMode() == SafetyMode.UNSAFE_NO_JOINT && !situation.beingBorn();
+        situation.desired().safetyMode() == SafetyMode.UNSAFE_NO_JOINT && !situation.isBootstrapping();
     return skipsJoint
         ? new Action.UnsafeConfiguration(situation.addressee(), next, situation.startsChange())
         : new Action.EnterJoint(situation.addressee(), next, situation.startsChange());

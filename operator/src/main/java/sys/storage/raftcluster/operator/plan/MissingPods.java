@@ -36,7 +36,7 @@ final class MissingPods {
    */
   private static int disks(DesiredState desired, Observation seen) {
     Set<String> members = seen.recorded().members();
-    return !seen.recorded().born()
+    return !seen.recorded().bootstrapped()
         ? 0
         : seen.claims().keySet().stream()
             .filter(ordinal -> members.isEmpty() || members.contains(desired.names().pod(ordinal)))

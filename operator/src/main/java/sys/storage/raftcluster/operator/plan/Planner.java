@@ -210,7 +210,7 @@ public final class Planner {
             ManagedObject.STATEFUL_SET, ManagedObject.ADMIN_SECRET, ManagedObject.PEER_SERVICE)
         .filter(taken::containsKey)
         .filter(
-            managedObject -> managedObject != ManagedObject.PEER_SERVICE || !seen.recorded().born())
+            managedObject -> managedObject != ManagedObject.PEER_SERVICE || !seen.recorded().bootstrapped())
         .findFirst()
         .map(
             managedObject ->
@@ -267,7 +267,7 @@ public final class Planner {
     boolean answers = seen.node(pod.ordinal()).isPresent();
     return switch (pod.readiness()) {
       case DOWN -> !answers;
-      case STARTING -> !answers && !seen.recorded().born();
+      case STARTING -> !answers && !seen.recorded().bootstrapped();
       // Without a leader, replace the pod even if it answers: its template may keep the members
       // from reaching each other, and the rolling update runs only while there is a leader.
       case OVERDUE -> !answers || seen.leader().asOptional().isEmpty();
@@ -291,7 +291,7 @@ public final class Planner {
     if (recorded.get().equals(situation.clusterId())) {
       return Optional.empty();
     }
-    if (!situation.seen().recorded().born() && isOneCluster(situation)) {
+    if (!situation.seen().recorded().bootstrapped() && isOneCluster(situation)) {
       // This RaftCluster has not bootstrapped a cluster, so the running one comes from the claims
       // of a former RaftCluster. Adopt that cluster.
       return Optional.of(new Action.RecordClusterId(Optional.of(situation.clusterId())));

@@ -354,7 +354,7 @@ public final class QuorumLossRecovery {
           || (claim.terminating() && inTheWay(situation).contains(claim))) {
         any = true;
         Optional<Action> next =
-            MemberReplacement.giveUp(situation, claim, "it belongs to the former cluster");
+            MemberReplacement.deleteClaimThenPod(situation, claim, "it belongs to the former cluster");
         if (next.isPresent()) {
           return next;
         }

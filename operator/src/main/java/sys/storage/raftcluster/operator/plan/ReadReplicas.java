@@ -73,7 +73,7 @@ final class ReadReplicas {
         .findFirst()
         .map(
             replica ->
-                MemberPodLifecycle.giveUp(
+                MemberPodLifecycle.deletePod(
                     replica.pod(), "its data does not belong to this cluster"));
   }
 

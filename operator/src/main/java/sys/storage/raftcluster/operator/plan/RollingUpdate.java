@@ -25,10 +25,10 @@ final class RollingUpdate {
         .map(
             pod -> {
               Optional<MemberId> member = member(configuration, pod);
-              var sound = situation.sound();
+              var caughtUp = situation.caughtUp();
               boolean allowed =
                   member
-                      .map(id -> QuorumArithmetic.mayRestart(configuration, sound, id))
+                      .map(id -> QuorumArithmetic.mayRestart(configuration, caughtUp, id))
                       .orElse(true);
               if (!allowed || anotherIsOnItsWay(situation, pod)) {
                 List<String> missing = notServing(situation, pod);
@@ -52,7 +52,7 @@ final class RollingUpdate {
   private static Optional<Action> handOver(Situation situation, Optional<MemberId> member) {
     return member
         .filter(id -> id.equals(situation.leader().member().id()))
-        .flatMap(_ -> situation.heir(situation.configuration().voters()))
+        .flatMap(_ -> situation.transferTarget(situation.configuration().voters()))
         .map(target -> new Action.TransferLeader(situation.addressee(), target, false, false));
   }
 

@@ -107,7 +107,7 @@ public final class Situation {
    * The active voters that have also caught up with the leader. Only these count as healthy when
    * the operator decides whether another voter may be restarted.
    */
-  public Set<MemberId> sound() {
+  public Set<MemberId> caughtUp() {
     return voters(peer -> peer.active() && peer.caughtUp());
   }
 
@@ -136,7 +136,7 @@ public final class Situation {
    * log, so that the demonstration starts from a healthy cluster.
    */
   boolean goesByLists() {
-    return desired.safetyMode() == SafetyMode.UNSAFE_EARLY_VOTE && !beingBorn();
+    return desired.safetyMode() == SafetyMode.UNSAFE_EARLY_VOTE && !isBootstrapping();
   }
 
   /** Whether a membership change has begun and is not over. */
@@ -154,14 +154,14 @@ public final class Situation {
 
   /** Whether the next step starts a membership change that counts against the rate limit. */
   boolean startsChange() {
-    return !changeUnderWay() && !beingBorn();
+    return !changeUnderWay() && !isBootstrapping();
   }
 
   /**
    * Returns the best next leader among the candidates: the active, caught-up voter with the longest
    * log. A voter that {@linkplain #staysInPlace stays in place} is preferred.
    */
-  Optional<MemberId> heir(Collection<MemberId> candidates) {
+  Optional<MemberId> transferTarget(Collection<MemberId> candidates) {
     return leader.peers().stream()
         .filter(peer -> peer.active() && peer.caughtUp())
         .filter(peer -> configuration.voters().contains(peer.member().id()))
@@ -187,7 +187,7 @@ public final class Situation {
   }
 
   /** Whether the cluster is still growing from its first voter. That growth is not rate-limited. */
-  boolean beingBorn() {
+  boolean isBootstrapping() {
     return configuration.voters().size() == 1 && seen.recorded().lastStart().isEmpty();
   }
 

@@ -43,7 +43,7 @@ final class TlsMaintenance {
    * running cluster continues unchanged.
    */
   private static Optional<Action> withoutCertificate(Observation seen, ObservedTls tls) {
-    return tls.template() == TlsStage.Template.ABSENT && !seen.recorded().born()
+    return tls.template() == TlsStage.Template.ABSENT && !seen.recorded().bootstrapped()
         ? tls.refusal()
             .map(CertificateRefusal::text)
             .map(text -> Action.Hold.asBefore(HoldReason.CERTIFICATE_REFUSED, text))

@@ -17,7 +17,7 @@ final class Phases {
 
   static Phase of(ReportInputs it) {
     if (Hibernation.hasBegun(it.desired(), it.seen())) {
-      return it.seen().recorded().born() ? Phase.HIBERNATED : Phase.PENDING;
+      return it.seen().recorded().bootstrapped() ? Phase.HIBERNATED : Phase.PENDING;
     }
     Optional<Situation> situation = it.situation();
     if (situation.isEmpty()) {
@@ -35,7 +35,7 @@ final class Phases {
   }
 
   private static Phase leaderless(ReportInputs it) {
-    if (!it.seen().recorded().born()) {
+    if (!it.seen().recorded().bootstrapped()) {
       return Phase.PENDING;
     }
     if (isWakingUp(it)) {

@@ -169,7 +169,7 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
   }
 
   private static Verdict notYet(ReportInputs it) {
-    if (it.seen().recorded().born() && StandbyTransition.leader(it.seen()).isEmpty()) {
+    if (it.seen().recorded().bootstrapped() && StandbyTransition.leader(it.seen()).isEmpty()) {
       return new Verdict(false, HealthReason.NO_LEADER, "the cluster copies nothing while it has no leader");
     }
     return new Verdict(

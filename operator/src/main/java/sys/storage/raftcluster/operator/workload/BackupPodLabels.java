@@ -15,7 +15,8 @@ final class BackupPodLabels {
   private BackupPodLabels() {}
 
   /**
-   * Returns the members' labels, as far as the pod does not pass for a member with them.
+   * Returns the labels of a backup pod. It inherits the members' labels, except those that would
+   * make a Service or the members' anti-affinity select it.
    *
    * @param own the labels that say what the pod works for
    */

@@ -36,7 +36,7 @@ public final class LifeStory {
     this.random = new SplittableRandom(seed);
   }
 
-  /** The cluster is born. */
+  /** The cluster is bootstrapped. */
   public void begin() throws InterruptedException {
     create(false);
     cluster.alignClock();

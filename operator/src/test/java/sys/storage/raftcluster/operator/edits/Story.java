@@ -40,7 +40,7 @@ public final class Story {
     this.otherWriters = new OtherWriters(cluster.api, cluster.members, random);
   }
 
-  /** A user applies the manifest, and the cluster is born. */
+  /** A user applies the manifest, and the cluster is bootstrapped. */
   public void begin() throws InterruptedException {
     ObjectNode resource =
         Json.object().put("apiVersion", "storage.sys/v1").put("kind", "RaftCluster");

@@ -24,7 +24,7 @@ public final class TlsStory {
     this.random = new SplittableRandom(seed);
   }
 
-  /** A cluster is born. */
+  /** A cluster is bootstrapped. */
   public void begin(boolean withTls) throws InterruptedException {
     asked = withTls;
     ObjectNode resource =

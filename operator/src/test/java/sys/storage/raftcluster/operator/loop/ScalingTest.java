@@ -16,7 +16,7 @@ class ScalingTest {
   private final Run run = new Run(world);
 
   @Test
-  void aClusterIsBornWithOneVoterAndGrowsByOneJointChange() {
+  void aClusterIsBootstrappedWithOneVoterAndGrowsByOneJointChange() {
     run.untilSettled(60);
     assertThat(world.effects())
         .containsExactly(

@@ -18,7 +18,7 @@ class SilenceTest {
   private final Run run = new Run(world);
 
   @BeforeEach
-  void born() {
+  void bootstrap() {
     run.untilSettled(60);
     world.moveLeader(0);
     world.effects().clear();

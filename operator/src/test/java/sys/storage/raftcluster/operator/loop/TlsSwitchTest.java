@@ -23,10 +23,10 @@ class TlsSwitchTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void noMemberIsCutOff(boolean born, @TempDir Path volumes)
+  void noMemberIsCutOff(boolean bootstrapped, @TempDir Path volumes)
       throws IOException, InterruptedException {
     var story = new TlsStory(cluster(volumes), 1);
-    story.begin(born);
+    story.begin(bootstrapped);
     for (int chapter = 0; chapter < CHAPTERS; chapter++) {
       story.chapter();
     }

@@ -25,7 +25,7 @@ class UnsafeScalingTest {
   private static Run threeVoters(SafetyMode mode) {
     var run = new Run(new World(spec(3, mode))).untilSettled(60);
     assertThat(run.world.effects())
-        .as("born by the safe path")
+        .as("bootstrapped by the safe path")
         .containsExactly(
             "Bootstrap demo-0",
             "AddLearner demo-1",

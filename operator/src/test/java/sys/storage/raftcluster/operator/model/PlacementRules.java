@@ -46,7 +46,7 @@ final class PlacementRules {
             .toList();
     List<MemberId> healthy =
         others.stream()
-            .filter(voter -> seen.sound().contains(voter) && !leaving.contains(voter))
+            .filter(voter -> seen.caughtUp().contains(voter) && !leaving.contains(voter))
             .toList();
     String text =
         "%s is given up, and of %s only %s are healthy"

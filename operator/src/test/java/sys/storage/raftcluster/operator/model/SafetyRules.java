@@ -130,7 +130,7 @@ final class SafetyRules {
     restarted.removeIf(
         member -> {
           Truth now = Truth.of(world, Set.of());
-          return !now.isVoter(member) || now.sound().contains(member);
+          return !now.isVoter(member) || now.caughtUp().contains(member);
         });
     return Truth.of(world, restarted);
   }
@@ -208,7 +208,7 @@ final class SafetyRules {
     if (seen.isVoter(member) && seen.live().contains(member)) {
       restartsKeepMajorities(member, seen);
       boolean replaced = world.claim(pod.ordinal).terminating;
-      if (seen.sound().contains(member) && !replaced) { // else it was ordered, or may be a cure
+      if (seen.caughtUp().contains(member) && !replaced) { // else it was ordered, or may be a cure
         oneVoterAtATime(member, seen);
       }
       leadersHandOver(member, seen);
@@ -227,7 +227,7 @@ final class SafetyRules {
   }
 
   private static void restartsKeepMajorities(MemberId member, Truth seen) {
-    var others = new TreeSet<>(seen.sound().contains(member) ? seen.sound() : seen.live());
+    var others = new TreeSet<>(seen.caughtUp().contains(member) ? seen.caughtUp() : seen.live());
     others.remove(member);
     seen.active()
         .filter(voters -> voters.size() > 2 && Truth.isMajority(voters, seen.live()))
@@ -242,10 +242,10 @@ final class SafetyRules {
   }
 
   private static void leadersHandOver(MemberId member, Truth seen) {
-    boolean heir =
+    boolean hasTransferTarget =
         seen.configuration().voters().stream()
-            .anyMatch(other -> !other.equals(member) && seen.sound().contains(other));
-    if (heir && seen.leader().filter(member::equals).isPresent()) {
+            .anyMatch(other -> !other.equals(member) && seen.caughtUp().contains(other));
+    if (hasTransferTarget && seen.leader().filter(member::equals).isPresent()) {
       throw new Broken("LeadersHandOver", "the leader " + member + " is restarted as it is");
     }
   }
@@ -289,7 +289,7 @@ final class SafetyRules {
   private boolean mayBeGivenUp(FakeClaim claim) {
     MemberId member = claim.member;
     String order = "%s/%s/%s".formatted(member.name(), member.incarnation(), claim.uid);
-    var others = new TreeSet<>(seen().sound());
+    var others = new TreeSet<>(seen().caughtUp());
     others.remove(member);
     return acting.filter(operator -> operator.order.equals(order)).isPresent()
         && (!seen().isVoter(member) || seen().isQuorum(others));
@@ -376,7 +376,7 @@ final class SafetyRules {
   void newVotersAreReady(SortedSet<MemberId> next) {
     Truth seen = seen();
     for (MemberId member : next) {
-      if (!seen.isVoter(member) && !seen.sound().contains(member)) {
+      if (!seen.isVoter(member) && !seen.caughtUp().contains(member)) {
         throw new Broken("NewVotersAreReady", member + " is to vote and has not caught up");
       }
     }
@@ -398,8 +398,8 @@ final class SafetyRules {
 
   void leavingLeadersHandOver(SortedSet<MemberId> next) {
     Truth seen = seen();
-    boolean heir = next.stream().anyMatch(it -> seen.isVoter(it) && seen.sound().contains(it));
-    if (heir && seen.leader().filter(leader -> !next.contains(leader)).isPresent()) {
+    boolean hasTransferTarget = next.stream().anyMatch(it -> seen.isVoter(it) && seen.caughtUp().contains(it));
+    if (hasTransferTarget && seen.leader().filter(leader -> !next.contains(leader)).isPresent()) {
       throw new Broken(
           "LeavingLeadersHandOver", "the leader " + seen.leader().get() + " is to go as it is");
     }

@@ -16,15 +16,15 @@ import sys.storage.raft.core.configuration.MemberId;
  * looked: it cannot know what happened since.
  *
  * @param live members that hear and are heard
- * @param sound those of them that hold everything
- * @param restarted members whose pods the operator has taken and that are not sound again
+ * @param caughtUp those of them that hold everything
+ * @param restarted members whose pods the operator has taken and that are not caught up again
  * @param places the Kubernetes node of each live member
  */
 record Truth(
     Configuration configuration,
     Optional<MemberId> leader,
     Set<MemberId> live,
-    Set<MemberId> sound,
+    Set<MemberId> caughtUp,
     Set<MemberId> restarted,
     Map<MemberId, FakeNode> places) {
 
@@ -32,18 +32,18 @@ record Truth(
     Configuration configuration = world.raft.configuration;
     var live = new TreeSet<MemberId>();
     var places = new TreeMap<MemberId, FakeNode>();
-    var sound = new TreeSet<MemberId>();
+    var caughtUp = new TreeSet<MemberId>();
     for (MemberId member : configuration.members()) {
       if (world.isLive(member)) {
         live.add(member);
         world.podOf(member).flatMap(pod -> pod.node).ifPresent(node -> places.put(member, node));
         if (world.raft.disk(member).lag == 0) {
-          sound.add(member);
+          caughtUp.add(member);
         }
       }
     }
     return new Truth(
-        configuration, world.raft.leader, live, sound, new TreeSet<>(restarted), places);
+        configuration, world.raft.leader, live, caughtUp, new TreeSet<>(restarted), places);
   }
 
   boolean isVoter(MemberId member) {

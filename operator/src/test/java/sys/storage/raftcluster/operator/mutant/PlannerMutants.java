@@ -87,7 +87,7 @@ final class PlannerMutants {
             "healing deletes a volume although storage is to be retained",
             "The user has asked to keep every disk.",
             killedBy("RetainedClaimsStay"),
-            in("plan.Healing", new CallGives("giveUp", "retainStorage", false))));
+            in("plan.Healing", new CallGives("deleteClaim", "retainStorage", false))));
   }
 
   static List<Mutant> all() {
@@ -115,7 +115,7 @@ final class PlannerMutants {
             "an empty disk is reason to create a cluster",
             "Pravega's operator bootstrapped a second ensemble.",
             killedBy("OneBirth", "MembersKeepTheirPods"),
-            in("plan.ClusterCreation", new CallGives("plan", "born", false))),
+            in("plan.ClusterCreation", new CallGives("plan", "bootstrapped", false))),
         mutant(
             "a claim is deleted by its name",
             "By now another disk may have the name (pravega #312).",

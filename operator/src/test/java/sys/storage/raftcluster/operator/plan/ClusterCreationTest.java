@@ -10,20 +10,20 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A cluster is born once, with one voter, and only when nobody remembers it. */
+/** A cluster is bootstrapped once, with one voter, and only when nobody remembers it. */
 class ClusterCreationTest {
 
   private static final UUID FORMER = new UUID(43, 0);
 
   @Test
   void theIdentityIsRecordedFirst() {
-    assertThat(new Scene().unborn().clusterIdNotRecorded().plan())
+    assertThat(new Scene().notBootstrapped().clusterIdNotRecorded().plan())
         .isEqualTo(new Action.RecordClusterId(Optional.empty()));
   }
 
   @Test
   void thenTheFirstPodAloneIsBootstrapped() {
-    assertThat(new Scene().unborn().plan())
+    assertThat(new Scene().notBootstrapped().plan())
         .isEqualTo(
             new Action.Bootstrap(
                 new Action.Addressee("demo-0", "10.0.0.0", CLUSTER, 0), member(0)));
@@ -31,39 +31,39 @@ class ClusterCreationTest {
 
   @Test
   void orItGetsTheBackupThatTheClusterIsToBeginWith() {
-    assertThat(new Scene().unborn().restores().plan())
+    assertThat(new Scene().notBootstrapped().restores().plan())
         .isEqualTo(
             new Action.Restore(new Action.Addressee("demo-0", "10.0.0.0", CLUSTER, 0), member(0)));
-    assertThat(new Scene().restores().plan()).as("once born").isEqualTo(new Action.Settled());
+    assertThat(new Scene().restores().plan()).as("once bootstrapped").isEqualTo(new Action.Settled());
     holds(
-        new Scene().unborn().restores().inheritedClaim(2).silentNode(2),
+        new Scene().notBootstrapped().restores().inheritedClaim(2).silentNode(2),
         HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
   void theOtherPodsAreNotWaitedFor() {
-    assertThat(new Scene().unborn().noPod(1).silentNode(2).plan())
+    assertThat(new Scene().notBootstrapped().noPod(1).silentNode(2).plan())
         .isInstanceOf(Action.Bootstrap.class);
   }
 
   @Test
   void theFirstPodIsWaitedFor() {
-    holds(new Scene().unborn().silentNode(0), HoldReason.WAITING_FOR_PODS);
-    holds(new Scene().unborn().noPod(0), HoldReason.WAITING_FOR_PODS);
+    holds(new Scene().notBootstrapped().silentNode(0), HoldReason.WAITING_FOR_PODS);
+    holds(new Scene().notBootstrapped().noPod(0), HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
   void aClusterBeginsOnADiskThatStays() {
-    assertThat(new Scene().unborn().claimDeletedUnderPod(0).plan())
+    assertThat(new Scene().notBootstrapped().claimDeletedUnderPod(0).plan())
         .isInstanceOfSatisfying(
             Action.DeletePod.class, deletion -> assertThat(deletion.pod()).isEqualTo("demo-0"));
-    assertThat(new Scene().unborn().noClaim(0).plan()).isInstanceOf(Action.DeletePod.class);
+    assertThat(new Scene().notBootstrapped().noClaim(0).plan()).isInstanceOf(Action.DeletePod.class);
   }
 
   @Test
-  void aClaimOfAFormerClusterIsAskedBeforeAnythingIsBorn() {
-    holds(new Scene().unborn().inheritedClaim(2).silentNode(2), HoldReason.WAITING_FOR_PODS);
-    holds(new Scene().unborn().inheritedClaim(2).noPod(2), HoldReason.WAITING_FOR_PODS);
+  void aClaimOfAFormerClusterIsAskedBeforeAnythingIsBootstrapped() {
+    holds(new Scene().notBootstrapped().inheritedClaim(2).silentNode(2), HoldReason.WAITING_FOR_PODS);
+    holds(new Scene().notBootstrapped().inheritedClaim(2).noPod(2), HoldReason.WAITING_FOR_PODS);
   }
 
   @Test
@@ -83,11 +83,11 @@ class ClusterCreationTest {
         .ofAnotherCluster(1)
         .ofAnotherCluster(2)
         .inCluster(FORMER)
-        .neverSeenBorn();
+        .bootstrapNotRecorded();
   }
 
   @Test
-  void aClusterIsNeverBornTwice() {
+  void aClusterIsNeverBootstrappedTwice() {
     holds(
         new Scene()
             .leaderless()
@@ -99,6 +99,6 @@ class ClusterCreationTest {
 
   @Test
   void aNodeThatRemembersAClusterPreventsClusterCreation() {
-    holds(new Scene().unborn().running(2), HoldReason.NO_LEADER);
+    holds(new Scene().notBootstrapped().running(2), HoldReason.NO_LEADER);
   }
 }

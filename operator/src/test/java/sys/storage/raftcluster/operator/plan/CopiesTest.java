@@ -26,7 +26,7 @@ class CopiesTest {
 
   private static Scene withCopies() {
     return new Scene()
-        .neverSeenBorn()
+        .bootstrapNotRecorded()
         .clusterIdNotRecorded()
         .copy(0, 110)
         .copy(1, 120)
@@ -73,7 +73,7 @@ class CopiesTest {
   /** Those of an earlier release do not know that they have copies. */
   @Test
   void soArePodsThatLookForTheirPeersInTheOtherNamespace() {
-    Scene scene = new Scene().leaderless().neverSeenBorn().clusterIdNotRecorded();
+    Scene scene = new Scene().leaderless().bootstrapNotRecorded().clusterIdNotRecorded();
     var problem = new PodProblem(PodProblem.Kind.MADE_ELSEWHERE, "it was restored");
     assertThat(scene.outdated(2, problem).plan())
         .isInstanceOfSatisfying(

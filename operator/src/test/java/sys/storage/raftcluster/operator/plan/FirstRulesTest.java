@@ -56,7 +56,7 @@ class FirstRulesTest {
   @Test
   void nothingOfAFormerResourceOfThisNameIsTakenOver() {
     holds(
-        new Scene().unborn().leftOver("StatefulSet demo").wrong(ManagedObject.STATEFUL_SET),
+        new Scene().notBootstrapped().leftOver("StatefulSet demo").wrong(ManagedObject.STATEFUL_SET),
         HoldReason.FORMER_OBJECTS);
   }
 

@@ -84,14 +84,14 @@ class HibernationTest {
   }
 
   @Test
-  void aClusterThatWasNeverBornWaits() {
-    var unborn = new Scene().unborn().wanted(0).statefulSetOf(0).noPod(0).noPod(1).noPod(2);
-    holds(unborn.noClaim(0).noClaim(1).noClaim(2), HoldReason.HIBERNATED);
-    assertThat(unborn.wanted(3).plan()).isEqualTo(new Action.Scale(0, 3));
+  void aClusterThatWasNeverBootstrappedWaits() {
+    var notBootstrapped = new Scene().notBootstrapped().wanted(0).statefulSetOf(0).noPod(0).noPod(1).noPod(2);
+    holds(notBootstrapped.noClaim(0).noClaim(1).noClaim(2), HoldReason.HIBERNATED);
+    assertThat(notBootstrapped.wanted(3).plan()).isEqualTo(new Action.Scale(0, 3));
   }
 
   @Test
   void aClusterIsNotFoundedToSleep() {
-    assertThat(new Scene().unborn().wanted(0).plan()).isEqualTo(new Action.Scale(3, 0));
+    assertThat(new Scene().notBootstrapped().wanted(0).plan()).isEqualTo(new Action.Scale(3, 0));
   }
 }

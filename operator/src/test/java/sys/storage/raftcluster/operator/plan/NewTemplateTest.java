@@ -60,7 +60,7 @@ class NewTemplateTest {
   void replacesAPodThatHasNeverBeenReadyWhateverIsKnownOfIt(Readiness readiness) {
     var scene = new Scene().pods(readiness, true, 1).silentNode(1);
     assertThat(scene.leaderless().plan()).isInstanceOf(Action.DeletePod.class);
-    assertThat(new Scene().unborn().pods(readiness, true, 1).silentNode(1).plan())
+    assertThat(new Scene().notBootstrapped().pods(readiness, true, 1).silentNode(1).plan())
         .isInstanceOf(Action.DeletePod.class);
   }
 
@@ -69,7 +69,7 @@ class NewTemplateTest {
     // It may vote already: the next majority may need it.
     var scene = new Scene().pods(Readiness.STARTING, true, 1).silentNode(1);
     assertThat(scene.leaderless().plan()).isNotInstanceOf(Action.DeletePod.class);
-    assertThat(new Scene().unborn().pods(Readiness.STARTING, true, 1).silentNode(1).plan())
+    assertThat(new Scene().notBootstrapped().pods(Readiness.STARTING, true, 1).silentNode(1).plan())
         .isInstanceOf(Action.DeletePod.class);
   }
 

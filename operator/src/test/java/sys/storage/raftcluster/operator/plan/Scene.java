@@ -62,7 +62,7 @@ final class Scene extends Wishes {
   private boolean committed = true;
   private int replicas = 3;
   private Optional<DisruptionBudget> budget = Optional.empty();
-  private boolean born = true;
+  private boolean bootstrapped = true;
   private boolean growthRefused;
   private final SortedSet<String> former = new TreeSet<>();
   private UUID led = CLUSTER;
@@ -343,8 +343,8 @@ final class Scene extends Wishes {
     return this;
   }
 
-  Scene unborn() {
-    born = false;
+  Scene notBootstrapped() {
+    bootstrapped = false;
     hasLeader = false;
     for (int i = 0; i < 3; i++) {
       blank(i, member(i));
@@ -353,8 +353,8 @@ final class Scene extends Wishes {
   }
 
   /** The resource is new, whatever its nodes are. */
-  Scene neverSeenBorn() {
-    born = false;
+  Scene bootstrapNotRecorded() {
+    bootstrapped = false;
     return this;
   }
 
@@ -410,7 +410,7 @@ final class Scene extends Wishes {
     Map<ManagedObject, String> differing = new EnumMap<>(ManagedObject.class);
     wrong.forEach(piece -> differing.put(piece, "altered"));
     return new Observation(
-        new RecordedStatus(recordedId, born, lastStart, shown, growthRefused, Set.of()),
+        new RecordedStatus(recordedId, bootstrapped, lastStart, shown, growthRefused, Set.of()),
         new ObservedWorkload(
             Optional.of(replicas),
             budget,

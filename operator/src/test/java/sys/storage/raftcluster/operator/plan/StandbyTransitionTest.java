@@ -34,8 +34,8 @@ class StandbyTransitionTest {
             Action.Hold.class, hold -> assertThat(hold.reason()).isEqualTo(reason));
   }
 
-  private static StandbyScene unborn() {
-    return new StandbyScene(new Scene().unborn());
+  private static StandbyScene notBootstrapped() {
+    return new StandbyScene(new Scene().notBootstrapped());
   }
 
   private static StandbyScene growing() {
@@ -117,44 +117,44 @@ class StandbyTransitionTest {
 
   @Test
   void theFirstMemberGetsTheAccessBeforeTheBootstrap() {
-    assertThat(unborn().plan()).isEqualTo(new Action.SetPrimaryAccess(FIRST, Optional.of(ACCESS)));
+    assertThat(notBootstrapped().plan()).isEqualTo(new Action.SetPrimaryAccess(FIRST, Optional.of(ACCESS)));
   }
 
   @Test
   void theFirstMemberGetsTheAccessBeforeARestore() {
-    assertThat(new StandbyScene(new Scene().unborn().restores()).plan())
+    assertThat(new StandbyScene(new Scene().notBootstrapped().restores()).plan())
         .isInstanceOf(Action.SetPrimaryAccess.class);
   }
 
   @Test
   void aFirstMemberWithTheAccessIsBootstrapped() {
-    assertThat(unborn().stores(ACCESS.version(), 0).plan()).isInstanceOf(Action.Bootstrap.class);
+    assertThat(notBootstrapped().stores(ACCESS.version(), 0).plan()).isInstanceOf(Action.Bootstrap.class);
   }
 
   @Test
   void aNewStandbyWaitsForItsSecret() {
-    holds(unborn().withoutSecret(), HoldReason.ACCESS_UNUSABLE);
+    holds(notBootstrapped().withoutSecret(), HoldReason.ACCESS_UNUSABLE);
   }
 
   @Test
   void aNewStandbyWaitsWhileItsFirstMemberRejectsTheAccess() {
-    holds(unborn().fails("demo-0", true), HoldReason.STANDBY_CALL_FAILS);
+    holds(notBootstrapped().fails("demo-0", true), HoldReason.STANDBY_CALL_FAILS);
   }
 
   @Test
   void aNewStandbyOfAnOlderReleaseWaitsForAnUpgrade() {
-    holds(unborn().level(0, 6), HoldReason.UPGRADE_NEEDED);
+    holds(notBootstrapped().level(0, 6), HoldReason.UPGRADE_NEEDED);
   }
 
   @Test
   void theFirstMemberOfAnOlderReleaseIsRestartedWithTheNewImage() {
-    assertThat(new StandbyScene(new Scene().unborn().outdated(0)).level(0, 6).plan())
+    assertThat(new StandbyScene(new Scene().notBootstrapped().outdated(0)).level(0, 6).plan())
         .isInstanceOf(Action.DeletePod.class);
   }
 
   @Test
   void aFirstMemberLosesAnAccessThatIsNoLongerWanted() {
-    assertThat(unborn().stores("v1", 0).withoutReplicaOf().plan())
+    assertThat(notBootstrapped().stores("v1", 0).withoutReplicaOf().plan())
         .isEqualTo(new Action.SetPrimaryAccess(FIRST, Optional.empty()));
   }
 

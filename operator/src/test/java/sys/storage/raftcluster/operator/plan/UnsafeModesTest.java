@@ -50,8 +50,8 @@ class UnsafeModesTest {
   @ParameterizedTest
   @EnumSource(SafetyMode.class)
   void everyModeGrowsFromItsFirstVoterByTheSafePath(SafetyMode mode) {
-    Scene born = new Scene().mode(mode).voters(0);
-    assertThat(born.blank(1, member(1)).blank(2, member(2)).plan())
+    Scene bootstrapped = new Scene().mode(mode).voters(0);
+    assertThat(bootstrapped.blank(1, member(1)).blank(2, member(2)).plan())
         .isEqualTo(new Action.AddLearner(LEADER, member(1), false));
     assertThat(
             new Scene()

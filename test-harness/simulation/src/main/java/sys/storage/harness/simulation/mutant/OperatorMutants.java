@@ -62,9 +62,9 @@ final class OperatorMutants {
                 new CallGives("decide", "expectedConfigurationIndex#1", 0L),
                 new CallGives("decide", "index#1", 0L))),
         mutant(
-            "the operator forgets that the cluster was born",
+            "the operator forgets that the cluster was bootstrapped",
             "An empty disk is no reason for a second cluster of the same name (Pravega's operator did).",
             killedBy("ElectionSafety", "StateMachineSafety", "LogMatching", "OperatorKeepsMembers"),
-            operator("plan.ClusterCreation", new CallGives("plan", "born", false))));
+            operator("plan.ClusterCreation", new CallGives("plan", "bootstrapped", false))));
   }
 }
