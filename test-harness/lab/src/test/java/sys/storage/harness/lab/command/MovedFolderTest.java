@@ -43,7 +43,7 @@ class MovedFolderTest {
   }
 
   private static boolean isNeeded(Path file) {
-    return PROJECT.relativize(file).toString().matches("bin/.+|.+/target/(classpath|[^/]+\\.jar)");
+    return PROJECT.relativize(file).toString().matches("(bin|scripts)/.+|.+/target/(classpath|[^/]+\\.jar)");
   }
 
   private void copy(String file) throws IOException {
