@@ -1,4 +1,4 @@
-# A starting point for production, for about 800 MiB of data. See docs/operate/operations.md.
+# A starting point for production, for about 800 MiB of data. See docs/operate/production.md.
 # It needs three Kubernetes nodes. The commands there relax that for a trial on one node.
 apiVersion: storage.sys/v1
 kind: RaftCluster

@@ -2,7 +2,9 @@ package sys.storage.raftcluster.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** The state of a cluster in one word. The manual's list of phases is generated from these comments. */
+/**
+ * The state of a cluster in one word. The manual's list of phases is generated from these comments.
+ */
 public enum Phase {
   /** The cluster is being created, and has not had a leader yet. */
   @JsonProperty("Pending")
@@ -13,7 +15,10 @@ public enum Phase {
   /** A membership change is under way, and the cluster serves clients. */
   @JsonProperty("Reconfiguring")
   RECONFIGURING,
-  /** A majority responds, but there is a problem, which the condition of the same name explains. The cluster serves clients if it has a leader. */
+  /**
+   * A majority responds, but there is a problem, which the condition of the same name explains. The
+   * cluster serves clients if it has a leader.
+   */
   @JsonProperty("Degraded")
   DEGRADED,
   /** No majority of the voters responds, so writes fail. */

@@ -50,7 +50,8 @@ public record RaftClusterStatus(
             "Role and delay of a cluster that is a standby, was one, or has had one")
         @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = StandbyState.class)
         StandbyState standby,
-    @JsonPropertyDescription("Current conditions of the cluster. docs/reference/conditions.md lists them all")
+    @JsonPropertyDescription(
+            "Current conditions of the cluster. docs/reference/conditions.md lists them all")
         List<Condition> conditions) {
 
   /** The condition that says how the newest backups ended; another controller writes it. */

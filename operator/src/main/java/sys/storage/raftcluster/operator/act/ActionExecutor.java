@@ -2,8 +2,6 @@ package sys.storage.raftcluster.operator.act;
 
 import static java.util.stream.Collectors.joining;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
-import sys.storage.raftcluster.operator.reason.Reason;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,9 +19,10 @@ import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.AdminClients;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
-import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.Reason;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;

@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.settings.FeatureLevel;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.MemberReports;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 
 /** Derives the condition {@code LogArchived} from what the archive pod has told the members. */

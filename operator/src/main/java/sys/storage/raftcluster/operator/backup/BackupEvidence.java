@@ -1,11 +1,11 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 
 /** Derives the condition {@code BackedUp} from the RaftBackups of a cluster. */
 final class BackupEvidence {
@@ -50,14 +50,17 @@ final class BackupEvidence {
   private static Optional<BackupReason> reason(
       RaftBackup backup, String own, BackupHistory history, Instant now) {
     return switch (backup.progress().phase()) {
-      case SUCCEEDED -> Optional.of(BackupReason.BACKUP_UNCONFIRMED).filter(_ -> history.isOurs(backup));
+      case SUCCEEDED ->
+          Optional.of(BackupReason.BACKUP_UNCONFIRMED).filter(_ -> history.isOurs(backup));
       case FAILED ->
-          Optional.of(BackupReason.BACKUP_FAILED).filter(_ -> !own.equals(BackupReason.NOT_TAKEN_AGAIN.text()));
+          Optional.of(BackupReason.BACKUP_FAILED)
+              .filter(_ -> !own.equals(BackupReason.NOT_TAKEN_AGAIN.text()));
       case PENDING -> Optional.empty();
       case RUNNING ->
           own.equals(BackupReason.TRYING_AGAIN.text())
- ? Optional.of(BackupReason.BACKUP_STUCK).filter(_ -> BackupHistory.timeOf(backup).plus(STUCK_AFTER).isBefore(now))
- : BackupReason.parse(own).filter(reason -> reason != BackupReason.RUNNING);
+              ? Optional.of(BackupReason.BACKUP_STUCK)
+                  .filter(_ -> BackupHistory.timeOf(backup).plus(STUCK_AFTER).isBefore(now))
+              : BackupReason.parse(own).filter(reason -> reason != BackupReason.RUNNING);
     };
   }
 
@@ -76,7 +79,8 @@ final class BackupEvidence {
             due ->
                 cluster.getSpec().replicas() == 0
                     ? Finding.no(
-                        BackupReason.HIBERNATED, "no backups are taken while spec.replicas is 0; " + text)
+                        BackupReason.HIBERNATED,
+                        "no backups are taken while spec.replicas is 0; " + text)
                     : Finding.no(
                         BackupReason.BACKUP_OVERDUE,
                         "no backup has succeeded since one was due at %s; %s".formatted(due, text)))

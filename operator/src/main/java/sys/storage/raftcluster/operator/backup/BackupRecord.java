@@ -20,7 +20,6 @@ record BackupRecord(String name, RaftBackupStatus status) {
 
   static final String ANNOTATION = "storage.sys/result";
 
-
   private static final String RESTORED_BY_VELERO = "velero.io/restore-name";
   private static final KubernetesSerialization JSON = new KubernetesSerialization();
 

@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -19,6 +18,7 @@ import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupSpec;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.report.ClusterGauges;
 import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
 import sys.storage.raftcluster.operator.workload.BackupPods;

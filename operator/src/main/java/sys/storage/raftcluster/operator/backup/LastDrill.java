@@ -1,10 +1,10 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 
 /**
  * A RaftCluster's last drill (a test restore, see {@link RestoreDrills}). It is stored in an
@@ -47,7 +47,8 @@ record LastDrill(Instant at, String backup, String folder, Finding result) {
           .flatMap(
               it -> BackupWrites.find(it.progress().conditions(), RestoreDrills.VERIFIED).stream())
           .filter(it -> it.getMessage().contains(words[0]))
-          .flatMap(it -> result(it.getReason(), it.getMessage()).stream()).map(it -> new LastDrill(at, words[1], history.folder(), it))
+          .flatMap(it -> result(it.getReason(), it.getMessage()).stream())
+          .map(it -> new LastDrill(at, words[1], history.folder(), it))
           .findFirst();
     } catch (DateTimeException e) {
       return Optional.empty(); // The value was edited and is invalid.

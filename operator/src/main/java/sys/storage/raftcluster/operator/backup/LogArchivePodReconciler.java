@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -10,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import sys.storage.raftcluster.api.BackupSpec;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.MemberReports;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.report.ClusterGauges;
 import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
 import sys.storage.raftcluster.operator.workload.BackupPods;

@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.StrandedPods;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Ownership;
 import sys.storage.raftcluster.operator.workload.WantedPod;

@@ -1,8 +1,8 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import java.time.Instant;
 import java.util.Optional;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 
 /** What has come of a wanted pod so far. */
 sealed interface PodOutcome {
@@ -26,8 +26,7 @@ sealed interface PodOutcome {
    *
    * @param reason the reason for a condition
    */
-  record Blocked(BackupReason reason, String why) implements PodOutcome {
-  }
+  record Blocked(BackupReason reason, String why) implements PodOutcome {}
 
   /**
    * The pod has passed one of its {@link PodLimits}. It stays until that is recorded.

@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -35,6 +34,7 @@ import sys.storage.raftcluster.api.DestinationSpec;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftBackupStatus;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Ownership;
@@ -52,7 +52,6 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
 
   /** The only condition that this controller sets: whether the backup is complete. */
   static final String COMPLETE = "Complete";
-
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftBackupReconciler.class);
   private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
@@ -161,7 +160,8 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
       return waiting(backup, BackupReason.NO_CLUSTER, "there is no RaftCluster " + name);
     }
     if (cluster.getSpec().replicas() == 0) {
-      return waiting(backup, BackupReason.HIBERNATED, "spec.replicas of RaftCluster %s is 0".formatted(name));
+      return waiting(
+          backup, BackupReason.HIBERNATED, "spec.replicas of RaftCluster %s is 0".formatted(name));
     }
     DestinationSpec destination =
         Stream.of(
@@ -226,7 +226,10 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
           PodLimits.BACKUP
               .passed(age, /* running= */ true, 0)
               .map(limit -> failed(running, new PodOutcome.GivenUp(limit, trouble).why()))
-              .or(() -> trouble.map(why -> at(running, BackupPhase.RUNNING, BackupReason.TRYING_AGAIN, why)))
+              .or(
+                  () ->
+                      trouble.map(
+                          why -> at(running, BackupPhase.RUNNING, BackupReason.TRYING_AGAIN, why)))
               .orElse(running);
     };
   }
@@ -275,7 +278,9 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
     if (!problems.isEmpty()) {
       String warning = "retention is incomplete: " + String.join("; ", problems);
       events.accept(
-          backup, new ClusterEvent(ClusterEvent.Severity.WARNING, BackupReason.RETENTION_INCOMPLETE, warning));
+          backup,
+          new ClusterEvent(
+              ClusterEvent.Severity.WARNING, BackupReason.RETENTION_INCOMPLETE, warning));
       text += "; " + warning;
     }
     LOG.info(
@@ -293,7 +298,11 @@ public final class RaftBackupReconciler implements Reconciler<RaftBackup> {
         before.startedAt(),
         end.toString(),
         !result.confirmed(),
-        conditions(before, "True", result.confirmed() ? BackupReason.WHOLE : BackupReason.UNCONFIRMED, text));
+        conditions(
+            before,
+            "True",
+            result.confirmed() ? BackupReason.WHOLE : BackupReason.UNCONFIRMED,
+            text));
   }
 
   /**

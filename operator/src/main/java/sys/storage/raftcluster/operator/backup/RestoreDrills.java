@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -15,7 +14,7 @@ import java.util.function.Consumer;
 import sys.storage.raftcluster.api.BackupSpec;
 import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
-import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.report.ClusterGauges;
 import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
@@ -31,7 +30,6 @@ final class RestoreDrills {
 
   /** The condition of a RaftBackup that a drill has tested. */
   static final String VERIFIED = "Verified";
-
 
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration AFTER_FAILURE = Duration.ofHours(1);
@@ -245,8 +243,7 @@ final class RestoreDrills {
     // An event tells only of a change, not of every drill with the same result.
     if (before.filter(it -> it.result().reason().equals(result.reason())).isEmpty()) {
       events.accept(
-          cluster,
-          result.asEvent(result.holds() ? BackupReason.BACKUP_VERIFIED : result.reason()));
+          cluster, result.asEvent(result.holds() ? BackupReason.BACKUP_VERIFIED : result.reason()));
     }
     writes.annotate(cluster, LastDrill.ANNOTATION, drill.toString());
     measure(cluster, drill);

@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RestoreSpec;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.workload.BackupPods;
 import sys.storage.raftcluster.operator.workload.Ownership;
@@ -96,6 +96,7 @@ record RestoreReport(
   }
 
   private static Finding unknown(String why) {
-    return Finding.no(BackupReason.RESTORE_UNCONFIRMED, "the state that the restore reached is unknown: " + why);
+    return Finding.no(
+        BackupReason.RESTORE_UNCONFIRMED, "the state that the restore reached is unknown: " + why);
   }
 }

@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.backup;
 
-import sys.storage.raftcluster.operator.reason.BackupReason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -29,6 +28,7 @@ import sys.storage.raftcluster.api.RaftBackup;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.MemberReports;
 import sys.storage.raftcluster.operator.observe.StatusReader;
+import sys.storage.raftcluster.operator.reason.BackupReason;
 import sys.storage.raftcluster.operator.report.ClusterEvent;
 import sys.storage.raftcluster.operator.report.ClusterGauges;
 import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
@@ -178,7 +178,9 @@ public final class ScheduledBackups implements Reconciler<RaftCluster> {
       // Read again, because the part may have written its condition before it failed.
       Optional.ofNullable(client.resource(cluster).get())
           .ifPresent(
-              it -> writes.report(it, part, Finding.no(BackupReason.OPERATOR_FAILS, ApiErrors.quote(failure))));
+              it ->
+                  writes.report(
+                      it, part, Finding.no(BackupReason.OPERATOR_FAILS, ApiErrors.quote(failure))));
     } catch (KubernetesClientException e) {
       failure.addSuppressed(e);
     }

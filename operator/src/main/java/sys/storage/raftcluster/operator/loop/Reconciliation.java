@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.loop;
 
-import sys.storage.raftcluster.operator.reason.Reason;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import sys.storage.raftcluster.operator.plan.DesiredState;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Planner;
+import sys.storage.raftcluster.operator.reason.Reason;
 import sys.storage.raftcluster.operator.report.ActionDescriptions;
 import sys.storage.raftcluster.operator.report.ClusterEvents;
 import sys.storage.raftcluster.operator.report.PassResult;

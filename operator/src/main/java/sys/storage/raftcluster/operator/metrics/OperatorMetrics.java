@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.metrics;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
@@ -12,9 +11,9 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.report.ActionDescriptions;
 import sys.storage.raftcluster.operator.report.ClusterGauges.Figure;
-import sys.storage.raftcluster.operator.report.FaultTolerance;
 import sys.storage.raftcluster.operator.report.PassResult;
 
 /** What the operator did, for Prometheus. Labels take a small fixed set of values. */
@@ -48,8 +47,14 @@ public final class OperatorMetrics {
             .map(Condition::getReason)
             .findFirst()
             .orElse("");
-    clusters.set(cluster, Figure.MAJORITY_ON_ONE_NODE, reason.equals(HealthReason.MAJORITY_ON_ONE_NODE.text()));
-    clusters.set(cluster, Figure.MAJORITY_IN_ONE_ZONE, reason.equals(HealthReason.MAJORITY_IN_ONE_ZONE.text()));
+    clusters.set(
+        cluster,
+        Figure.MAJORITY_ON_ONE_NODE,
+        reason.equals(HealthReason.MAJORITY_ON_ONE_NODE.text()));
+    clusters.set(
+        cluster,
+        Figure.MAJORITY_IN_ONE_ZONE,
+        reason.equals(HealthReason.MAJORITY_IN_ONE_ZONE.text()));
   }
 
   public void record(PassResult passed, long nanos) {

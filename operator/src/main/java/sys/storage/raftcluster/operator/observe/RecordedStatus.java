@@ -11,8 +11,8 @@ import sys.storage.raftcluster.api.ReconfigStep;
  * read from Raft's committed configuration, not from the status.
  *
  * @param clusterId generated before the cluster is created
- * @param bootstrapped whether the Raft cluster has been created, that is, whether the operator has ever
- *     seen one of its configurations
+ * @param bootstrapped whether the Raft cluster has been created, that is, whether the operator has
+ *     ever seen one of its configurations
  * @param lastStart when the last membership change started
  * @param shownStep the step that the status shows. It ensures that the steps that leave no trace in
  *     the configuration (CatchUp, LeaveJoint) are not skipped when they finish between two passes.

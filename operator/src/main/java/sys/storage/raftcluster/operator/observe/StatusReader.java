@@ -2,7 +2,6 @@ package sys.storage.raftcluster.operator.observe;
 
 import static java.util.stream.Collectors.toSet;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -14,12 +13,12 @@ import org.slf4j.LoggerFactory;
 import sys.storage.raftcluster.api.MemberRole;
 import sys.storage.raftcluster.api.MemberStatus;
 import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.reason.HealthReason;
 
 /** Reads back what the operator wrote into a status. */
 public final class StatusReader {
 
   private static final Logger LOG = LoggerFactory.getLogger(StatusReader.class);
-
 
   /** Type of the condition that says whether a change is being made. */
   public static final String PROGRESSING = "Progressing";
@@ -63,8 +62,7 @@ public final class StatusReader {
   }
 
   private static boolean growthRefused(RaftClusterStatus status) {
-    return status.conditions().stream()
-        .anyMatch(HealthReason.STORAGE_GROWTH_REFUSED::matches);
+    return status.conditions().stream().anyMatch(HealthReason.STORAGE_GROWTH_REFUSED::matches);
   }
 
   /**

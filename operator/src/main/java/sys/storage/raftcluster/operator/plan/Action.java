@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.plan;
 
-import sys.storage.raftcluster.operator.reason.Reason;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.UUID;
@@ -8,6 +7,7 @@ import sys.storage.raft.client.admin.PrimaryAccess;
 import sys.storage.raft.core.configuration.MemberId;
 import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.observe.ObservedPrimary;
+import sys.storage.raftcluster.operator.reason.Reason;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;

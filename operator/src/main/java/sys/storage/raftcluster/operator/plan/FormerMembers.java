@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.plan;
 
-import sys.storage.raftcluster.operator.reason.ProgressReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,6 +12,7 @@ import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedReplica;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
 
 /**
  * Keeps clients away from the members that a forced recovery leaves behind. If a majority of them

@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.plan;
 
-import sys.storage.raftcluster.operator.reason.ProgressReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -19,6 +18,7 @@ import sys.storage.raftcluster.operator.observe.KubernetesNode;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.Readiness;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
 
 /**
  * Gives up the claim of a stranded member, or of a voter that has a better place, if {@code

@@ -1,15 +1,15 @@
 package sys.storage.raftcluster.operator.plan;
 
+import java.util.Collection;
 import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
 import sys.storage.raftcluster.operator.reason.Reason;
 import sys.storage.raftcluster.operator.reason.StandbyReason;
 import sys.storage.raftcluster.operator.reason.TlsReason;
-import java.util.Collection;
 
 /**
- * Why the operator is waiting instead of acting. The {@link #reported} reason appears in conditions,
- * in events and in the log.
+ * Why the operator is waiting instead of acting. The {@link #reported} reason appears in
+ * conditions, in events and in the log.
  */
 public enum HoldReason {
   PAUSED(ProgressReason.PAUSED),

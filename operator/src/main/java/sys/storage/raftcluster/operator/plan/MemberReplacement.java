@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.plan;
 
-import sys.storage.raftcluster.operator.reason.ProgressReason;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -14,6 +13,7 @@ import sys.storage.raftcluster.api.Annotations;
 import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
 
 /**
  * Deletes the disk of one member, because a user requested it or because the member's claim is
@@ -177,7 +177,8 @@ final class MemberReplacement {
             ? stop(situation, member, ordinal)
             : Optional.of(claim)
                 .filter(found -> disk.claimUid().filter(found.uid()::equals).isPresent())
-                .flatMap(found -> deleteClaimThenPod(situation, found, "its member is being replaced"));
+                .flatMap(
+                    found -> deleteClaimThenPod(situation, found, "its member is being replaced"));
     return deletion.map(action -> objection(situation, member).orElse(action));
   }
 

@@ -205,7 +205,8 @@ final class MembershipChange {
 
   private static Action towards(Situation situation, SortedSet<MemberId> next) {
     boolean skipsJoint =
-        situation.desired().safetyMode() == SafetyMode.UNSAFE_NO_JOINT && !situation.isBootstrapping();
+        situation.desired().safetyMode() == SafetyMode.UNSAFE_NO_JOINT
+            && !situation.isBootstrapping();
     return skipsJoint
         ? new Action.UnsafeConfiguration(situation.addressee(), next, situation.startsChange())
         : new Action.EnterJoint(situation.addressee(), next, situation.startsChange());

@@ -210,7 +210,8 @@ public final class Planner {
             ManagedObject.STATEFUL_SET, ManagedObject.ADMIN_SECRET, ManagedObject.PEER_SERVICE)
         .filter(taken::containsKey)
         .filter(
-            managedObject -> managedObject != ManagedObject.PEER_SERVICE || !seen.recorded().bootstrapped())
+            managedObject ->
+                managedObject != ManagedObject.PEER_SERVICE || !seen.recorded().bootstrapped())
         .findFirst()
         .map(
             managedObject ->

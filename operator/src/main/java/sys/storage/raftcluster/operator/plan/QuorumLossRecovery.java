@@ -2,7 +2,6 @@ package sys.storage.raftcluster.operator.plan;
 
 import static java.util.stream.Collectors.joining;
 
-import sys.storage.raftcluster.operator.reason.ProgressReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -16,6 +15,7 @@ import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedClaim;
 import sys.storage.raftcluster.operator.observe.ObservedPod;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
 /**
@@ -354,7 +354,8 @@ public final class QuorumLossRecovery {
           || (claim.terminating() && inTheWay(situation).contains(claim))) {
         any = true;
         Optional<Action> next =
-            MemberReplacement.deleteClaimThenPod(situation, claim, "it belongs to the former cluster");
+            MemberReplacement.deleteClaimThenPod(
+                situation, claim, "it belongs to the former cluster");
         if (next.isPresent()) {
           return next;
         }

@@ -55,10 +55,7 @@ public enum BackupReason implements Reason {
           + " time.",
       ReportedIn.BACKUP_VERIFIED,
       ReportedIn.VERIFIED),
-  NOT_TRIED(
-      "NotTried",
-      "The first drill has not finished.",
-      ReportedIn.BACKUP_VERIFIED),
+  NOT_TRIED("NotTried", "The first drill has not finished.", ReportedIn.BACKUP_VERIFIED),
   BACKUP_DAMAGED(
       "BackupDamaged",
       "The backup cannot be restored, and the message gives the cause. Take a new backup.",
@@ -84,10 +81,7 @@ public enum BackupReason implements Reason {
       "BackupVerified",
       "A drill succeeded, and it was the first drill or the previous one had failed.",
       ReportedIn.EVENTS),
-  ARCHIVING(
-      "Archiving",
-      "The archive is at most 30 s behind.",
-      ReportedIn.LOG_ARCHIVED),
+  ARCHIVING("Archiving", "The archive is at most 30 s behind.", ReportedIn.LOG_ARCHIVED),
   STARTING(
       "Starting",
       "The container has run for less than a minute, and has reported no progress yet.",
@@ -163,10 +157,7 @@ public enum BackupReason implements Reason {
       "NoDestination",
       "The backup waits for a destination. Set one in the RaftBackup or the RaftCluster.",
       ReportedIn.COMPLETE),
-  RUNNING(
-      "Running",
-      "The backup is in progress.",
-      ReportedIn.COMPLETE),
+  RUNNING("Running", "The backup is in progress.", ReportedIn.COMPLETE),
   TRYING_AGAIN(
       "TryingAgain",
       "The backup is in progress after an error, which the message gives.",

@@ -234,9 +234,7 @@ public enum HealthReason implements Reason {
       ReportedIn.READY,
       ReportedIn.PROGRESSING),
   SURVIVES_ZONE_LOSS(
-      "SurvivesZoneLoss",
-      "`True`: any one node or zone may fail.",
-      ReportedIn.FAULT_TOLERANT),
+      "SurvivesZoneLoss", "`True`: any one node or zone may fail.", ReportedIn.FAULT_TOLERANT),
   SURVIVES_NODE_LOSS(
       "SurvivesNodeLoss",
       "`True`: any one node may fail. No voter's node has the label"

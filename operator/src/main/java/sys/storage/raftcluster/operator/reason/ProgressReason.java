@@ -4,10 +4,7 @@ import java.util.List;
 
 /** Reasons that say what the operator is doing, has done or is waiting for. */
 public enum ProgressReason implements Reason {
-  SETTLED(
-      "Settled",
-      "`False`: nothing is left to do.",
-      ReportedIn.PROGRESSING),
+  SETTLED("Settled", "`False`: nothing is left to do.", ReportedIn.PROGRESSING),
   ADD_LEARNER(
       "AddLearner",
       "A new member joins as a learner, which receives the log but does not vote.",
@@ -72,30 +69,17 @@ public enum ProgressReason implements Reason {
       "NoTransferTarget",
       "The leader is being removed, but no remaining voter has caught up.",
       ReportedIn.PROGRESSING),
-  RATE_LIMITED(
-      "RateLimited",
-      "`spec.reconfig` delays the next change.",
-      ReportedIn.PROGRESSING),
+  RATE_LIMITED("RateLimited", "`spec.reconfig` delays the next change.", ReportedIn.PROGRESSING),
   CLUSTER_ID_RECORDED(
-      "ClusterIdRecorded",
-      "The operator writes `status.clusterId`.",
-      ReportedIn.PROGRESSING),
+      "ClusterIdRecorded", "The operator writes `status.clusterId`.", ReportedIn.PROGRESSING),
   APPLIED(
       "Applied",
       "The operator creates or updates one of the cluster's objects.",
       ReportedIn.PROGRESSING),
-  CLAIM_OWNED(
-      "ClaimOwned",
-      "The operator updates the owner of a claim.",
-      ReportedIn.PROGRESSING),
-  POD_LABELLED(
-      "PodLabelled",
-      "The operator updates the labels of a pod.",
-      ReportedIn.PROGRESSING),
+  CLAIM_OWNED("ClaimOwned", "The operator updates the owner of a claim.", ReportedIn.PROGRESSING),
+  POD_LABELLED("PodLabelled", "The operator updates the labels of a pod.", ReportedIn.PROGRESSING),
   DISRUPTION_LIMITED(
-      "DisruptionLimited",
-      "The operator adjusts the PodDisruptionBudget.",
-      ReportedIn.PROGRESSING),
+      "DisruptionLimited", "The operator adjusts the PodDisruptionBudget.", ReportedIn.PROGRESSING),
   RESTORING(
       "Restoring",
       "The backup in `spec.restoreFrom` is being transferred to the first member. `(not"
@@ -114,22 +98,12 @@ public enum ProgressReason implements Reason {
       "A RaftCluster with the same name was just deleted, and its StatefulSet or claims"
           + " still exist. The operator does not adopt them.",
       ReportedIn.PROGRESSING),
-  BOOTSTRAPPED(
-      "Bootstrapped",
-      "The cluster was created, with one voter.",
-      ReportedIn.EVENTS),
-  SCALED(
-      "Scaled",
-      "The number of pods in the StatefulSet changed.",
-      ReportedIn.EVENTS),
+  BOOTSTRAPPED("Bootstrapped", "The cluster was created, with one voter.", ReportedIn.EVENTS),
+  SCALED("Scaled", "The number of pods in the StatefulSet changed.", ReportedIn.EVENTS),
   ADD_READ_REPLICA(
-      "AddReadReplica",
-      "A [read replica](../operate/replicas.md) was added.",
-      ReportedIn.EVENTS),
+      "AddReadReplica", "A [read replica](../operate/replicas.md) was added.", ReportedIn.EVENTS),
   REMOVE_LEARNER(
-      "RemoveLearner",
-      "A learner that is no longer wanted was removed.",
-      ReportedIn.EVENTS),
+      "RemoveLearner", "A learner that is no longer wanted was removed.", ReportedIn.EVENTS),
   MEMBERS_CHANGED(
       "MembersChanged",
       "A membership change is complete; the message gives the number of voters.",
@@ -139,22 +113,15 @@ public enum ProgressReason implements Reason {
       "The operator deleted a pod so that it starts again. The message says why.",
       ReportedIn.EVENTS),
   CLAIM_DELETED(
-      "ClaimDeleted",
-      "The operator deleted a claim. The message says why.",
-      ReportedIn.EVENTS),
-  CLAIM_GROWN(
-      "ClaimGrown",
-      "The operator raised the size of a claim.",
-      ReportedIn.EVENTS),
+      "ClaimDeleted", "The operator deleted a claim. The message says why.", ReportedIn.EVENTS),
+  CLAIM_GROWN("ClaimGrown", "The operator raised the size of a claim.", ReportedIn.EVENTS),
   REPLACEMENT_BEGINS(
       "ReplacementBegins",
       "The operator has recorded which disk it will"
           + " [replace](../repair/lost-member.md#replace-a-member).",
       ReportedIn.EVENTS),
   MEMBER_REPLACED(
-      "MemberReplaced",
-      "The replaced member has left the configuration.",
-      ReportedIn.EVENTS),
+      "MemberReplaced", "The replaced member has left the configuration.", ReportedIn.EVENTS),
   ORDER_WITHDRAWN(
       "OrderWithdrawn",
       "The manifest that declared a replacement no longer requests it.",
@@ -163,10 +130,7 @@ public enum ProgressReason implements Reason {
       "HealingBegins",
       "[Healing](../repair/lost-member.md#healing) chose a member to replace.",
       ReportedIn.EVENTS),
-  HEALING_ENDS(
-      "HealingEnds",
-      "Healing has nothing left to do.",
-      ReportedIn.EVENTS),
+  HEALING_ENDS("HealingEnds", "Healing has nothing left to do.", ReportedIn.EVENTS),
   VOLUME_RELEASED(
       "VolumeReleased",
       "Healing deleted a claim and kept its PersistentVolume.",
@@ -179,10 +143,7 @@ public enum ProgressReason implements Reason {
       "RecoveryBegins",
       "The operator accepted a request for a [recovery](../repair/lost-majority.md).",
       ReportedIn.EVENTS),
-  RECOVERED(
-      "Recovered",
-      "The recovered cluster has all its voters again.",
-      ReportedIn.EVENTS),
+  RECOVERED("Recovered", "The recovered cluster has all its voters again.", ReportedIn.EVENTS),
   FORMER_DISKS_LISTED(
       "FormerDisksListed",
       "The operator updated its list of the disks from before a recovery.",

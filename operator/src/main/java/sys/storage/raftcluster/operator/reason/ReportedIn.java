@@ -24,8 +24,7 @@ public enum ReportedIn {
           + " one Kubernetes node or zone. It is `Unknown` without a leader, and does not affect"
           + " `Ready`."),
   VOLUMES_GROWN(
-      "VolumesGrown",
-      "This condition exists only while growth is refused, and is then `False`."),
+      "VolumesGrown", "This condition exists only while growth is refused, and is then `False`."),
   ENCRYPTED(
       "Encrypted",
       "This condition is absent if [TLS](../operate/security.md) is off. While the Secret"
@@ -59,19 +58,13 @@ public enum ReportedIn {
           + " --for=condition=Promoted`, or use `--for=condition=Replicating`. Both conditions"
           + " have an `observedGeneration`, so `kubectl wait` ignores the result of an earlier"
           + " change."),
-  DIVERGED(
-      "Diverged",
-      "This condition appears on a former primary that discarded writes."),
+  DIVERGED("Diverged", "This condition appears on a former primary that discarded writes."),
   SAFETY_MODE(
       "SafetyMode",
       "This condition is `False` in an [unsafe mode](../start/joint-consensus.md), and the"
           + " `MODE` column then shows `UNSAFE`."),
-  COMPLETE(
-      "Complete",
-      "This condition of a RaftBackup says whether the backup has been taken."),
-  VERIFIED(
-      "Verified",
-      "A RaftBackup gets this second condition once a drill has tested it."),
+  COMPLETE("Complete", "This condition of a RaftBackup says whether the backup has been taken."),
+  VERIFIED("Verified", "A RaftBackup gets this second condition once a drill has tested it."),
   EVENTS(
       "Events",
       "Besides these events, the operator emits a warning with the reason of"

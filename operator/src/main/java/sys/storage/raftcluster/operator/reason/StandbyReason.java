@@ -14,14 +14,10 @@ public enum StandbyReason implements Reason {
       "The cluster is being created, or the operator is passing a new `spec.replicaOf` or a"
           + " changed Secret to the members. `Progressing` shows the step.",
       ReportedIn.REPLICATING),
-  LOADING(
-      "Loading",
-      "The standby is loading a snapshot of the primary.",
-      ReportedIn.REPLICATING),
+  LOADING("Loading", "The standby is loading a snapshot of the primary.", ReportedIn.REPLICATING),
   DISCONNECTED(
       "Disconnected",
-      "The standby cannot copy at the moment, and keeps trying. The message gives the"
-          + " cause.",
+      "The standby cannot copy at the moment, and keeps trying. The message gives the" + " cause.",
       ReportedIn.REPLICATING),
   REFUSED(
       "Refused",
@@ -65,18 +61,14 @@ public enum StandbyReason implements Reason {
       "Follow",
       "The operator makes the cluster a [standby](../operate/replicas.md).",
       ReportedIn.PROGRESSING),
-  PROMOTE(
-      "Promote",
-      "The operator starts the promotion of a standby.",
-      ReportedIn.PROGRESSING),
+  PROMOTE("Promote", "The operator starts the promotion of a standby.", ReportedIn.PROGRESSING),
   WAITING_FOR_PRIMARY(
       "WaitingForPrimary",
       "A standby has not caught up with its primary yet.",
       ReportedIn.PROGRESSING),
   PROMOTING(
       "Promoting",
-      "`spec.replicaOf` was removed, and the cluster refuses writes until it has taken"
-          + " over.",
+      "`spec.replicaOf` was removed, and the cluster refuses writes until it has taken" + " over.",
       ReportedIn.PROMOTED,
       ReportedIn.PROGRESSING),
   LOSSLESS(
@@ -99,9 +91,7 @@ public enum StandbyReason implements Reason {
           + " new primary.",
       ReportedIn.DIVERGED),
   BECAME_STANDBY(
-      "BecameStandby",
-      "The cluster is now a standby, and refuses writes.",
-      ReportedIn.EVENTS),
+      "BecameStandby", "The cluster is now a standby, and refuses writes.", ReportedIn.EVENTS),
   PROMOTED(
       "Promoted",
       "The standby is now a primary. The event is a warning after a forced promotion.",

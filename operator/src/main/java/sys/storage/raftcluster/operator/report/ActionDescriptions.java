@@ -2,14 +2,14 @@ package sys.storage.raftcluster.operator.report;
 
 import static java.util.stream.Collectors.joining;
 
+import java.util.Collection;
+import sys.storage.raft.core.configuration.MemberId;
+import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.reason.ProgressReason;
 import sys.storage.raftcluster.operator.reason.Reason;
 import sys.storage.raftcluster.operator.reason.StandbyReason;
 import sys.storage.raftcluster.operator.reason.TlsReason;
-import java.util.Collection;
-import sys.storage.raft.core.configuration.MemberId;
-import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;

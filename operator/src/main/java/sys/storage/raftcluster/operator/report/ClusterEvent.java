@@ -1,13 +1,10 @@
 package sys.storage.raftcluster.operator.report;
 
-import sys.storage.raftcluster.operator.reason.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
+import sys.storage.raftcluster.operator.reason.Reason;
 
-/**
- * A Kubernetes event.
- *
- */
+/** A Kubernetes event. */
 public record ClusterEvent(Severity severity, Reason reason, String text) {
 
   /** The event types, spelled as in Kubernetes. */

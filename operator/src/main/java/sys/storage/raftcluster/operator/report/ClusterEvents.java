@@ -1,9 +1,5 @@
 package sys.storage.raftcluster.operator.report;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
-import sys.storage.raftcluster.operator.reason.ProgressReason;
-import sys.storage.raftcluster.operator.reason.Reason;
-import sys.storage.raftcluster.operator.reason.StandbyReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +10,10 @@ import sys.storage.raftcluster.api.ReconfigStep;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Situation;
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.StandbyReason;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 
@@ -72,7 +72,10 @@ public final class ClusterEvents {
             && step != ReconfigStep.NONE
             && step != ReconfigStep.ADD_LEARNER
             && step != it.before().currentReconfigStep()
-        ? Reason.parse(step.text()).map(reason -> new ClusterEvent(severity(step), reason, ActionDescriptions.text(it.action())))
+        ? Reason.parse(step.text())
+            .map(
+                reason ->
+                    new ClusterEvent(severity(step), reason, ActionDescriptions.text(it.action())))
         : Optional.empty();
   }
 

@@ -2,9 +2,6 @@ package sys.storage.raftcluster.operator.report;
 
 import static java.util.stream.Collectors.joining;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
-import sys.storage.raftcluster.operator.reason.ProgressReason;
-import sys.storage.raftcluster.operator.reason.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.time.temporal.ChronoUnit;
@@ -23,9 +20,11 @@ import sys.storage.raftcluster.api.SafetyMode;
 import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.CopiedVolumes;
-import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.Situation;
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.ProgressReason;
+import sys.storage.raftcluster.operator.reason.Reason;
 
 /** Builds the conditions of the status, with one method for each condition. */
 final class Conditions {
@@ -84,7 +83,8 @@ final class Conditions {
       case PENDING ->
           CopiedVolumes.description(it.desired(), it.seen())
               .map(text -> new Verdict(false, HealthReason.COPIED_DATA, text))
-              .orElseGet(() -> new Verdict(false, HealthReason.NOT_BORN, "no member has started yet"));
+              .orElseGet(
+                  () -> new Verdict(false, HealthReason.NOT_BORN, "no member has started yet"));
       case QUORUM_LOST ->
           new Verdict(
               false,
@@ -178,7 +178,12 @@ final class Conditions {
         .filter(_ -> HealthDiagnosis.isRefusedAgain(it))
         .filter(old -> old.getType().equals(StatusReader.PROGRESSING))
         .findFirst()
-        .flatMap(old -> Reason.parse(old.getReason()).map(reason -> new Verdict(old.getStatus().equals("True"), reason, old.getMessage())));
+        .flatMap(
+            old ->
+                Reason.parse(old.getReason())
+                    .map(
+                        reason ->
+                            new Verdict(old.getStatus().equals("True"), reason, old.getMessage())));
   }
 
   private static String again(ReportInputs it) {
@@ -283,7 +288,9 @@ final class Conditions {
 
   private static Verdict safetyMode(SafetyMode mode) {
     return switch (mode) {
-      case SAFE -> new Verdict(true, HealthReason.SAFE, "membership changes use learners and joint consensus");
+      case SAFE ->
+          new Verdict(
+              true, HealthReason.SAFE, "membership changes use learners and joint consensus");
       case UNSAFE_EARLY_VOTE ->
           new Verdict(
               false,

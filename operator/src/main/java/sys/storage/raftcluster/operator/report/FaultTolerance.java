@@ -2,7 +2,6 @@ package sys.storage.raftcluster.operator.report;
 
 import static java.util.stream.Collectors.joining;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +11,7 @@ import sys.storage.raftcluster.operator.plan.Healing;
 import sys.storage.raftcluster.operator.plan.QuorumArithmetic;
 import sys.storage.raftcluster.operator.plan.Situation;
 import sys.storage.raftcluster.operator.plan.Spread;
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 
 /** Reports whether the quorum survives the loss of any one Kubernetes node, and of any one zone. */
@@ -40,12 +40,16 @@ public final class FaultTolerance {
         .orElseGet(
             () ->
                 Conditions.unknown(
-                    it, TYPE, HealthReason.NO_LEADER, "only a leader knows which voters are active"));
+                    it,
+                    TYPE,
+                    HealthReason.NO_LEADER,
+                    "only a leader knows which voters are active"));
   }
 
   /** Whether the condition says that one node or zone holds too many voters. */
   static boolean isCrowded(Condition condition) {
-    return HealthReason.MAJORITY_ON_ONE_NODE.matches(condition) || HealthReason.MAJORITY_IN_ONE_ZONE.matches(condition);
+    return HealthReason.MAJORITY_ON_ONE_NODE.matches(condition)
+        || HealthReason.MAJORITY_IN_ONE_ZONE.matches(condition);
   }
 
   /** Warns when the voters become crowded. */
@@ -82,10 +86,15 @@ public final class FaultTolerance {
     Spread all = Spread.of(it.seen(), voters, voters);
     if (all.excess(all.fullestNode()) > 0) {
       return new Verdict(
-          false, HealthReason.MAJORITY_ON_ONE_NODE, crowded(it, situation, "Kubernetes node", all.fullestNode()));
+          false,
+          HealthReason.MAJORITY_ON_ONE_NODE,
+          crowded(it, situation, "Kubernetes node", all.fullestNode()));
     }
     if (all.excess(all.fullestZone()) > 0) {
-      return new Verdict(false, HealthReason.MAJORITY_IN_ONE_ZONE, crowded(it, situation, "zone", all.fullestZone()));
+      return new Verdict(
+          false,
+          HealthReason.MAJORITY_IN_ONE_ZONE,
+          crowded(it, situation, "zone", all.fullestZone()));
     }
     String missing =
         voters.stream()

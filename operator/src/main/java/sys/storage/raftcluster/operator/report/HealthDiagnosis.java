@@ -2,8 +2,6 @@ package sys.storage.raftcluster.operator.report;
 
 import static java.util.stream.Collectors.joining;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
-import sys.storage.raftcluster.operator.reason.Reason;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +13,6 @@ import sys.storage.raftcluster.operator.observe.ObservedPod;
 import sys.storage.raftcluster.operator.observe.ObservedReplica;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.observe.RepairPause;
-import sys.storage.raftcluster.operator.observe.StatusReader;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.ClaimMaintenance;
 import sys.storage.raftcluster.operator.plan.Healing;
@@ -24,6 +21,8 @@ import sys.storage.raftcluster.operator.plan.Outcome;
 import sys.storage.raftcluster.operator.plan.QuorumLossRecovery;
 import sys.storage.raftcluster.operator.plan.Situation;
 import sys.storage.raftcluster.operator.plan.StrandedMember;
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.Reason;
 import sys.storage.raftcluster.operator.tls.TlsSecret;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
@@ -37,7 +36,6 @@ final class HealthDiagnosis {
    * @param text a sentence that a person can act on
    */
   record Trouble(Reason reason, String text) {}
-
 
   private HealthDiagnosis() {}
 
@@ -180,8 +178,7 @@ final class HealthDiagnosis {
 
   /** Whether the status says that an object cannot be written. */
   static boolean wasRefused(ReportInputs it) {
-    return it.before().conditions().stream()
-        .anyMatch(HealthReason.REPAIR_REFUSED::matches);
+    return it.before().conditions().stream().anyMatch(HealthReason.REPAIR_REFUSED::matches);
   }
 
   /**
@@ -230,7 +227,9 @@ final class HealthDiagnosis {
         .map(
             member ->
                 new Trouble(
-                    member.since().isEmpty() ? HealthReason.VOLUME_LOST : HealthReason.MEMBER_STRANDED,
+                    member.since().isEmpty()
+                        ? HealthReason.VOLUME_LOST
+                        : HealthReason.MEMBER_STRANDED,
                     "%s: %s"
                         .formatted(
                             member.cause(),
@@ -267,7 +266,10 @@ final class HealthDiagnosis {
     return it.seen()
         .workload()
         .notCreated()
-        .map(why -> new Trouble(HealthReason.PODS_NOT_CREATED, "Kubernetes cannot create a pod: " + why));
+        .map(
+            why ->
+                new Trouble(
+                    HealthReason.PODS_NOT_CREATED, "Kubernetes cannot create a pod: " + why));
   }
 
   private static Optional<Trouble> silentVoters(ReportInputs it) {

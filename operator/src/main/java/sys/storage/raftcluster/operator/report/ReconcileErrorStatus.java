@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.report;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -8,10 +7,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import sys.storage.raftcluster.api.RaftClusterStatus;
+import sys.storage.raftcluster.operator.reason.HealthReason;
 
 /** Builds the status after a pass failed with an exception. Only Degraded is updated. */
 public final class ReconcileErrorStatus {
-
 
   private ReconcileErrorStatus() {}
 

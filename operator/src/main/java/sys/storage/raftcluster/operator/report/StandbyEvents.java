@@ -1,15 +1,14 @@
 package sys.storage.raftcluster.operator.report;
 
-import sys.storage.raftcluster.operator.reason.StandbyReason;
 import java.util.Optional;
 import java.util.stream.Stream;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raftcluster.api.RaftClusterStatus;
 import sys.storage.raftcluster.operator.observe.StatusReader;
+import sys.storage.raftcluster.operator.reason.StandbyReason;
 
 /** The events of a cluster that has changed its role or discarded writes. */
 final class StandbyEvents {
-
 
   private StandbyEvents() {}
 
@@ -25,16 +24,15 @@ final class StandbyEvents {
       case StandbyStatus.STANDBY ->
           Optional.of(
               ClusterEvent.normal(
-                  StandbyReason.BECAME_STANDBY, "the cluster is now a standby, and refuses writes"));
+                  StandbyReason.BECAME_STANDBY,
+                  "the cluster is now a standby, and refuses writes"));
       case StandbyStatus.PRIMARY ->
           Conditions.find(after, SwitchoverConditions.PROMOTED)
               .map(
                   promoted ->
                       StandbyReason.LOSSLESS.matches(promoted)
-                          ? ClusterEvent.normal(
-                              StandbyReason.PROMOTED, promoted.getMessage())
-                          : ClusterEvent.warning(
-                              StandbyReason.PROMOTED, promoted.getMessage()));
+                          ? ClusterEvent.normal(StandbyReason.PROMOTED, promoted.getMessage())
+                          : ClusterEvent.warning(StandbyReason.PROMOTED, promoted.getMessage()));
       case StandbyStatus.FENCED ->
           Optional.of(
               ClusterEvent.warning(

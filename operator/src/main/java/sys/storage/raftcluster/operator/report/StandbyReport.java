@@ -2,9 +2,6 @@ package sys.storage.raftcluster.operator.report;
 
 import static sys.storage.raftcluster.operator.observe.StatusReader.REPLICATING;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
-import sys.storage.raftcluster.operator.reason.Reason;
-import sys.storage.raftcluster.operator.reason.StandbyReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -18,6 +15,9 @@ import sys.storage.raftcluster.api.StandbyState;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.HoldReason;
 import sys.storage.raftcluster.operator.plan.StandbyTransition;
+import sys.storage.raftcluster.operator.reason.HealthReason;
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.StandbyReason;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 
 /**
@@ -59,11 +59,7 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
   static Optional<HealthDiagnosis.Trouble> trouble(ReportInputs it) {
     return obstacle(it)
         .map(hold -> new HealthDiagnosis.Trouble(hold.reason().reported(), hold.text()))
-        .or(
-            () ->
-                of(it)
-                    .condition()
-                    .flatMap(StandbyReport::fencedOrRefused));
+        .or(() -> of(it).condition().flatMap(StandbyReport::fencedOrRefused));
   }
 
   private static Optional<HealthDiagnosis.Trouble> fencedOrRefused(Condition replicating) {
@@ -155,7 +151,9 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
             .flatMap(StandbyStatus::copying)
             .map(StandbyReport::copying);
     return copying
-        .or(() -> obstacle(it).map(hold -> new Verdict(false, hold.reason().reported(), hold.text())))
+        .or(
+            () ->
+                obstacle(it).map(hold -> new Verdict(false, hold.reason().reported(), hold.text())))
         .or(() -> Optional.of(notYet(it)));
   }
 
@@ -170,7 +168,8 @@ record StandbyReport(StandbyState state, Optional<Condition> condition) {
 
   private static Verdict notYet(ReportInputs it) {
     if (it.seen().recorded().bootstrapped() && StandbyTransition.leader(it.seen()).isEmpty()) {
-      return new Verdict(false, HealthReason.NO_LEADER, "the cluster copies nothing while it has no leader");
+      return new Verdict(
+          false, HealthReason.NO_LEADER, "the cluster copies nothing while it has no leader");
     }
     return new Verdict(
         false,

@@ -1,12 +1,12 @@
 package sys.storage.raftcluster.operator.report;
 
-import sys.storage.raftcluster.operator.reason.StandbyReason;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Optional;
 import sys.storage.raft.client.admin.NodeStatus;
 import sys.storage.raft.client.admin.StandbyStatus;
 import sys.storage.raftcluster.operator.plan.StandbyTransition;
+import sys.storage.raftcluster.operator.reason.StandbyReason;
 import sys.storage.raftcluster.operator.report.Conditions.Verdict;
 
 /** The conditions that report the result of a change of role: Promoted and Diverged. */
@@ -104,7 +104,8 @@ final class SwitchoverConditions {
             () ->
                 Conditions.find(it.before(), DIVERGED)
                     .filter(_ -> !allAnswer)
-                    .map(old -> new Verdict(true, StandbyReason.WRITES_DISCARDED, old.getMessage())))
+                    .map(
+                        old -> new Verdict(true, StandbyReason.WRITES_DISCARDED, old.getMessage())))
         .map(verdict -> Conditions.condition(it, DIVERGED, verdict));
   }
 

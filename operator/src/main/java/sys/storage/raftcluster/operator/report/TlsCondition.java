@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.report;
 
-import sys.storage.raftcluster.operator.reason.TlsReason;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -10,12 +9,12 @@ import java.util.stream.Stream;
 import sys.storage.raft.client.tls.TlsMode;
 import sys.storage.raftcluster.operator.observe.Observation;
 import sys.storage.raftcluster.operator.observe.ObservedTls;
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import sys.storage.raftcluster.operator.tls.CertificateRefusal;
 import sys.storage.raftcluster.operator.tls.TlsStage;
 
 /** Reports whether members and clients use TLS, and when the members' certificate expires. */
 final class TlsCondition {
-
 
   private TlsCondition() {}
 
@@ -57,7 +56,8 @@ final class TlsCondition {
           "spec.tls was removed: the members switch back to plain text, one at a time");
     }
     if (required) {
-      return new Conditions.Verdict(true, TlsReason.TLS_REQUIRED, "members and clients use TLS" + end(tls));
+      return new Conditions.Verdict(
+          true, TlsReason.TLS_REQUIRED, "members and clients use TLS" + end(tls));
     }
     return new Conditions.Verdict(
         false,

@@ -1,6 +1,5 @@
 package sys.storage.raftcluster.operator.tls;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.api.TlsSpec;
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.workload.DesiredObjects;
 import sys.storage.raftcluster.operator.workload.Drift;
 import sys.storage.raftcluster.operator.workload.SecretTexts;

@@ -1,7 +1,5 @@
 package sys.storage.raftcluster.operator.tls;
 
-import sys.storage.raftcluster.operator.reason.Reason;
-import sys.storage.raftcluster.operator.reason.TlsReason;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;
 import java.util.HashMap;
@@ -12,6 +10,8 @@ import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raft.client.tls.TlsFiles;
 import sys.storage.raft.client.tls.UnusableFileException;
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /**
@@ -19,7 +19,6 @@ import sys.storage.raftcluster.operator.workload.SecretTexts;
  * the others do not trust would be isolated.
  */
 final class UserCertificateValidator {
-
 
   private final String name;
   private final Instant now;
@@ -54,7 +53,9 @@ final class UserCertificateValidator {
             .filter(file -> SecretTexts.read(secret, file).filter(it -> !it.isBlank()).isEmpty())
             .toList();
     if (!missing.isEmpty()) {
-      return refused(TlsReason.CERTIFICATE_INCOMPLETE, "lacks %s: add it".formatted(String.join(" and ", missing)));
+      return refused(
+          TlsReason.CERTIFICATE_INCOMPLETE,
+          "lacks %s: add it".formatted(String.join(" and ", missing)));
     }
     var texts = new HashMap<String, String>();
     Stream.concat(MemberCredentials.REQUIRED_FILES.stream(), Stream.of(TlsFiles.CLIENT_AUTHORITY))

@@ -2,7 +2,6 @@ package sys.storage.raftcluster.operator.act;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,6 +20,7 @@ import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.observe.ObservedWorkload;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.reason.HealthReason;
 
 /** What a refusal of the API server comes to. */
 class ActionExecutorTest {
@@ -69,7 +69,8 @@ class ActionExecutorTest {
     assertThat(outcome(new Action.GrowClaim("data-demo-0", "1", 1), forbidden))
         .isEqualTo(
             new Outcome.Failed(
-                HealthReason.STORAGE_GROWTH_REFUSED, "only dynamically provisioned pvc can be resized"));
+                HealthReason.STORAGE_GROWTH_REFUSED,
+                "only dynamically provisioned pvc can be resized"));
   }
 
   @Test

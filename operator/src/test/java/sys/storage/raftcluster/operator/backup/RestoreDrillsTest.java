@@ -54,7 +54,9 @@ class RestoreDrillsTest {
     world.pass(DEMO);
     assertCondition("True", "Verified", "revision 7 with 2 keys");
     assertThat(world.verifiedBackup("second").map(Condition::getStatus)).contains("True");
-    assertThat(world.events).extracting(event -> event.reason().text()).containsExactly("BackupVerified");
+    assertThat(world.events)
+        .extracting(event -> event.reason().text())
+        .containsExactly("BackupVerified");
 
     world.later(Duration.ofHours(23));
     world.pass(DEMO);

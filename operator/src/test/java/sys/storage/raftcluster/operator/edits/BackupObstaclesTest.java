@@ -249,7 +249,9 @@ class BackupObstaclesTest {
     world.steps(1);
     assertThat(world.store.find(BACKUPS, NEXT)).isEmpty();
     assertThat(complete("demo-20200101-0200")).startsWith("True").endsWith("x is locked");
-    assertThat(world.events).extracting(event -> event.reason().text()).contains("RetentionIncomplete");
+    assertThat(world.events)
+        .extracting(event -> event.reason().text())
+        .contains("RetentionIncomplete");
   }
 
   @ParameterizedTest

@@ -2,7 +2,6 @@ package sys.storage.raftcluster.operator.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sys.storage.raftcluster.api.RaftCluster;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.report.PassResult;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;

@@ -398,7 +398,8 @@ final class SafetyRules {
 
   void leavingLeadersHandOver(SortedSet<MemberId> next) {
     Truth seen = seen();
-    boolean hasTransferTarget = next.stream().anyMatch(it -> seen.isVoter(it) && seen.caughtUp().contains(it));
+    boolean hasTransferTarget =
+        next.stream().anyMatch(it -> seen.isVoter(it) && seen.caughtUp().contains(it));
     if (hasTransferTarget && seen.leader().filter(leader -> !next.contains(leader)).isPresent()) {
       throw new Broken(
           "LeavingLeadersHandOver", "the leader " + seen.leader().get() + " is to go as it is");

@@ -34,7 +34,9 @@ class ClusterCreationTest {
     assertThat(new Scene().notBootstrapped().restores().plan())
         .isEqualTo(
             new Action.Restore(new Action.Addressee("demo-0", "10.0.0.0", CLUSTER, 0), member(0)));
-    assertThat(new Scene().restores().plan()).as("once bootstrapped").isEqualTo(new Action.Settled());
+    assertThat(new Scene().restores().plan())
+        .as("once bootstrapped")
+        .isEqualTo(new Action.Settled());
     holds(
         new Scene().notBootstrapped().restores().inheritedClaim(2).silentNode(2),
         HoldReason.WAITING_FOR_PODS);
@@ -57,12 +59,14 @@ class ClusterCreationTest {
     assertThat(new Scene().notBootstrapped().claimDeletedUnderPod(0).plan())
         .isInstanceOfSatisfying(
             Action.DeletePod.class, deletion -> assertThat(deletion.pod()).isEqualTo("demo-0"));
-    assertThat(new Scene().notBootstrapped().noClaim(0).plan()).isInstanceOf(Action.DeletePod.class);
+    assertThat(new Scene().notBootstrapped().noClaim(0).plan())
+        .isInstanceOf(Action.DeletePod.class);
   }
 
   @Test
   void aClaimOfAFormerClusterIsAskedBeforeAnythingIsBootstrapped() {
-    holds(new Scene().notBootstrapped().inheritedClaim(2).silentNode(2), HoldReason.WAITING_FOR_PODS);
+    holds(
+        new Scene().notBootstrapped().inheritedClaim(2).silentNode(2), HoldReason.WAITING_FOR_PODS);
     holds(new Scene().notBootstrapped().inheritedClaim(2).noPod(2), HoldReason.WAITING_FOR_PODS);
   }
 

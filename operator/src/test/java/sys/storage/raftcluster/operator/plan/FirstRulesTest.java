@@ -56,7 +56,10 @@ class FirstRulesTest {
   @Test
   void nothingOfAFormerResourceOfThisNameIsTakenOver() {
     holds(
-        new Scene().notBootstrapped().leftOver("StatefulSet demo").wrong(ManagedObject.STATEFUL_SET),
+        new Scene()
+            .notBootstrapped()
+            .leftOver("StatefulSet demo")
+            .wrong(ManagedObject.STATEFUL_SET),
         HoldReason.FORMER_OBJECTS);
   }
 

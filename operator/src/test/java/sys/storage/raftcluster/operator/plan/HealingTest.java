@@ -100,7 +100,8 @@ class HealingTest {
     replaces(apart(silent().endingPod(2)).down(3, DELAY), 2);
     assertThat(apart(silent().endingPod(2).claimTerminates(2)).down(3, DELAY).plan())
         .isInstanceOfSatisfying(
-            Action.Annotate.class, it -> assertThat(it.reason().text()).isEqualTo("ReplacementBegins"));
+            Action.Annotate.class,
+            it -> assertThat(it.reason().text()).isEqualTo("ReplacementBegins"));
   }
 
   @Test

@@ -85,7 +85,8 @@ class HibernationTest {
 
   @Test
   void aClusterThatWasNeverBootstrappedWaits() {
-    var notBootstrapped = new Scene().notBootstrapped().wanted(0).statefulSetOf(0).noPod(0).noPod(1).noPod(2);
+    var notBootstrapped =
+        new Scene().notBootstrapped().wanted(0).statefulSetOf(0).noPod(0).noPod(1).noPod(2);
     holds(notBootstrapped.noClaim(0).noClaim(1).noClaim(2), HoldReason.HIBERNATED);
     assertThat(notBootstrapped.wanted(3).plan()).isEqualTo(new Action.Scale(0, 3));
   }

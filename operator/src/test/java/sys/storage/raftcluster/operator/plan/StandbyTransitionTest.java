@@ -117,7 +117,8 @@ class StandbyTransitionTest {
 
   @Test
   void theFirstMemberGetsTheAccessBeforeTheBootstrap() {
-    assertThat(notBootstrapped().plan()).isEqualTo(new Action.SetPrimaryAccess(FIRST, Optional.of(ACCESS)));
+    assertThat(notBootstrapped().plan())
+        .isEqualTo(new Action.SetPrimaryAccess(FIRST, Optional.of(ACCESS)));
   }
 
   @Test
@@ -128,7 +129,8 @@ class StandbyTransitionTest {
 
   @Test
   void aFirstMemberWithTheAccessIsBootstrapped() {
-    assertThat(notBootstrapped().stores(ACCESS.version(), 0).plan()).isInstanceOf(Action.Bootstrap.class);
+    assertThat(notBootstrapped().stores(ACCESS.version(), 0).plan())
+        .isInstanceOf(Action.Bootstrap.class);
   }
 
   @Test

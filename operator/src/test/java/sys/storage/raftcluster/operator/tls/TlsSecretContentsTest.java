@@ -3,7 +3,6 @@ package sys.storage.raftcluster.operator.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.raftcluster.operator.tls.Pki.NOW;
 
-import sys.storage.raftcluster.operator.reason.TlsReason;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.security.cert.X509Certificate;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import sys.storage.raft.client.tls.CertificateNames;
 import sys.storage.raft.client.tls.MemberCredentials;
 import sys.storage.raftcluster.api.RaftCluster;
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import sys.storage.raftcluster.operator.workload.SecretTexts;
 
 /** What the Secrets for TLS hold over the years. */

@@ -3,8 +3,6 @@ package sys.storage.raftcluster.operator.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.raftcluster.operator.tls.Pki.NOW;
 
-import sys.storage.raftcluster.operator.reason.Reason;
-import sys.storage.raftcluster.operator.reason.TlsReason;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import sys.storage.raftcluster.operator.reason.Reason;
+import sys.storage.raftcluster.operator.reason.TlsReason;
 import sys.storage.raftcluster.operator.workload.Names;
 
 /** Which files of a user the members get, and what the user is told about the others. */
@@ -77,8 +77,7 @@ class UserCertificateValidatorTest {
             TlsReason.CERTIFICATE_INCOMPLETE,
             with(GOOD, "client-ca.crt", Pem.of(GOOD.authorities())),
             "could act as members"),
-        Arguments.of(
-            TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "tls.key", ""), "lacks tls.key"),
+        Arguments.of(TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "tls.key", ""), "lacks tls.key"),
         Arguments.of(TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "ca.crt", ""), "lacks ca.crt"),
         Arguments.of(TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "tls.crt", "nonsense"), "PEM"),
         Arguments.of(TlsReason.CERTIFICATE_INCOMPLETE, with(GOOD, "tls.key", "nonsense"), "PEM"),

@@ -9,8 +9,8 @@ import sys.storage.raft.core.configuration.MemberId;
 
 /**
  * Describes each step of the protocol as a line of text, for a check against the TLA+
- * specification. The steps carry the names of the specification's actions. docs/internals/specification.md
- * has the format.
+ * specification. The steps carry the names of the specification's actions.
+ * docs/internals/specification.md has the format.
  */
 final class Tracer {
 

@@ -51,7 +51,8 @@ record Step(int line, String member, Action action, long term, LogEnd log, List<
 
   private static IllegalArgumentException malformed(int line) {
     return new IllegalArgumentException(
-        "line %d is not a step of a trace: docs/internals/specification.md has the format".formatted(line));
+        "line %d is not a step of a trace: docs/internals/specification.md has the format"
+            .formatted(line));
   }
 
   List<String> members(int position) {

@@ -18,8 +18,8 @@ record BackupCandidate(String member, BackupSource.Standing standing, boolean is
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   /**
-   * Returns the members that may supply a backup, best first (rule 30 in docs/internals/protocol.md). The
-   * leader comes last, because it is busy with clients.
+   * Returns the members that may supply a backup, best first (rule 30 in
+   * docs/internals/protocol.md). The leader comes last, because it is busy with clients.
    *
    * @throws IOException when there is none
    */

@@ -9,7 +9,8 @@ import sys.storage.raft.node.export.LogMark;
 
 /**
  * Finds the histories that another archiver has begun in the same folder. Their backups hide the
- * files of all earlier histories from a restore (rule 31 in docs/internals/protocol.md). Not thread-safe.
+ * files of all earlier histories from a restore (rule 31 in docs/internals/protocol.md). Not
+ * thread-safe.
  */
 final class LaterHistories {
   private final BackupStore store;

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Decides which backups and which part of the archived log are kept (rule 32 in docs/internals/protocol.md).
- * Only scheduled backups and the archiver's own backups expire. The newest confirmed backup and all
- * later ones never expire. An unconfirmed backup does not count, because it may lack writes that an
- * older backup has.
+ * Decides which backups and which part of the archived log are kept (rule 32 in
+ * docs/internals/protocol.md). Only scheduled backups and the archiver's own backups expire. The
+ * newest confirmed backup and all later ones never expire. An unconfirmed backup does not count,
+ * because it may lack writes that an older backup has.
  *
  * @param last how many of the newest backups are kept; 0 disables this rule
  * @param days how many days a backup is kept; 0 disables this rule

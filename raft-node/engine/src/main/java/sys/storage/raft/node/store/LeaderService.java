@@ -101,8 +101,7 @@ final class LeaderService {
   }
 
   private static CommandResult renewed(MemberView leader, long id, long seconds) {
-    var header =
-        ResponseHeader.newBuilder().setRevision(EtcdRevisions.toEtcd(leader.revision()));
+    var header = ResponseHeader.newBuilder().setRevision(EtcdRevisions.toEtcd(leader.revision()));
     var response = LeaseKeepAliveResponse.newBuilder().setHeader(header).setID(id).setTTL(seconds);
     return new CommandResult.Executed(0, EtcdCommand.reply(response.build()));
   }

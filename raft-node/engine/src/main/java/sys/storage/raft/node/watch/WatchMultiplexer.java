@@ -151,8 +151,7 @@ public final class WatchMultiplexer implements AutoCloseable {
     long newest = state.revision();
     // Start at internal revision 1 or later, because revision 0 is the empty store, which has no
     // events.
-    long start =
-        afterSkip(Math.max(1, EtcdRevisions.fromEtcd(request.getStartRevision())));
+    long start = afterSkip(Math.max(1, EtcdRevisions.fromEtcd(request.getStartRevision())));
 
     Optional<String> refusal = client.refusal(Watcher.key(request), request.getRangeEnd());
     if (refusal.isPresent()) {

@@ -84,8 +84,7 @@ class RetainedHistoryTest {
   }
 
   private static byte[] compact(StateDriver driver, long revision) {
-    var request =
-        CompactionRequest.newBuilder().setRevision(EtcdRevisions.toEtcd(revision));
+    var request = CompactionRequest.newBuilder().setRevision(EtcdRevisions.toEtcd(revision));
     byte[] command = EtcdCommand.encode(EtcdCommand.Kind.COMPACT, request.build());
     long index = driver.state.appliedIndex() + 1;
     return driver

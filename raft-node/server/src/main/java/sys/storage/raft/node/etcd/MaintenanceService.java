@@ -181,9 +181,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             .setHash((int) hash.hash())
             .setHashRevision(EtcdRevisions.toEtcd(hash.revision()))
             .setCompactRevision(
-                state.oldestRevision() == 0
-                    ? -1
-                    : EtcdRevisions.toEtcd(state.oldestRevision()))
+                state.oldestRevision() == 0 ? -1 : EtcdRevisions.toEtcd(state.oldestRevision()))
             .build());
     out.onCompleted();
   }

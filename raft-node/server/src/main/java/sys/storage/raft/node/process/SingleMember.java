@@ -51,7 +51,8 @@ public final class SingleMember {
   }
 
   /** Waits until the member is ready, and logs that. A long wait is logged with its reason. */
-  public static void announce(NodeProcess process, NodeSettings settings) throws InterruptedException {
+  public static void announce(NodeProcess process, NodeSettings settings)
+      throws InterruptedException {
     long began = System.nanoTime();
     boolean warned = false;
     for (Optional<String> problem = process.readinessProblem();

@@ -70,7 +70,8 @@ class RawRequestTest {
 
   @ParameterizedTest
   @MethodSource("malformedRequests")
-  void aMalformedRequestGetsAProblemResponseAndChangesNothing(String request, int status) throws Exception {
+  void aMalformedRequestGetsAProblemResponseAndChangesNothing(String request, int status)
+      throws Exception {
     cluster()
         .assertUnchangedBy(
             () -> {

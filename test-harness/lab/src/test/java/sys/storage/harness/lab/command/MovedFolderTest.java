@@ -32,7 +32,8 @@ class MovedFolderTest {
   @BeforeEach
   void copyWhatWasBuilt() throws IOException {
     copy("mvnw");
-    for (String directory : List.of("bin", "scripts", "raft-node", "crd", "operator", "test-harness")) {
+    for (String directory :
+        List.of("bin", "scripts", "raft-node", "crd", "operator", "test-harness")) {
       try (Stream<Path> files = Files.walk(PROJECT.resolve(directory), 4)) {
         for (Path file : files.filter(MovedFolderTest::isNeeded).toList()) {
           copy(PROJECT.relativize(file).toString());
@@ -43,7 +44,10 @@ class MovedFolderTest {
   }
 
   private static boolean isNeeded(Path file) {
-    return PROJECT.relativize(file).toString().matches("(bin|scripts)/.+|.+/target/(classpath|[^/]+\\.jar)");
+    return PROJECT
+        .relativize(file)
+        .toString()
+        .matches("(bin|scripts)/.+|.+/target/(classpath|[^/]+\\.jar)");
   }
 
   private void copy(String file) throws IOException {

@@ -59,7 +59,8 @@ final class PublicSurface {
    * new field would leave one more constructor behind.
    */
   private static final Set<String> RESPONSE_TYPES =
-      Set.of("client.Problem", "client.kv.KvReply", "client.kv.Outcome", "linearizability.verdict.");
+      Set.of(
+          "client.Problem", "client.kv.KvReply", "client.kv.Outcome", "linearizability.verdict.");
 
   private static final Set<String> SUPPORTED_PROGRAMS = Set.of("raft-node", "raft-operator");
 

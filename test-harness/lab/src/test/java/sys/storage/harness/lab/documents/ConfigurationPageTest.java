@@ -34,7 +34,7 @@ final class ConfigurationPageTest {
       | `JAVA_OPTS` | `bin/raft-node`, `bin/raft-operator` | Further options for the JVM. |
       | `RAFT_CLASSPATH` | `bin/raft-node`, `bin/raft-operator` | Replaces the class path. |
       | `RAFT_JAVA_HOME` | all scripts | The Java 25 to use. It takes precedence over `JAVA_HOME` and over the runtime of the archive. |
-      | `RAFT_JDK_DOWNLOAD` | the build | `no` forbids the [download of a JDK](../start/systems.md#the-jdk). |
+      | `RAFT_JDK_DOWNLOAD` | the build | `no` forbids the [download of a JDK](../start/install.md#the-jdk). |
       | `RAFT_JDK_MIRROR` | the build | The URL of a directory that holds the JDK's archive under its original name. |
       | `RAFT_JDK_SHA256` | the build | The checksum of that archive, if the mirror has repacked the JDK. |
       | `MVNW_REPOURL` | the build | A mirror of Maven Central, for the download of Maven itself. |

@@ -4,7 +4,6 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static sys.storage.harness.patience.Eventually.await;
 
-import sys.storage.raftcluster.operator.reason.HealthReason;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,12 +28,15 @@ import sys.storage.raft.client.tls.TlsMode;
 import sys.storage.raftcluster.operator.metrics.OperatorMetrics;
 import sys.storage.raftcluster.operator.plan.Action;
 import sys.storage.raftcluster.operator.plan.Outcome;
+import sys.storage.raftcluster.operator.reason.HealthReason;
 import sys.storage.raftcluster.operator.report.ClusterGauges;
 import sys.storage.raftcluster.operator.report.PassResult;
 import sys.storage.raftcluster.operator.workload.DisruptionBudget;
 import sys.storage.raftcluster.operator.workload.ManagedObject;
 
-/** Generates {@code docs/reference/metrics.md} from what a running leader and the operator export. */
+/**
+ * Generates {@code docs/reference/metrics.md} from what a running leader and the operator export.
+ */
 final class MetricsPageTest {
 
   private static final Path ROOT = Path.of(System.getProperty("project.root"));

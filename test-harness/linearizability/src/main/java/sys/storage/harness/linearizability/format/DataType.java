@@ -12,7 +12,8 @@ import sys.storage.harness.linearizability.model.Model;
 import sys.storage.harness.linearizability.model.Register;
 
 /**
- * A data type whose histories can be stored as JSON lines; see test-harness/linearizability/README.md.
+ * A data type whose histories can be stored as JSON lines; see
+ * test-harness/linearizability/README.md.
  *
  * @param <S> type of the states
  * @param <I> type of the inputs

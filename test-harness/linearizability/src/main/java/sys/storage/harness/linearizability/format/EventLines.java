@@ -13,8 +13,9 @@ import sys.storage.harness.linearizability.history.Operation;
 import sys.storage.harness.linearizability.picture.Annotation;
 
 /**
- * Parses the format of test-harness/linearizability/README.md. Each line is a flat JSON object. An operation has
- * two lines, which share the field {@code op}. A {@link Vocabulary} defines the operations.
+ * Parses the format of test-harness/linearizability/README.md. Each line is a flat JSON object. An
+ * operation has two lines, which share the field {@code op}. A {@link Vocabulary} defines the
+ * operations.
  */
 final class EventLines<I, O> {
 

@@ -14,8 +14,9 @@ import sys.storage.harness.linearizability.picture.Annotation;
 import sys.storage.harness.linearizability.picture.JsonText;
 
 /**
- * Reads and writes key-value histories in the project's own format; see test-harness/linearizability/README.md. Use
- * {@link DataType} to read histories of other data types.
+ * Reads and writes key-value histories in the project's own format; see
+ * test-harness/linearizability/README.md. Use {@link DataType} to read histories of other data
+ * types.
  */
 public final class JsonLines {
 

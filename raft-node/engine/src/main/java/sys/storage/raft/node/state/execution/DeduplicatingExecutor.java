@@ -53,7 +53,8 @@ public final class DeduplicatingExecutor {
     if (session.isEmpty()) {
       return OutcomeCodec.encode(execute(command, call.caller(), keyspace));
     }
-    // Permissions are checked before the session (rule 23 in docs/internals/protocol.md), for two reasons.
+    // Permissions are checked before the session (rule 23 in docs/internals/protocol.md), for two
+    // reasons.
     // Only a user with permission may see a stored reply. Also, a denial must not be stored,
     // because a retry would then fail even after the permission is granted.
     Optional<Outcome> refusal =

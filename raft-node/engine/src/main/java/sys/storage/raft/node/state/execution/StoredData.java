@@ -60,7 +60,9 @@ public final class StoredData implements AutoCloseable {
     keyspace = keyspace.goingOnBy(rules);
   }
 
-  /** Skips the revisions that another cluster may have used (rule 22 in docs/internals/protocol.md). */
+  /**
+   * Skips the revisions that another cluster may have used (rule 22 in docs/internals/protocol.md).
+   */
   void skipRevisions(long wallNanos) {
     HistoryLimits limits = keyspace.compactor().reach().limits();
     apply(

@@ -4,7 +4,8 @@ import java.time.Duration;
 
 /**
  * How much history one member retains beyond the {@link HistoryLimits}. Only reads and watches see
- * the retained history, so members may retain different amounts (rule 21 in docs/internals/protocol.md).
+ * the retained history, so members may retain different amounts (rule 21 in
+ * docs/internals/protocol.md).
  *
  * <p>A change takes its key, the replaced value and about 70 bytes. Retained history is part of
  * snapshots and backups, but counts neither toward {@code dbSize} nor toward a full memory.

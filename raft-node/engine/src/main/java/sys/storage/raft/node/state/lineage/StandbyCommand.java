@@ -33,7 +33,8 @@ public sealed interface StandbyCommand {
    * @param cluster the id of this cluster
    * @param epoch a new id for the epoch
    * @param wallNanos the current time in nanoseconds since 1970. It determines which revisions are
-   *     skipped if the primary has not handed over to this cluster (rule 22 in docs/internals/protocol.md)
+   *     skipped if the primary has not handed over to this cluster (rule 22 in
+   *     docs/internals/protocol.md)
    * @param hasAccess whether the leader has been given the settings for connecting to a primary
    */
   record TakeOver(long roleVersion, UUID cluster, UUID epoch, long wallNanos, boolean hasAccess)

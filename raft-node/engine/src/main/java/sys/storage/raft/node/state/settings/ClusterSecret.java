@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.security.SecureRandom;
 
 /**
- * The secret part of the key that signs tokens (rule 33 in docs/internals/protocol.md). All members of one
- * cluster have it. Backups, archived logs and standbys do not, and it is not part of the state's
- * hash. The ability to read a backup therefore gives no access to the running cluster.
+ * The secret part of the key that signs tokens (rule 33 in docs/internals/protocol.md). All members
+ * of one cluster have it. Backups, archived logs and standbys do not, and it is not part of the
+ * state's hash. The ability to read a backup therefore gives no access to the running cluster.
  *
  * @param bytes {@link #BYTES} bytes, which are all 0 while the cluster has no secret
  */

@@ -16,7 +16,8 @@ import sys.storage.harness.simulation.script.ScriptError;
 @Command(
     name = "scenario",
     mixinStandardHelpOptions = true,
-    description = "Runs a scenario in virtual time; test-harness/simulation/README.md describes the language.")
+    description =
+        "Runs a scenario in virtual time; test-harness/simulation/README.md describes the language.")
 public final class ScenarioMain implements Callable<Integer> {
 
   private static final int FAILED = 1;
